@@ -159,7 +159,7 @@ public final class Benchmarks {
 		try (RunningApplication service = RunningApplication.launchForSpeed("lock-service", target.folder(),
 				"spring.cloud.zookeeper.connect-string=" + target.connectString())) {
 			service.awaitReady();
-			MutexBenchmark.run(service.uri(""), target.connectString(), target.folder(), report);
+			MutexBenchmark.run(service, target.connectString(), target.folder(), report);
 		}
 	}
 

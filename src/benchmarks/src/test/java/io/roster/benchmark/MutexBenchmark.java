@@ -1,15 +1,16 @@
 package io.roster.benchmark;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.roster.acceptance.RunningApplication;
 import io.roster.benchmark.LoadProcess.Load;
 import io.roster.benchmark.Outcomes.Told;
 
@@ -51,7 +52,7 @@ final class MutexBenchmark {
 		LOADS.put("64 clients, own locks, at a fixed rate", STEADY);
 	}
 
-	private final URI service;
+	private final RunningApplication service;
 
 	private final LoadProcess client;
 
@@ -64,8 +65,8 @@ final class MutexBenchmark {
 
 	private final Report report;
 
-	private MutexBenchmark(URI service, LoadProcess client, LoadProcess http, Map<String, LoadProcess> peers,
-			Report report) {
+	private MutexBenchmark(RunningApplication service, LoadProcess client, LoadProcess http,
+			Map<String, LoadProcess> peers, Report report) {
 		this.service = service;
 		this.client = client;
 		this.http = http;
@@ -74,10 +75,10 @@ final class MutexBenchmark {
 		this.report = report;
 	}
 
-	static void run(URI service, String connectString, Path folder, Report report) throws Exception {
+	static void run(RunningApplication service, String connectString, Path folder, Report report) throws Exception {
 		try (EtcdCluster etcd = EtcdCluster.start(connectString.split(",", -1).length, folder, report);
-				LoadProcess client = new LoadProcess("client", service.toString());
-				LoadProcess http = new LoadProcess("http", service.toString());
+				LoadProcess client = new LoadProcess("client", service.uri("").toString());
+				LoadProcess http = new LoadProcess("http", service.uri("").toString());
 				LoadProcess curator = new LoadProcess("curator", connectString);
 				LoadProcess etcdLoad = (etcd != null) ? new LoadProcess("etcd", etcd.clientUrls()) : null) {
 			Map<String, LoadProcess> peers = new LinkedHashMap<>();
@@ -98,18 +99,34 @@ final class MutexBenchmark {
 			}
 		}
 		for (Map.Entry<String, Load> load : LOADS.entrySet()) {
+			Map<LoadProcess, Duration> spent = new HashMap<>();
 			for (int round = 0; round < ROUNDS; round++) {
 				for (LoadProcess process : this.all) {
-					process.run(load.getValue(), ROUND);
+					spent.merge(process, runRound(process, load.getValue()), Duration::plus);
 				}
 			}
 			report(load.getKey(), load.getValue());
+			this.report.row(load.getKey() + ", processor time of lock-service for a pair",
+					"`LockClient` " + perPair(spent, this.client, load.getValue()),
+					"over HTTP " + perPair(spent, this.http, load.getValue()), "");
 		}
 		for (int round = 0; round < ROUNDS; round++) {
 			this.client.run(SEMAPHORE, ROUND);
 		}
 		row("64 clients, one semaphore of " + PERMITS, SEMAPHORE, this.client.tell(SEMAPHORE), "mutex",
 				this.client.tell(ONE_LOCK));
+	}
+
+	/** Returns the processor time that lock-service has spent meanwhile. */
+	private Duration runRound(LoadProcess process, Load load) throws Exception {
+		Duration before = EurekaSide.processorTime(this.service.pid());
+		process.run(load, ROUND);
+		return EurekaSide.processorTime(this.service.pid()).minus(before);
+	}
+
+	private static String perPair(Map<LoadProcess, Duration> spent, LoadProcess process, Load load) throws Exception {
+		double millis = spent.getOrDefault(process, Duration.ZERO).toNanos() / 1e6;
+		return String.format(Locale.ROOT, "%.2f ms", millis / process.tell(load).done());
 	}
 
 	/** The compilers of a service need some minutes, and then it runs for weeks. */
@@ -126,7 +143,7 @@ final class MutexBenchmark {
 	}
 
 	private void declareSemaphore() throws IOException {
-		try (HttpConnection connection = new HttpConnection(this.service)) {
+		try (HttpConnection connection = new HttpConnection(this.service.uri(""))) {
 			HttpConnection.Answer answer = connection.send("PUT", "/api/v1/locks/" + SEMAPHORE.locks(),
 					"{\"kind\":\"SEMAPHORE\",\"permits\":" + PERMITS + "}");
 			if (!answer.ok()) {

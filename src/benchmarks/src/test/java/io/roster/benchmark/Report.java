@@ -4,14 +4,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
+import io.roster.acceptance.Repository;
+
 /**
- * Prints the rows of the README's table, each when it is known. A time is given as its
- * median, its 99th percentile and how many were measured; the ratio is that of the
- * medians.
+ * Prints the rows of the results, each when it is known, and writes them to
+ * {@code target/results.txt}. A time is given as its median, its 99th percentile and how
+ * many were measured; the ratio is that of the medians.
  */
 final class Report {
+
+	private static final Path FILE = Repository.root().resolve("src/benchmarks/target/results.txt");
 
 	private final int members;
 
@@ -19,10 +24,11 @@ final class Report {
 		this.members = members;
 	}
 
-	/** Says what the figures were measured on. */
-	static void machine() {
+	/** Begins the results with what they are measured on. */
+	static void machine() throws IOException {
+		Files.deleteIfExists(FILE);
 		long memory = Runtime.getRuntime().maxMemory() >> 20;
-		System.out.printf(Locale.ROOT, "%s, %d processors (%s), JDK %s, heap %,d MB; everything on this machine%n",
+		print("%s, %d processors (%s), JDK %s, heap %,d MB; everything on this machine%n",
 				System.getProperty("os.name"), Runtime.getRuntime().availableProcessors(), processor(),
 				Runtime.version(), memory);
 	}
@@ -51,7 +57,7 @@ final class Report {
 	 * @return the table
 	 */
 	static Report of(int members) {
-		System.out.printf("%n| median, p99 (how many) | Roster | peer | ratio |%n|---|---|---|---|%n");
+		print("%n| median, p99 (how many) | Roster | peer | ratio |%n|---|---|---|---|%n");
 		return new Report(members);
 	}
 
@@ -62,8 +68,18 @@ final class Report {
 
 	/** Any figures. */
 	void row(String what, String roster, String peer, String ratio) {
-		System.out.printf("| %s, %s | %s | %s | %s |%n", what, (this.members == 1) ? "one member" : members(), roster,
-				peer, ratio);
+		print("| %s, %s | %s | %s | %s |%n", what, (this.members == 1) ? "one member" : members(), roster, peer, ratio);
+	}
+
+	private static void print(String format, Object... values) {
+		String text = String.format(Locale.ROOT, format, values);
+		System.out.print(text);
+		try {
+			Files.writeString(FILE, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	private String members() {
