@@ -61,6 +61,14 @@ ensembleTls:
   # Secret "<release>-zookeeper-tls", good for ten years.
   existingSecret: ""
 
+# TLS from callers to registry-server and lock-service. Without it, API keys cross the cluster's network as plain text.
+httpTls:
+  # Both services then accept only HTTPS, on the same ports. In a running installation, callers fail until they use HTTPS.
+  enabled: false
+  # A Secret of your own, with ca.crt, tls.crt and tls.key. By default, the chart makes one, once, in the Secret
+  # "<release>-http-tls", good for ten years.
+  existingSecret: ""
+
 zookeeper:
   # The official image.
   image:

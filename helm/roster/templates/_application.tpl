@@ -1,12 +1,14 @@
 {{/*
 One application, of (dict "root" $ "part" "registry-server" "port" 8760 "values" .Values.registryServer "environment" "- name: ...").
-With "connectString" it connects elsewhere than to the members.
+With "connectString" it connects elsewhere than to the members. "https" says what it is where the services have HTTPS: "server" or "caller".
 */}}
 {{- define "roster.application" -}}
 {{- $root := .root -}}
 {{- $name := include "roster.name" (list $root .part) -}}
 {{- $labels := include "roster.labels" (list $root .part) -}}
 {{- $selector := include "roster.selector" (list $root .part) -}}
+{{- $https := and (include "roster.https" $root) (.https | default "") -}}
+{{- $scheme := eq $https "server" | ternary "HTTPS" "HTTP" -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -25,6 +27,9 @@ spec:
     - name: http
       port: {{ .port }}
       targetPort: http
+      {{- if eq $https "server" }}
+      appProtocol: https
+      {{- end }}
 ---
 apiVersion: {{ include "roster.budgetApiVersion" $root }}
 kind: PodDisruptionBudget
@@ -85,6 +90,9 @@ spec:
             {{- with include "roster.tlsEnvironment" $root | trim }}
             {{- . | nindent 12 }}
             {{- end }}
+            {{- if $https }}
+            {{- include "roster.httpsEnvironment" (list $root $https) | nindent 12 }}
+            {{- end }}
             {{- range $key, $value := .values.env }}
             - name: {{ $key }}
               value: {{ $value | quote }}
@@ -96,6 +104,7 @@ spec:
             httpGet:
               path: /actuator/health/liveness
               port: http
+              scheme: {{ $scheme }}
             periodSeconds: 1
             timeoutSeconds: 5
             failureThreshold: 600
@@ -103,12 +112,14 @@ spec:
             httpGet:
               path: /actuator/health/liveness
               port: http
+              scheme: {{ $scheme }}
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
               port: http
+              scheme: {{ $scheme }}
             periodSeconds: 5
             timeoutSeconds: 5
           lifecycle:
@@ -124,10 +135,16 @@ spec:
             {{- if include "roster.tlsClients" $root }}
             {{- include "roster.tlsMount" $root | nindent 12 }}
             {{- end }}
+            {{- if $https }}
+            {{- include "roster.httpsMounts" $root | nindent 12 }}
+            {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
         {{- if include "roster.tlsClients" $root }}
         {{- include "roster.tlsVolume" (list $root "ca.crt") | nindent 8 }}
+        {{- end }}
+        {{- if $https }}
+        {{- include "roster.httpsVolumes" (list $root $https) | nindent 8 }}
         {{- end }}
 {{- end }}

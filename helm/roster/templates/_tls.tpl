@@ -148,3 +148,36 @@ echo "secureClientPortAddress=$POD_IP" >>/tmp/zoo.cfg
         path: {{ . }}
       {{- end }}
 {{- end }}
+
+{{/* The names of a Service, separated by spaces, of (list $ "zookeeper"). */}}
+{{- define "roster.hostNames" -}}
+{{- $name := include "roster.name" . -}}
+{{- $namespace := (index . 0).Release.Namespace -}}
+{{ $name }} {{ $name }}.{{ $namespace }} {{ $name }}.{{ $namespace }}.svc {{ include "roster.domain" . }}
+{{- end }}
+
+{{/* A Secret with a certificate and its issuer, made once, of (dict "root" $ "name" "…" "issuer" "…" "hosts" (list …) "addresses" (list …)). */}}
+{{- define "roster.certificates" -}}
+{{- $name := .name -}}
+{{- $known := dict -}}
+{{- with .root -}}
+{{- $known = (lookup "v1" "Secret" .Release.Namespace $name).data | default dict -}}
+{{- end -}}
+{{- if not $known -}}
+{{- $issuer := genCA (printf "%s in %s, %s" .issuer .root.Release.Namespace (now | date "2006-01-02 15:04")) 3650 -}}
+{{- $certificate := genSignedCert (first .hosts) (.addresses | default list) (concat .hosts) 3650 $issuer -}}
+{{- $known = dict "ca.crt" ($issuer.Cert | b64enc) "tls.crt" ($certificate.Cert | b64enc) "tls.key" ($certificate.Key | b64enc) -}}
+{{- end -}}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}
+  labels: {{- include "roster.labels" (list .root "tls") | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+type: kubernetes.io/tls
+data:
+  {{- range $key, $value := $known }}
+  {{ $key }}: {{ $value }}
+  {{- end }}
+{{- end }}

@@ -1,7 +1,7 @@
 {{- if .Values.demos.enabled }}
 {{- $connectString := include "roster.applicationConnectString" $ }}
 {{- $bikesvc := include "roster.demoBikesvc" $ }}
-{{- include "roster.application" (dict "root" $ "part" "demo-bikesvc" "port" 8790 "values" .Values.demos.bikesvc "environment" $bikesvc "connectString" $connectString) }}
+{{- include "roster.application" (dict "root" $ "part" "demo-bikesvc" "port" 8790 "values" .Values.demos.bikesvc "environment" $bikesvc "connectString" $connectString "https" "caller") }}
 ---
 {{- $consumer := printf "%s\n%s" (include "roster.serviceNames" (list $ "demo-consumer")) (include "roster.ensembleClient" $) }}
 {{ include "roster.application" (dict "root" $ "part" "demo-consumer" "port" 8780 "values" .Values.demos.consumer "environment" $consumer "connectString" $connectString) }}
@@ -14,7 +14,11 @@
     fieldRef:
       fieldPath: status.podIP
 - name: ROSTER_LOCKS_CLIENT_URLS
-  value: http://{{ include "roster.name" (list $ "lock-service") }}:8770
+  value: {{ include "roster.url" (list $ "lock-service" 8770) }}
+{{- if include "roster.https" $ }}
+- name: ROSTER_LOCKS_CLIENT_SSL_BUNDLE
+  value: http
+{{- end }}
 {{ include "roster.secretVariable" (list "ROSTER_LOCKS_CLIENT_TOKEN" (include "roster.accessSecret" $) "client") }}
 {{- include "roster.ensembleClient" $ }}
 {{- end }}

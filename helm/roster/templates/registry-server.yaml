@@ -5,6 +5,9 @@
 {{- with include "roster.observers" $ }}
 {{- $environment = printf "%s\n- name: ROSTER_ENSEMBLE_OBSERVERS\n  value: %s" $environment . }}
 {{- end }}
-{{- $environment = printf "%s\n- name: ROSTER_CONSOLE_LOCKSERVICE\n  value: http://%s:8770" $environment (include "roster.name" (list $ "lock-service")) }}
-{{- include "roster.application" (dict "root" $ "part" "registry-server" "port" 8760 "values" .Values.registryServer "environment" $environment) }}
+{{- $environment = printf "%s\n- name: ROSTER_CONSOLE_LOCKSERVICE\n  value: %s" $environment (include "roster.url" (list $ "lock-service" 8770)) }}
+{{- if include "roster.https" $ }}
+{{- $environment = printf "%s\n- name: ROSTER_CONSOLE_LOCKSERVICESSLBUNDLE\n  value: http" $environment }}
+{{- end }}
+{{- include "roster.application" (dict "root" $ "part" "registry-server" "port" 8760 "values" .Values.registryServer "environment" $environment "https" "server") }}
 {{ include "roster.ingress" (dict "root" $ "part" "registry-server" "values" .Values.registryServer.ingress "console" (list "/" "/assets" "/webjars")) }}

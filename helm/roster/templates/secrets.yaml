@@ -26,31 +26,19 @@ stringData:
 {{- if .Values.externalEnsemble.connectString }}
 {{- fail "ensembleTls.existingSecret must name the Secret that has the ca.crt of your ensemble." }}
 {{- end }}
-{{- $name := include "roster.tlsSecret" . }}
-{{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-{{- if not $known }}
-{{- $service := include "roster.name" (list . "zookeeper") }}
-{{- $names := list $service (printf "%s.%s" $service .Release.Namespace) (printf "%s.%s.svc" $service .Release.Namespace) (include "roster.domain" (list . "zookeeper")) }}
+{{- $names := include "roster.hostNames" (list . "zookeeper") | splitList " " }}
 {{- range $part := list "zookeeper-headless" "observer" }}
-{{- $members := printf "*.%s" (include "roster.name" (list $ $part)) }}
-{{- $names = concat $names (list $members (printf "%s.%s" $members $.Release.Namespace) (printf "%s.%s.svc" $members $.Release.Namespace) (printf "*.%s" (include "roster.domain" (list $ $part)))) }}
+{{- range include "roster.hostNames" (list $ $part) | splitList " " }}
+{{- $names = append $names (printf "*.%s" .) }}
 {{- end }}
-{{- $issuer := genCA (printf "Roster in %s, %s" .Release.Namespace (now | date "2006-01-02 15:04")) 3650 }}
-{{- $certificate := genSignedCert $service nil $names 3650 $issuer }}
-{{- $known = dict "ca.crt" ($issuer.Cert | b64enc) "tls.crt" ($certificate.Cert | b64enc) "tls.key" ($certificate.Key | b64enc) }}
 {{- end }}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}
-  labels: {{- include "roster.labels" (list $ "tls") | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-type: kubernetes.io/tls
-data:
-  {{- range $key, $value := $known }}
-  {{ $key }}: {{ $value }}
-  {{- end }}
+{{ include "roster.certificates" (dict "root" $ "name" (include "roster.tlsSecret" .) "issuer" "Roster" "hosts" $names) }}
+---
+{{- end }}
+{{- if and (include "roster.https" .) (not .Values.httpTls.existingSecret) }}
+{{- /* With an issuer of its own: ZooKeeper takes each certificate of its issuer for that of a member. */}}
+{{- $names := printf "%s %s localhost" (include "roster.hostNames" (list . "registry-server")) (include "roster.hostNames" (list . "lock-service")) | splitList " " }}
+{{ include "roster.certificates" (dict "root" $ "name" (include "roster.httpsSecret" .) "issuer" "Roster HTTP" "hosts" $names "addresses" (list "127.0.0.1")) }}
 ---
 {{- end }}
 {{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.existingSecret) }}

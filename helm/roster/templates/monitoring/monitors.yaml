@@ -13,6 +13,16 @@ spec:
   endpoints:
     - port: http
       path: /actuator/prometheus
+      {{- if include "roster.https" $ }}
+      scheme: https
+      tlsConfig:
+        # Prometheus calls each pod by its address.
+        serverName: {{ include "roster.httpsHost" (list $ .) }}
+        ca:
+          secret:
+            name: {{ include "roster.httpsSecret" $ }}
+            key: ca.crt
+      {{- end }}
       interval: 15s
       authorization:
         type: Bearer

@@ -1,5 +1,7 @@
 {{/* A pod of "helm test", of (dict "root" $ "name" "test-locks" "image" "…" "environment" "- name: …" "script" "…"). */}}
 {{- define "roster.test" -}}
+{{- $https := include "roster.https" .root -}}
+{{- $memory := empty $https | ternary "192Mi" "384Mi" -}}
 apiVersion: v1
 kind: Pod
 metadata:
@@ -17,6 +19,19 @@ spec:
   enableServiceLinks: false
   {{- include "roster.pullSecrets" .root | nindent 2 }}
   securityContext: {{- include "roster.podSecurity" . | nindent 4 }}
+  {{- if $https }}
+  # The shell has no TLS, and ZooKeeper's image has no command "roster".
+  initContainers:
+    - name: command
+      image: {{ include "roster.testImage" .root | quote }}
+      imagePullPolicy: {{ .root.Values.imagePullPolicy }}
+      command: [cp, /usr/local/bin/roster, /usr/local/share/roster/roster-command.jar, /programs]
+      securityContext: {{- include "roster.containerSecurity" . | nindent 8 }}
+      resources: {{- include "roster.testResources" $memory | nindent 8 }}
+      volumeMounts:
+        - name: programs
+          mountPath: /programs
+  {{- end }}
   containers:
     - name: test
       image: {{ .image | quote }}
@@ -32,12 +47,7 @@ spec:
         - -c
         - | {{- .script | nindent 10 }}
       securityContext: {{- include "roster.containerSecurity" . | nindent 8 }}
-      resources:
-        requests:
-          cpu: 50m
-          memory: 192Mi
-        limits:
-          memory: 192Mi
+      resources: {{- include "roster.testResources" $memory | nindent 8 }}
       volumeMounts:
         - name: tmp
           mountPath: /tmp
@@ -46,16 +56,46 @@ spec:
         {{- if include "roster.tlsClients" .root }}
         {{- include "roster.tlsMount" .root | nindent 8 }}
         {{- end }}
+        {{- if $https }}
+        - name: programs
+          mountPath: /usr/local/bin
+        {{- include "roster.httpsMounts" .root | nindent 8 }}
+        {{- end }}
   volumes:
     - name: tmp
       emptyDir: {}
     {{- if include "roster.tlsClients" .root }}
     {{- include "roster.tlsVolume" (list .root "ca.crt") | nindent 4 }}
     {{- end }}
+    {{- if $https }}
+    - name: programs
+      emptyDir: {}
+    {{- include "roster.httpsVolumes" (list .root "caller") | nindent 4 }}
+    {{- end }}
 {{- end }}
 
-{{/* The shell's own way to ask an HTTP server: the images need neither curl nor wget. */}}
+{{- define "roster.testImage" -}}
+{{ .Values.registryServer.image.repository }}:{{ .Values.registryServer.image.tag | default .Chart.AppVersion }}
+{{- end }}
+
+{{/* Of the memory, such as "192Mi". */}}
+{{- define "roster.testResources" -}}
+requests:
+  cpu: 50m
+  memory: {{ . }}
+limits:
+  memory: {{ . }}
+{{- end }}
+
+{{/* The shell's own way to ask an HTTP server, and the command for HTTPS: the images need neither curl nor wget. */}}
 {{- define "roster.http" -}}
+{{- if include "roster.https" . -}}
+# ask ARGUMENTS: runs the command "roster". Sets $answer and $last, what was asked.
+ask() {
+  last="roster $*"
+  answer=$(ROSTER_KEY=$API_KEY roster "$@")
+}
+{{- else -}}
 # http METHOD HOST PORT PATH [JSON]: sets $status, $answer and $last, what was asked.
 http() {
   local body=${5:-} reply
@@ -69,6 +109,7 @@ http() {
   answer=${reply#*$'\n\n'}
   last="$1 $4: $status"
 }
+{{- end }}
 fail() {
   echo "$1"
   echo "$last"

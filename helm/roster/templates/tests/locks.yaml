@@ -1,6 +1,12 @@
 {{- define "roster.testLocks" -}}
 {{ include "roster.http" $ }}
 # A lease from its grant to its end, asked of whichever replica the Service names.
+{{- if include "roster.https" $ }}
+ask lock --owner "helm test" --wait 30s helm-test -- printenv ROSTER_FENCING_TOKEN || fail "the lock was not granted"
+[[ $answer =~ ^[0-9]+$ ]] || fail "the lease has no fencing token"
+# The wait is shorter than the time to live of the first lease.
+ask lock --owner "helm test" --wait 10s helm-test -- true || fail "the lease was not released"
+{{- else }}
 host={{ include "roster.name" (list $ "lock-service") }}
 lease=$(cat /proc/sys/kernel/random/uuid)
 path=/api/v1/locks/helm-test/leases/$lease
@@ -19,6 +25,6 @@ for i in {1..20}; do
 done
 fail "the lease is not gone"
 {{- end }}
-{{- $image := printf "%s:%s" .Values.registryServer.image.repository (.Values.registryServer.image.tag | default .Chart.AppVersion) }}
+{{- end }}
 {{- $environment := include "roster.secretVariable" (list "API_KEY" (include "roster.accessSecret" $) "client") }}
-{{- include "roster.test" (dict "root" $ "name" "test-locks" "image" $image "environment" $environment "script" (include "roster.testLocks" $)) }}
+{{- include "roster.test" (dict "root" $ "name" "test-locks" "image" (include "roster.testImage" $) "environment" $environment "script" (include "roster.testLocks" $)) }}

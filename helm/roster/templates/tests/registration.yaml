@@ -2,8 +2,15 @@
 {{ include "roster.http" $ }}
 # A program that knows ZooKeeper alone registers an instance, with the applications' user; the registry finds it, and
 # loses it when the program's session is closed.
-host={{ include "roster.name" (list $ "registry-server") }}
 service=helm-test-$RANDOM
+instances() {
+{{- if include "roster.https" $ }}
+  ask --json services $service && answer=${answer//[[:space:]]/}
+{{- else }}
+  http GET {{ include "roster.name" (list $ "registry-server") }} 8760 /api/v1/services/$service
+  [[ $status == 200 ]]
+{{- end }}
+}
 mkfifo /tmp/commands
 zkCli.sh -server "$CONNECT_STRING" </tmp/commands >/tmp/zkCli.log 2>&1 &
 client=$!
@@ -19,8 +26,7 @@ echo "create -e -s /servers/$service 10.0.0.1:9001 $acl" >&4
 found=
 echo "waiting for $service"
 for i in {1..60}; do
-  http GET $host 8760 /api/v1/services/$service
-  [[ $status == 200 ]] || fail "the registry did not answer"
+  instances || fail "the registry did not answer"
   [[ $answer == *"\"$service"[0-9]*'"10.0.0.1"'* ]] && found=yes && break
   sleep 0.5
 done
@@ -31,7 +37,7 @@ wait $client
 echo "found; waiting for its end"
 # The only instance of a service is listed for another 30 s, lest its sudden end be a mistake.
 for i in {1..100}; do
-  http GET $host 8760 /api/v1/services/$service
+  instances
   [[ $answer == *'"instances":[]'* ]] && exit 0
   sleep 1
 done

@@ -49,6 +49,12 @@ class ChartTests {
 			"registry.test", "lockService.ingress.host", "locks.test", "lockService.ingress.tlsSecret", "locks-tls",
 			"access.jwt.issuerUri", "https://issuer.test", "access.jwt.audiences[0]", "roster");
 
+	static final Map<String, ?> ENCRYPTED = and(EVERYTHING,
+			Map.of("ensembleTls.mode", "required", "httpTls.enabled", true));
+
+	static final Map<String, ?> OWN_HTTPS_CERTIFICATES = Map.of("httpTls.enabled", true, "httpTls.existingSecret",
+			"certificates");
+
 	private static final Map<String, ?> SIGN_IN = Map.of("access.signIn.issuerUri", "https://login.test",
 			"access.signIn.secret", "login", "access.jwt.rolesClaim", "groups", "access.jwt.groups.operator[0]",
 			"platform team");
@@ -61,7 +67,8 @@ class ChartTests {
 			Map.of("ensembleTls.mode", "required", "zookeeper.observers", 2),
 			Map.of("ensembleTls.mode", "required", "ensembleTls.existingSecret", "certificates",
 					"externalEnsemble.connectString", "zk1:2181"),
-			EVERYTHING, and(EVERYTHING, Map.of("externalEnsemble.connectString", "zk1:2181/chroot")),
+			ENCRYPTED, OWN_HTTPS_CERTIFICATES, EVERYTHING,
+			and(EVERYTHING, Map.of("externalEnsemble.connectString", "zk1:2181/chroot")),
 			and(EVERYTHING, Map.of("zookeeper.observers", 2)),
 			Map.of("ensembleAccess.enabled", false, "networkPolicy.enabled", false, "demos.enabled", true),
 			Map.of("access.existingSecret", "keys", "ensembleAccess.existingSecret", "users", "access.apiKeys[0].role",
@@ -169,6 +176,8 @@ class ChartTests {
 			assertThat(manifests.names("ServiceAccount")).contains(text(pod, "spec", "serviceAccountName"));
 			assertThat(at(pod, "spec", "securityContext", "runAsNonRoot")).isEqualTo(true);
 			Object security = at(pod, "spec", "containers", 0, "securityContext");
+			assertThat(at(pod, "spec", "initContainers", 0, "securityContext"))
+				.isEqualTo((at(pod, "spec", "initContainers") != null) ? security : null);
 			assertThat(at(security, "readOnlyRootFilesystem")).isEqualTo(true);
 			assertThat(at(security, "allowPrivilegeEscalation")).isEqualTo(false);
 			assertThat(at(security, "capabilities", "drop")).isEqualTo(List.of("ALL"));
@@ -330,7 +339,7 @@ class ChartTests {
 			"ensembleAccess.enabled, maybe", "ensembleAccess.password, secret", "demos.enabled, 1",
 			"demos.bikesvc.ingress.host, a", "lockService.ingress.host, 'not a host'",
 			"lockService.ingress.hosts[0], a", "networkPolicy.clientNamespaces.team, a", "monitoring.dashboards, true",
-			"monitoring.labels.a, 1" })
+			"monitoring.labels.a, 1", "httpTls.enabled, maybe", "httpTls.mode, required" })
 	void aWrongValueIsRefused(String key, String value) {
 		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", Map.of(key, value)))
 			.hasMessageContaining("values don't meet the specifications of the schema")

@@ -1,0 +1,113 @@
+package io.roster.acceptance.chart;
+
+import java.io.ByteArrayInputStream;
+import java.security.GeneralSecurityException;
+import java.security.SignatureException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.roster.acceptance.chart.Manifests.at;
+import static io.roster.acceptance.chart.Manifests.environment;
+import static io.roster.acceptance.chart.Manifests.list;
+import static io.roster.acceptance.chart.Manifests.map;
+import static io.roster.acceptance.chart.Manifests.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** With {@code httpTls.enabled}, both services and all their callers use HTTPS. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
+class HttpsTests {
+
+	private static final String SECRET = "roster-http-tls";
+
+	private final Manifests manifests = Manifests.rendered("roster", "1.33", ChartTests.ENCRYPTED);
+
+	@ParameterizedTest
+	@ValueSource(strings = { "registry-server", "lock-service" })
+	void aServiceIsProbedAndScrapedByHttps(String name) {
+		assertThat(environment(pod(name))).containsEntry("SERVER_SSL_BUNDLE", "http");
+		assertThat(Stream.of("startupProbe", "livenessProbe", "readinessProbe"))
+			.map((probe) -> text(pod(name), "spec", "containers", 0, probe, "httpGet", "scheme"))
+			.containsOnly("HTTPS");
+		Object endpoint = at(this.manifests.object("ServiceMonitor", name), "spec", "endpoints", 0);
+		assertThat(text(endpoint, "scheme")).isEqualTo("https");
+		assertThat(text(endpoint, "tlsConfig", "serverName")).isEqualTo(name + ".team");
+		assertThat(map(endpoint, "tlsConfig", "ca", "secret")).isEqualTo(Map.of("name", SECRET, "key", "ca.crt"));
+	}
+
+	@Test
+	void noPodSendsAKeyAsPlainText() {
+		assertThat(environment(pod("registry-server")))
+			.containsEntry("ROSTER_CONSOLE_LOCKSERVICE", "https://lock-service.team:8770")
+			.containsEntry("ROSTER_CONSOLE_LOCKSERVICESSLBUNDLE", "http");
+		assertThat(environment(pod("demo-bikesvc")))
+			.containsEntry("ROSTER_LOCKS_CLIENT_URLS", "https://lock-service.team:8770")
+			.containsEntry("ROSTER_LOCKS_CLIENT_SSL_BUNDLE", "http");
+		assertThat(Stream.concat(this.manifests.pods(), this.manifests.all("ConfigMap")).map(Object::toString))
+			.noneMatch((object) -> object.contains("http://") || object.contains("Authorization:"));
+	}
+
+	@Test
+	void onlyTheServicesGetThePrivateKey() {
+		assertThat(this.manifests.pods())
+			.filteredOn((pod) -> list(pod, "spec", "volumes").stream()
+				.anyMatch((volume) -> SECRET.equals(at(volume, "secret", "secretName"))
+						&& text(volume, "secret", "items").contains("tls.key")))
+			.extracting((pod) -> text(pod, "metadata", "labels", "app.kubernetes.io/name"))
+			.containsExactlyInAnyOrder("registry-server", "lock-service");
+	}
+
+	@Test
+	void theCertificateNamesBothServicesAndIsNotThatOfAMember() throws GeneralSecurityException {
+		X509Certificate certificate = certificate(SECRET, "tls.crt");
+		assertThat(names(certificate)).contains("registry-server", "registry-server.team", "lock-service.team",
+				"lock-service.team.svc.cluster.local", "localhost", "127.0.0.1");
+		certificate.verify(certificate(SECRET, "ca.crt").getPublicKey());
+		X509Certificate ofMembers = certificate("roster-zookeeper-tls", "ca.crt");
+		assertThatExceptionOfType(SignatureException.class)
+			.isThrownBy(() -> certificate.verify(ofMembers.getPublicKey()));
+		assertThat(names(certificate("roster-zookeeper-tls", "tls.crt"))).contains("zookeeper",
+				"*.zookeeper-headless.team.svc.cluster.local", "*.observer.team.svc.cluster.local");
+	}
+
+	@Test
+	void aCertificateThatIsThereIsKept() {
+		Manifests upgraded = Manifests.rendered("roster", "1.33",
+				Map.of("httpTls.enabled", true, "global." + SECRET + ".data.known", "b2xk"));
+		assertThat(map(upgraded.object("Secret", SECRET), "data")).isEqualTo(Map.of("known", "b2xk"));
+	}
+
+	@Test
+	void anOwnSecretReplacesThatOfTheChart() {
+		Manifests own = Manifests.rendered("roster", "1.33", ChartTests.OWN_HTTPS_CERTIFICATES);
+		assertThat(own.all().map(Object::toString)).noneMatch((object) -> object.contains(SECRET));
+		assertThat(text(own.object("Deployment", "lock-service"), "spec", "template", "spec", "volumes"))
+			.contains("secretName=certificates");
+	}
+
+	private Map<String, Object> pod(String deployment) {
+		return map(this.manifests.object("Deployment", deployment), "spec", "template");
+	}
+
+	private X509Certificate certificate(String secret, String key) throws CertificateException {
+		byte[] pem = Base64.getDecoder().decode(text(this.manifests.object("Secret", secret), "data", key));
+		return (X509Certificate) CertificateFactory.getInstance("X.509")
+			.generateCertificate(new ByteArrayInputStream(pem));
+	}
+
+	private static List<String> names(X509Certificate certificate) throws CertificateException {
+		return certificate.getSubjectAlternativeNames().stream().map((name) -> name.get(1).toString()).toList();
+	}
+
+}
