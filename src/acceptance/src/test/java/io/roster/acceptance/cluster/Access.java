@@ -69,6 +69,11 @@ final class Access {
 				: decoded(this.logins, "client-username") + ":" + decoded(this.logins, "client-password");
 	}
 
+	/** A part of the ZooKeeper users, by its key in the Secret. */
+	String login(String key) {
+		return decoded(this.logins, key);
+	}
+
 	private static String decoded(Map<String, String> data, String key) {
 		return new String(Base64.getDecoder().decode(data.getOrDefault(key, "")), StandardCharsets.UTF_8);
 	}
