@@ -24,6 +24,8 @@ final class SharedJvm {
 
 	private static final String UNUSED_CONTAINERS_PROPERTY = "znode.container.maxNeverUsedIntervalMs";
 
+	private static final String QUOTA_PROPERTY = "zookeeper.enforceQuota";
+
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
 
 	private static boolean prepared;
@@ -55,6 +57,10 @@ final class SharedJvm {
 		// ZooKeeper 3.10 deletes containers that never had a child, which 3.9 has kept.
 		if (System.getProperty(UNUSED_CONTAINERS_PROPERTY) == null) {
 			System.setProperty(UNUSED_CONTAINERS_PROPERTY, "0");
+		}
+		// By default, ZooKeeper accepts a write that exceeds a hard limit.
+		if (System.getProperty(QUOTA_PROPERTY) == null) {
+			System.setProperty(QUOTA_PROPERTY, "true");
 		}
 	}
 

@@ -15,9 +15,12 @@ import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
+import org.apache.zookeeper.KeeperException.QuotaExceededException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 import org.awaitility.Awaitility;
@@ -107,6 +110,23 @@ class MemberProcessTests {
 		try (ZooKeeper client = Clients.connect(config.client().toString())) {
 			assertThatExceptionOfType(ConnectionLossException.class).isThrownBy(() -> client.getChildren("/", false));
 		}
+	}
+
+	@Test
+	void aQuotaRefusesWritesBelowItsPathAndNoOthers() throws Exception {
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		launch(config);
+		String address = config.client().toString();
+		Clients.write(address, "/red", new byte[0]);
+		try (ZooKeeper client = Clients.connect(address)) {
+			StatsTrack quota = new StatsTrack();
+			quota.setCountHardLimit(2);
+			SetQuotaCommand.createQuota(client, "/red", quota);
+		}
+		Clients.write(address, "/red/first", new byte[0]);
+		assertThatExceptionOfType(QuotaExceededException.class)
+			.isThrownBy(() -> Clients.write(address, "/red/second", new byte[0]));
+		Clients.write(address, "/blue", new byte[0]);
 	}
 
 	@Test
