@@ -16,7 +16,6 @@ import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,11 +74,19 @@ final class EnsembleReader {
 			if (!read.isDone() || acl.stream().map(ACL::getId).anyMatch(EnsembleReader::isMasked)) {
 				return CompletableFuture.completedFuture(new Found(read, null, List.of()));
 			}
-			Stat stat = Objects.requireNonNull(read.node().stat());
-			StoredZnode znode = StoredZnode.of(path, read.node().data(), acl, stat);
-			return (stat.getNumChildren() == 0) ? CompletableFuture.completedFuture(new Found(read, znode, List.of()))
-					: this.znodes.list(path).thenApply((below) -> new Found(below, znode, below.nodes()));
+			return (Objects.requireNonNull(read.node().stat()).getNumChildren() == 0)
+					? CompletableFuture.completedFuture(Found.of(read, acl, List.of())) : readParent(path, acl);
 		});
+	}
+
+	/**
+	 * Reads the znode again after its list. Its stat must count all listed znodes, or
+	 * ZooKeeper would give their sequence numbers again after a restore.
+	 */
+	private CompletableFuture<Found> readParent(String path, List<ACL> acl) {
+		return this.znodes.list(path)
+			.thenCombine(this.znodes.read(path), (below, read) -> (below.isDone() && read.isDone())
+					? Found.of(read, acl, below.nodes()) : new Found(below.isDone() ? read : below, null, List.of()));
 	}
 
 	private static boolean isMasked(Id user) {
@@ -95,12 +102,12 @@ final class EnsembleReader {
 			return;
 		}
 		StoredZnode znode = found.znode();
-		if (znode == null || !found.reply().isDone()) {
+		if (znode == null) {
 			this.hidden++;
 		}
 		else if (znode.stays()) {
 			this.target.write(znode);
-			this.largest = Math.max(this.largest, (znode.data() != null) ? znode.data().length : 0);
+			this.largest = Math.max(this.largest, znode.size());
 			found.below().forEach((node) -> this.unread.add(node.path()));
 		}
 	}
@@ -113,6 +120,13 @@ final class EnsembleReader {
 	 * @param below what is directly below it
 	 */
 	private record Found(Reply reply, @Nullable StoredZnode znode, List<Node> below) {
+
+		static Found of(Reply read, List<ACL> acl, List<Node> below) {
+			Node node = read.node();
+			return new Found(read, StoredZnode.of(node.path(), node.data(), acl, Objects.requireNonNull(node.stat())),
+					below);
+		}
+
 	}
 
 }

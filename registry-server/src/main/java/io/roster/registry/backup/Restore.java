@@ -151,7 +151,7 @@ final class Restore {
 			if (failures.isEmpty() && this.scope.includes(znode)) {
 				learnNumber(znode.path());
 				writes.add(new Write(znode, restore(znode, isDryRun)));
-				this.largest = Math.max(this.largest, bytes(znode.data()).length);
+				this.largest = Math.max(this.largest, znode.size());
 				if (writes.size() >= Answers.together(this.largest)) {
 					takeAll(writes, failures);
 				}
@@ -223,10 +223,10 @@ final class Restore {
 	 */
 	private CompletableFuture<Action> restore(StoredZnode znode, boolean isDryRun) {
 		String path = znode.path();
-		byte[] data = bytes(znode.data());
+		byte[] data = znode.data();
 		return this.znodes.read(path).thenCompose((reply) -> {
 			Node now = reply.isDone() ? reply.node() : null;
-			if (now != null && (this.scope.keepsData(path) || Arrays.equals(bytes(now.data()), data))) {
+			if (now != null && (this.scope.keepsData(path) || Arrays.equals(now.data(), data))) {
 				return CompletableFuture.completedFuture(Action.NONE);
 			}
 			if (reply.outcome() == Outcome.REFUSED) {
@@ -258,10 +258,6 @@ final class Restore {
 			return this.znodes.access().acl(ZnodeGrant.READABLE);
 		}
 		return this.scope.isShared(znode.path()) ? this.znodes.access().acl(ZnodeGrant.SHARED) : znode.acl();
-	}
-
-	private static byte[] bytes(byte @Nullable [] data) {
-		return Objects.requireNonNullElseGet(data, () -> new byte[0]);
 	}
 
 	/**

@@ -36,6 +36,11 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 		return (int) ((stat.getCversion() + (long) stat.getNumChildren()) / 2);
 	}
 
+	/** The bytes of its data. */
+	int size() {
+		return (this.data != null) ? this.data.length : 0;
+	}
+
 	/** Whether it ends neither with a session nor after a time. */
 	boolean stays() {
 		return this.stat.getEphemeralOwner() == 0 || this.stat.getEphemeralOwner() == CONTAINER;

@@ -1,0 +1,71 @@
+package io.roster.acceptance;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The command {@code roster} on the machine of an operator.
+ */
+public final class InstalledCommand {
+
+	private static final Duration BOUND = Duration.ofMinutes(5);
+
+	private final Path program;
+
+	private final URI server;
+
+	/**
+	 * Installs the command.
+	 * @param folder where it gets a folder of its own
+	 * @param server what it calls
+	 * @throws IOException if the command has not been built
+	 */
+	public InstalledCommand(Path folder, URI server) throws IOException {
+		this.program = CommandIT.installIn(Files.createTempDirectory(folder, "command"));
+		this.server = server;
+	}
+
+	/** Runs the command, which must succeed, and returns its output. */
+	public String output(String... arguments) throws IOException, InterruptedException {
+		Answer answer = run(arguments);
+		assertThat(answer.code()).as(answer.output()).isZero();
+		return answer.output();
+	}
+
+	/** Runs the command, and waits for its end. */
+	public Answer run(String... arguments) throws IOException, InterruptedException {
+		List<String> command = new ArrayList<>(List.of(this.program.toString()));
+		command.addAll(List.of(arguments));
+		Path output = this.program.resolveSibling("output");
+		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+		builder.environment().put("ROSTER_URL", this.server.toString());
+		Process process = builder.start();
+		try {
+			process.getOutputStream().close();
+			assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).as("the end of %s", command).isTrue();
+			return new Answer(process.exitValue(), Files.readString(output));
+		}
+		finally {
+			process.destroyForcibly();
+		}
+	}
+
+	/**
+	 * How a run has ended.
+	 *
+	 * @param code the exit code
+	 * @param output the standard output and the errors
+	 */
+	public record Answer(int code, String output) {
+	}
+
+}
