@@ -37,13 +37,14 @@ class CommandIT {
 	private Path program;
 
 	@BeforeAll
-	void install(@TempDir Path temporary) throws IOException {
+	void install(@TempDir Path temporary) throws IOException, InterruptedException {
 		this.folder = temporary;
 		this.program = installIn(temporary);
 		this.server = RunningApplication
 			.launch("src/server", FreePorts.next(), this.folder, "roster.embedded.client-port=" + FreePorts.next(),
 					"roster.embedded.data-dir=" + this.folder.resolve("data"))
 			.awaitReady();
+		assertThat(roster("--prepare")).isEqualTo(new Answer(0, "", ""));
 	}
 
 	/** Gives the path of the command. */
@@ -208,6 +209,18 @@ class CommandIT {
 	}
 
 	@Test
+	void theClassesOfALockComeFromTheArchive() throws Exception {
+		Path loaded = this.folder.resolve("loaded");
+		Path logging = Files.writeString(this.folder.resolve("logging"),
+				"#!/bin/sh\n_JAVA_OPTIONS=-Xlog:class+load:file=" + loaded + " exec " + this.program + " \"$@\"\n");
+		assertThat(logging.toFile().setExecutable(true)).isTrue();
+		assertThat(run(logging, "lock", "archived", "--", "true").code()).isZero();
+		assertThat(loaded).content()
+			.contains("io.roster.locks.client.HeldLock source: shared objects file",
+					"io.roster.command.GuardedProcess source: shared objects file");
+	}
+
+	@Test
 	void aWrongCallSaysTheRightOne() throws Exception {
 		assertThat(roster("servces")).satisfies((wrong) -> {
 			assertThat(wrong.code()).isEqualTo(64);
@@ -253,6 +266,7 @@ class CommandIT {
 		ProcessBuilder builder = new ProcessBuilder(command);
 		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
 		builder.environment().put("ROSTER_URL", this.server.uri("").toString());
+		builder.environment().put("ROSTER_CACHE", this.folder.resolve("cache").toString());
 		// As in cron.
 		builder.environment().put("LC_ALL", "C");
 		return builder.redirectError(this.folder.resolve("errors").toFile()).start();

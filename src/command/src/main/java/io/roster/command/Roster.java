@@ -71,9 +71,6 @@ public final class Roster {
 	 * @param args the arguments; the first one that is no option is the subcommand
 	 */
 	public static void main(String[] args) {
-		// The command says itself what people need to know.
-		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-		System.setProperty("slf4j.internal.verbosity", "WARN");
 		System.exit(run(args));
 	}
 
@@ -86,7 +83,13 @@ public final class Roster {
 		return COMMANDS.containsKey(word);
 	}
 
-	private static int run(String[] args) {
+	/** Runs a command, and returns its exit code. */
+	static int run(String... args) {
+		// The command says itself what people need to know.
+		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+		System.setProperty("slf4j.internal.verbosity", "WARN");
+		// No option has such a type, and picocli would load all of them.
+		System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
 		Roster roster = new Roster();
 		// The others are read only for the help and for suggestions.
 		CommandLine line = Stream.of(args)

@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Terminal {
 
-	private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
-
-	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
-
 	final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
 
 	final PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
@@ -106,12 +102,13 @@ final class Terminal {
 
 	/** When something was: of today, the time is enough. */
 	static String time(@Nullable String instant) {
-		if (instant == null) {
-			return "";
-		}
-		var at = Instant.parse(instant).atZone(ZoneId.systemDefault());
+		return (instant != null) ? time(Instant.parse(instant)) : "";
+	}
+
+	static String time(Instant instant) {
+		var at = instant.atZone(ZoneId.systemDefault());
 		boolean isToday = at.toLocalDate().equals(Instant.now().atZone(ZoneId.systemDefault()).toLocalDate());
-		return (isToday ? TIME : DAY).format(at);
+		return DateTimeFormatter.ofPattern(isToday ? "HH:mm:ss" : "yyyy-MM-dd HH:mm", Locale.ROOT).format(at);
 	}
 
 	/** A length of time in its two largest units, such as {@code 2h 5m}. */

@@ -1,0 +1,57 @@
+package io.roster.command;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+/**
+ * Runs the commands that scripts use most, so that {@code roster --prepare} can archive
+ * their classes. No server of Roster runs during an installation, so this process answers
+ * its own calls.
+ */
+final class TrainingRun {
+
+	private static final String LOOPBACK = "127.0.0.1";
+
+	/** Has the fields of all answers that the commands read. */
+	private static final String ANSWER = """
+			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],
+			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
+			"locks":[{"name":"training","holders":1,"waiters":0}],
+			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";
+
+	private TrainingRun() {
+	}
+
+	/**
+	 * Runs the commands, and ends the process with 0 if all of them have succeeded.
+	 * @param args none
+	 * @throws IOException if no port is free
+	 */
+	public static void main(String[] args) throws IOException {
+		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(LOOPBACK), 0), 0);
+		server.createContext("/", TrainingRun::answer);
+		server.start();
+		String url = "http://" + LOOPBACK + ":" + server.getAddress().getPort();
+		System.exit(Roster.run("status", "--url", url) | Roster.run("services", "--url", url, "--json")
+				| Roster.run("locks", "--url", url)
+				| Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true"));
+	}
+
+	private static void answer(HttpExchange exchange) throws IOException {
+		try (exchange) {
+			exchange.getRequestBody().readAllBytes();
+			byte[] body = ANSWER.getBytes(StandardCharsets.UTF_8);
+			// The servers answer in chunks, and with a length.
+			exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK,
+					exchange.getRequestMethod().equals("GET") ? 0 : body.length);
+			exchange.getResponseBody().write(body);
+		}
+	}
+
+}
