@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -173,6 +174,11 @@ final class Api {
 				String text = (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
 				return new Answer(URI.create(connection.getURL().toString()), status, text, connection.getDate());
 			}
+		}
+
+		/** By the clock of the server, if it has said so. */
+		Instant now() {
+			return (this.date != 0) ? Instant.ofEpochMilli(this.date) : Instant.now();
 		}
 
 		/**

@@ -63,8 +63,9 @@ final class LocksCommand implements Callable<Integer> {
 		lock.getArray(field)
 			.stream()
 			.map(JsonObject.class::cast)
-			.forEach((one) -> rows.add(List.of(word, one.getString("owner", "?"), span(one, "sinceMs"),
-					one.getString("lease", one.getString("node", "")))));
+			.forEach((one) -> rows
+				.add(List.of(word + (one.isString("revoked") ? ", revoked" : ""), one.getString("owner", "?"),
+						span(one, "sinceMs"), one.getString("lease", one.getString("node", "")))));
 	}
 
 	private static String span(JsonObject from, String field) {

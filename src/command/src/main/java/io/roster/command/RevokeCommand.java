@@ -1,8 +1,10 @@
 package io.roster.command;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import org.jspecify.annotations.Nullable;
@@ -55,25 +57,36 @@ final class RevokeCommand implements Callable<Integer> {
 			this.roster.terminal.printJson(answer);
 		}
 		else {
-			String state = answer.getString("state", "");
-			this.roster.terminal.print(state.equals("GONE") ? "It had already ended."
-					: "%s: %s".formatted(place.getString("owner", "The holder"), state));
+			this.roster.terminal.print(Terminal.shown(text(place, answer.getString("state", ""))));
 		}
 		return 0;
 	}
 
+	private String text(JsonObject place, String state) {
+		if (state.equals("GONE")) {
+			return "It had already ended.";
+		}
+		String text = place.getString("owner", "The lease") + ": " + state;
+		if (this.force) {
+			return text;
+		}
+		String rest = place.has("expiresInMs") ? Terminal.span(Duration.ofMillis(place.getLong("expiresInMs")))
+				: "its TTL";
+		return text + ". The lease stays until its owner releases it, at most for " + rest + ". --force ends it now.";
+	}
+
 	/** Who is meant: the only holder, if no lease is named. */
 	private JsonObject place(Api api) {
-		if (this.lease != null) {
-			JsonObject named = new JsonObject();
-			named.put("lease", this.lease);
-			return named;
+		JsonObject queue = api.get(Api.path("/lock-service/locks/%s", this.lock));
+		List<JsonObject> holders = queue.getArray("holders").stream().map(JsonObject.class::cast).toList();
+		String named = this.lease;
+		if (named != null) {
+			// The answer has only the front of a long queue.
+			return Stream.concat(holders.stream(), queue.getArray("waiters").stream().map(JsonObject.class::cast))
+				.filter((one) -> named.equals(one.getString("lease")))
+				.findFirst()
+				.orElseGet(() -> JsonObject.builder().value("lease", named).done());
 		}
-		List<JsonObject> holders = api.get(Api.path("/lock-service/locks/%s", this.lock))
-			.getArray("holders")
-			.stream()
-			.map(JsonObject.class::cast)
-			.toList();
 		if (holders.size() != 1) {
 			throw new Failure(Failure.REFUSED,
 					holders.isEmpty() ? "nobody holds " + this.lock

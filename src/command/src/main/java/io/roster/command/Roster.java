@@ -35,6 +35,7 @@ public final class Roster {
 
 	static {
 		COMMANDS.put("status", StatusCommand::new);
+		COMMANDS.put("events", EventsCommand::new);
 		COMMANDS.put("services", ServicesCommand::new);
 		COMMANDS.put("drain", DrainCommand::new);
 		COMMANDS.put("undrain", UndrainCommand::new);

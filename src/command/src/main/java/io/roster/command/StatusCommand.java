@@ -1,9 +1,15 @@
 package io.roster.command;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonArray;
@@ -24,7 +30,10 @@ final class StatusCommand implements Callable<Integer> {
 
 	private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
-	/** So many services are asked for the reason. */
+	/**
+	 * So many services are asked for the reason, and so many findings of a kind are
+	 * named.
+	 */
 	private static final int MOST = 5;
 
 	private final Roster roster;
@@ -40,8 +49,11 @@ final class StatusCommand implements Callable<Integer> {
 		Api api = this.roster.server.api();
 		JsonObject ensemble;
 		JsonObject services;
+		Instant now;
 		try {
-			services = api.get("/services");
+			Api.Answer answer = api.call("GET", "/services", null, Map.of());
+			services = answer.require();
+			now = answer.now();
 			ensemble = api.get("/ensemble");
 		}
 		catch (Failure ex) {
@@ -51,7 +63,9 @@ final class StatusCommand implements Callable<Integer> {
 		List<List<String>> lines = new ArrayList<>();
 		lines.add(List.of("ZooKeeper", ofEnsemble(ensemble, services)));
 		lines.add(List.of("Services", ofServices(api, services.getArray("services"))));
+		findLosses(api, services.getArray("services"), now);
 		lines.add(List.of("Locks", ofLocks(api)));
+		this.findings.sort(Comparator.comparingInt(Finding::level).reversed());
 		if (this.roster.json) {
 			printJson(lines);
 		}
@@ -153,13 +167,44 @@ final class StatusCommand implements Callable<Integer> {
 		}
 	}
 
+	private void findLosses(Api api, JsonArray services, Instant now) {
+		Losses losses;
+		try {
+			losses = new Losses(InstanceEvent.read(api, now.minus(Losses.RECENT)));
+		}
+		catch (Failure ex) {
+			// A server that has just started is well, and does not have the history yet.
+			this.roster.terminal.err.println("roster: lost instances are not shown: " + ex.getMessage());
+			return;
+		}
+		Set<String> present = new HashSet<>();
+		for (Object each : services) {
+			JsonObject service = (JsonObject) each;
+			if (service.getInt("instances", -1) != 0) {
+				present.add(service.getString("name"));
+			}
+		}
+		foundSome(CRITICAL, losses.ofServices(present), "services have lost all instances. See: roster events");
+		foundSome(WARNING, losses.ofInstances(now), "instances come and go. See: roster events");
+	}
+
+	private void foundSome(int level, List<String> texts, String more) {
+		texts.stream().limit(MOST).forEach((text) -> found(level, text));
+		if (texts.size() > MOST) {
+			found(level, (texts.size() - MOST) + " more " + more);
+		}
+	}
+
 	private String ofLocks(Api api) {
 		JsonObject locks;
+		Set<String> deadlocked = new HashSet<>();
 		try {
 			locks = api.get("/lock-service/locks");
 			for (Object each : api.get("/lock-service/deadlocks").getArray("deadlocks")) {
-				found(CRITICAL, "Deadlock: %s wait for each other.".formatted(String.join(", ",
-						((JsonObject) each).getArray("owners").stream().map(String::valueOf).toList())));
+				List<String> names = texts((JsonObject) each, "locks");
+				deadlocked.addAll(names);
+				found(CRITICAL, "Deadlock: %s wait for each other. The locks: %s."
+					.formatted(String.join(", ", texts((JsonObject) each, "owners")), String.join(", ", names)));
 			}
 		}
 		catch (Failure ex) {
@@ -168,19 +213,35 @@ final class StatusCommand implements Callable<Integer> {
 		}
 		int holders = 0;
 		int waiters = 0;
+		Map<String, List<JsonObject>> waitedFor = new LinkedHashMap<>();
 		for (Object each : locks.getArray("locks")) {
 			JsonObject lock = (JsonObject) each;
 			holders += lock.getInt("holders");
 			waiters += lock.getInt("waiters");
-			Duration waiting = Duration.ofMillis(lock.getLong("waitingMs"));
-			if (waiting.compareTo(LONG_WAIT) >= 0) {
-				found(WARNING, "%s holds the lock %s. Others have waited for it for %s."
-					.formatted(lock.getString("holder", "Somebody"), lock.getString("name"), Terminal.span(waiting)));
+			if (lock.getLong("waitingMs") >= LONG_WAIT.toMillis() && !deadlocked.contains(lock.getString("name"))) {
+				waitedFor.computeIfAbsent(lock.getString("holder", "Somebody"), (holder) -> new ArrayList<>())
+					.add(lock);
 			}
 		}
+		foundSome(WARNING, waitedFor.entrySet().stream().map((one) -> longWait(one.getKey(), one.getValue())).toList(),
+				"owners hold locks that others wait for. See: roster locks");
 		JsonObject all = locks.getObject("all");
 		return "%d held, %d waiting".formatted((all != null) ? all.getInt("holders") : holders,
 				(all != null) ? all.getInt("waiters") : waiters);
+	}
+
+	private static List<String> texts(JsonObject from, String field) {
+		return from.getArray(field).stream().map(String::valueOf).toList();
+	}
+
+	private static String longWait(String holder, List<JsonObject> locks) {
+		String longest = Terminal
+			.span(Duration.ofMillis(locks.stream().mapToLong((lock) -> lock.getLong("waitingMs")).max().orElse(0)));
+		return (locks.size() == 1)
+				? "%s holds the lock %s. Others have waited for it for %s.".formatted(holder,
+						locks.get(0).getString("name"), longest)
+				: "%s holds %d locks that others wait for, the longest for %s.".formatted(holder, locks.size(),
+						longest);
 	}
 
 	private record Finding(int level, String text) {

@@ -1,0 +1,109 @@
+package io.roster.acceptance.console;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.RunningDemo;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An operator on call finds and ends the trouble of a {@link Night} with the command
+ * {@code roster} alone.
+ */
+@Tag("console")
+class NightCommandIT {
+
+	/** Waits for a lock are reported after a minute. */
+	private static final Duration BOUND = Duration.ofMinutes(3);
+
+	private InstalledCommand roster;
+
+	@Test
+	void theTroubleIsFoundAndEnded(@TempDir Path folder) throws Exception {
+		try (RunningDemo demo = RunningDemo.start(folder); Night night = new Night(demo, folder)) {
+			this.roster = new InstalledCommand(folder, demo.uri("registry-server", 0, "/"));
+			night.begin();
+			theStatusFitsTenLinesTheWorstFirst();
+			theEventsTellWhatHappened();
+			thePriceIsPutBack();
+			theDeadlockIsEnded();
+			theLocksPassOn();
+		}
+	}
+
+	private void theStatusFitsTenLinesTheWorstFirst() {
+		eventually(() -> {
+			InstalledCommand.Answer status = this.roster.run("status");
+			assertThat(status.output())
+				.containsSubsequence("! " + Night.LOST + ": 0 up since", "! Deadlock: ann, ben", "orders, stock",
+						"! " + Night.FLAPPING + " 127.0.0.1:9793 comes and goes",
+						"! billing-1 holds " + Night.WAITED_FOR.size() + " locks that others wait for")
+				.doesNotContain(Night.FINISHED);
+			assertThat(status.output().lines()).hasSizeLessThanOrEqualTo(10);
+			assertThat(status.code()).isEqualTo(2);
+		});
+	}
+
+	private void theEventsTellWhatHappened() throws Exception {
+		eventually(() -> assertThat(this.roster.output("events")).contains("ride.price: 2.75 → 27.50, by ben")
+			.containsPattern("ZooKeeper +member \\d leads, before: member \\d")
+			.containsPattern(Night.FLAPPING + " +127.0.0.1:9793 session expired, \\d+ times since")
+			.containsPattern(Night.FINISHED.get(0) + " +127.0.0.1:9810 stopped normally"));
+		assertThat(this.roster.output("events", Night.LOST))
+			.contains("127.0.0.1:9801 session expired", "127.0.0.1:9802 session expired")
+			.doesNotContain(Night.FLAPPING);
+		assertThat(this.roster.output("events", Night.LOST, "--since", "10s")).startsWith("Nothing happened");
+	}
+
+	private void thePriceIsPutBack() throws Exception {
+		assertThat(this.roster.output("config", "revert", "bikesvc", "ride.price", "--why", "a typo"))
+			.startsWith("- ride.price=27.50\n+ ride.price=2.75\n");
+		eventually(() -> assertThat(this.roster.output("events", "bikesvc")).contains("27.50 → 2.75", "(a typo)"));
+	}
+
+	private void theDeadlockIsEnded() throws Exception {
+		String queue = this.roster.output("locks", "stock");
+		Matcher waiter = Pattern.compile("(?m)^waits +ben .* (\\S+)$").matcher(queue);
+		assertThat(waiter.find()).as(queue).isTrue();
+		assertThat(this.roster.output("revoke", "stock", waiter.group(1), "--why", "a deadlock"))
+			.startsWith("ben: REVOKED. The lease stays")
+			.contains("--force");
+		eventually(() -> assertThat(this.roster.output("locks", "stock")).containsPattern("waits, revoked +ben"));
+		assertThat(this.roster.output("revoke", "stock", waiter.group(1), "--why", "a deadlock", "--force"))
+			.isEqualTo("ben: RELEASED\n");
+		eventually(() -> assertThat(this.roster.run("status").output()).contains("Locks").doesNotContain("Deadlock"));
+	}
+
+	private void theLocksPassOn() throws Exception {
+		force("orders", "ben");
+		for (String holder : List.of("billing-1", "billing-2", "billing-3")) {
+			for (String lock : Night.WAITED_FOR) {
+				force(lock, holder);
+			}
+		}
+		eventually(() -> assertThat(this.roster.run("status").output()).contains(" 0 waiting").doesNotContain("holds"));
+	}
+
+	private void force(String lock, String holder) throws Exception {
+		assertThat(this.roster.output("revoke", lock, "--why", "it hangs", "--force")).startsWith(holder + ": ");
+	}
+
+	private static void eventually(ThrowingRunnable assertion) {
+		Awaitility.await()
+			.atMost(BOUND)
+			.pollDelay(Duration.ZERO)
+			.pollInterval(Duration.ofSeconds(1))
+			.untilAsserted(assertion);
+	}
+
+}

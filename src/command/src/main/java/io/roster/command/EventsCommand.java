@@ -1,0 +1,121 @@
+package io.roster.command;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+import com.grack.nanojson.JsonObject;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Tells what happened: to instances, by operators, and in the ensemble.
+ */
+@Command(name = "events",
+		description = "Show what happened: instances that came and went, changes of operators, and elections.",
+		footer = "Equal events are one line, with the time of the last one. --json has each event.")
+final class EventsCommand implements Callable<Integer> {
+
+	private final Roster roster;
+
+	@Parameters(arity = "0..1", paramLabel = "NAME", description = "Only the events of this service or application.")
+	@Nullable String name;
+
+	@Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", converter = DurationConverter.class,
+			description = "How far to look back. 1h by default.")
+	Duration since = Duration.ZERO;
+
+	EventsCommand(Roster roster) {
+		this.roster = roster;
+	}
+
+	@Override
+	public Integer call() {
+		Api api = this.roster.server.api();
+		Api.Answer changes = api.call("GET", "/changes?limit=1000", null, Map.of());
+		Instant begin = changes.now().minus(this.since);
+		List<Event> all = new ArrayList<>();
+		InstanceEvent.read(api, begin)
+			.forEach((event) -> all.add(new Event(event.at(), event.service(), event.address() + " " + event.text())));
+		objects(changes.require(), "changes").map(EventsCommand::change).forEach(all::add);
+		objects(api.get("/ensemble/elections"), "elections").map(EventsCommand::election).forEach(all::add);
+		List<Event> events = all.stream()
+			.filter((event) -> !event.at().isBefore(begin) && (this.name == null || this.name.equals(event.name())))
+			.sorted(Comparator.comparing(Event::at))
+			.toList();
+		if (this.roster.json) {
+			this.roster.terminal.printJson(Map.of("events", events.stream().map(Event::json).toList()));
+		}
+		else if (events.isEmpty()) {
+			this.roster.terminal.print("Nothing happened in the last %s.".formatted(Terminal.span(this.since)));
+		}
+		else {
+			print(events);
+		}
+		return 0;
+	}
+
+	private static Stream<JsonObject> objects(JsonObject answer, String field) {
+		return answer.getArray(field).stream().map(JsonObject.class::cast);
+	}
+
+	private static Event change(JsonObject change) {
+		String detail = change.getString("detail", "");
+		String what = switch (change.getString("area")) {
+			case "CONFIGURATION" -> "%s: %s → %s".formatted(detail, change.getString("before", "(none)"),
+					change.getString("value", "(deleted)"));
+			case "ZNODE" -> change.getString("action").toLowerCase(Locale.ROOT);
+			default -> change.getString("endpoint", change.getString("path")) + " "
+					+ (detail.isEmpty() ? change.getString("action").toLowerCase(Locale.ROOT) : "set to " + detail);
+		};
+		String reason = change.getString("reason");
+		return new Event(Instant.parse(change.getString("at")), change.getString("name", change.getString("path")),
+				what + ", by " + change.getString("by") + ((reason != null) ? " (" + reason + ")" : ""));
+	}
+
+	private static Event election(JsonObject election) {
+		return new Event(Instant.parse(election.getString("at")), "ZooKeeper", "member %d leads, before: member %d"
+			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
+	}
+
+	private void print(List<Event> events) {
+		Map<List<String>, List<Event>> lines = new LinkedHashMap<>();
+		for (Event event : events) {
+			List<String> key = List.of(event.name(), event.text());
+			// The line moves to the end.
+			List<Event> equal = lines.containsKey(key) ? lines.remove(key) : new ArrayList<>();
+			equal.add(event);
+			lines.put(key, equal);
+		}
+		List<List<String>> rows = new ArrayList<>(List.of(List.of("WHEN", "NAME", "WHAT")));
+		for (List<Event> equal : lines.values()) {
+			Event last = equal.get(equal.size() - 1);
+			String times = (equal.size() > 1)
+					? ", %d times since %s".formatted(equal.size(), Terminal.time(equal.get(0).at())) : "";
+			rows.add(List.of(Terminal.time(last.at()), last.name(), last.text() + times));
+		}
+		this.roster.terminal.printTable(rows);
+	}
+
+	private record Event(Instant at, String name, String text) {
+
+		JsonObject json() {
+			return JsonObject.builder()
+				.value("at", this.at.toString())
+				.value("name", this.name)
+				.value("text", this.text)
+				.done();
+		}
+
+	}
+
+}
