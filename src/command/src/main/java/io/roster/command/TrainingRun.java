@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -15,8 +17,6 @@ import com.sun.net.httpserver.HttpServer;
  * its own calls.
  */
 final class TrainingRun {
-
-	private static final String LOOPBACK = "127.0.0.1";
 
 	/** Has the fields of all answers that the commands read. */
 	private static final String ANSWER = """
@@ -32,12 +32,15 @@ final class TrainingRun {
 	 * Runs the commands, and ends the process with 0 if all of them have succeeded.
 	 * @param args none
 	 * @throws IOException if no port is free
+	 * @throws URISyntaxException if the loopback address does not fit into a URL
 	 */
-	public static void main(String[] args) throws IOException {
-		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(LOOPBACK), 0), 0);
+	public static void main(String[] args) throws IOException, URISyntaxException {
+		InetAddress loopback = InetAddress.getLoopbackAddress();
+		HttpServer server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
 		server.createContext("/", TrainingRun::answer);
 		server.start();
-		String url = "http://" + LOOPBACK + ":" + server.getAddress().getPort();
+		String url = new URI("http", null, loopback.getHostAddress(), server.getAddress().getPort(), null, null, null)
+			.toString();
 		System.exit(Roster.run("status", "--url", url) | Roster.run("services", "--url", url, "--json")
 				| Roster.run("locks", "--url", url)
 				| Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true"));
