@@ -41,7 +41,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * A backup while an application writes, restored into another version of ZooKeeper, and
- * compared znode by znode. {@code -Dbackup.znodes=100000} makes the ensemble larger.
+ * compared znode by znode. {@code -Dbackup.znodes=30000} makes the ensemble larger.
  */
 @Tag("faults")
 @TestInstance(Lifecycle.PER_CLASS)
