@@ -35,6 +35,7 @@ public final class Roster {
 
 	static {
 		COMMANDS.put("status", StatusCommand::new);
+		COMMANDS.put("events", EventsCommand::new);
 		COMMANDS.put("services", ServicesCommand::new);
 		COMMANDS.put("drain", DrainCommand::new);
 		COMMANDS.put("undrain", UndrainCommand::new);
@@ -71,9 +72,6 @@ public final class Roster {
 	 * @param args the arguments; the first one that is no option is the subcommand
 	 */
 	public static void main(String[] args) {
-		// The command says itself what people need to know.
-		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-		System.setProperty("slf4j.internal.verbosity", "WARN");
 		System.exit(run(args));
 	}
 
@@ -86,7 +84,13 @@ public final class Roster {
 		return COMMANDS.containsKey(word);
 	}
 
-	private static int run(String[] args) {
+	/** Runs a command, and returns its exit code. */
+	static int run(String... args) {
+		// The command says itself what people need to know.
+		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+		System.setProperty("slf4j.internal.verbosity", "WARN");
+		// No option has such a type, and picocli would load all of them.
+		System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
 		Roster roster = new Roster();
 		// The others are read only for the help and for suggestions.
 		CommandLine line = Stream.of(args)
