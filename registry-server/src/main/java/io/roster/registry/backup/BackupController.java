@@ -1,9 +1,9 @@
 package io.roster.registry.backup;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -96,7 +96,10 @@ class BackupController {
 		}
 		Path backup = Files.createTempFile("roster-restore-", ".snapshot");
 		try {
-			Files.copy(request.getInputStream(), backup, StandardCopyOption.REPLACE_EXISTING);
+			// Only its owner may read this file. Files.copy would replace it.
+			try (OutputStream out = Files.newOutputStream(backup)) {
+				request.getInputStream().transferTo(out);
+			}
 			Znodes znodes = Znodes.of(this.coordination);
 			Restore restore = new Restore(znodes, new RestoreScope(this.roots, path));
 			boolean isOther = restore.isOfAnotherEnsemble(backup) && path == null;

@@ -1,14 +1,25 @@
 package io.roster.acceptance;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import io.roster.acceptance.console.DemoLocks;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +41,8 @@ class CommandIT {
 
 	private static final Duration BOUND = Duration.ofMinutes(1);
 
+	private final int zooKeeperPort = FreePorts.next();
+
 	private Path folder;
 
 	private RunningApplication server;
@@ -41,7 +54,7 @@ class CommandIT {
 		this.folder = temporary;
 		this.program = installIn(temporary);
 		this.server = RunningApplication
-			.launch("src/server", FreePorts.next(), this.folder, "roster.embedded.client-port=" + FreePorts.next(),
+			.launch("src/server", FreePorts.next(), this.folder, "roster.embedded.client-port=" + this.zooKeeperPort,
 					"roster.embedded.data-dir=" + this.folder.resolve("data"))
 			.awaitReady();
 		assertThat(roster("--prepare")).isEqualTo(new Answer(0, "", ""));
@@ -121,6 +134,38 @@ class CommandIT {
 		assertThat(roster("lock", "taken", "--wait", "0s", "--", "true").code()).isZero();
 	}
 
+	@Test
+	void aClientOfZooKeeperIsRemovedByTheNameThatTheQueueShows() throws Exception {
+		try (CuratorFramework client = CuratorFrameworkFactory.newClient("127.0.0.1:" + this.zooKeeperPort,
+				new RetryOneTime(100))) {
+			client.start();
+			String path = client.create()
+				.creatingParentsIfNeeded()
+				.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
+				.forPath("/locks/curator/_c_" + UUID.randomUUID() + "-lock-");
+			String name = path.substring(path.lastIndexOf('/') + 1);
+			await().atMost(BOUND).untilAsserted(() -> assertThat(roster("locks", "curator").output()).contains(name));
+			assertThat(roster("revoke", "curator", name, "--why", "a test", "--force").output()).contains("RELEASED");
+			assertThat(client.checkExists().forPath(path)).isNull();
+		}
+	}
+
+	/** The server lists 500 locks. */
+	@Test
+	void locksBeyondTheListAreCounted() {
+		DemoLocks locks = new DemoLocks(this.server.uri("/"));
+		List<URI> leases = IntStream.rangeClosed(0, 500).mapToObj((i) -> locks.queue("many-" + i, "ann")).toList();
+		try {
+			await().atMost(BOUND).untilAsserted(() -> {
+				assertThat(roster("status").output()).containsPattern("Locks +5\\d\\d held");
+				assertThat(roster("locks").output()).containsPattern("\\d+ of 5\\d\\d locks");
+			});
+		}
+		finally {
+			leases.forEach(locks::release);
+		}
+	}
+
 	/** Otherwise others would wait for its TTL. */
 	@Test
 	void whoStopsWhileItWaitsLeavesTheQueue() throws Exception {
@@ -187,6 +232,30 @@ class CommandIT {
 			held.signal("TERM");
 			assertThat(held.end()).isEqualTo(143);
 		}
+	}
+
+	@Test
+	void onlyItsOwnerMayReadABackupFromTheStandardInput(@TempDir Path temporary) throws Exception {
+		Path script = Files.writeString(this.folder.resolve("piped"),
+				"#!/bin/sh\numask 022\n_JAVA_OPTIONS=-Djava.io.tmpdir=" + temporary + " exec " + this.program
+						+ " \"$@\"\n");
+		assertThat(script.toFile().setExecutable(true)).isTrue();
+		Process restore = start(script, "restore", "-", "--dry-run");
+		try (OutputStream input = restore.getOutputStream()) {
+			input.write('Z');
+			input.flush();
+			await().atMost(BOUND).untilAsserted(() -> {
+				try (Stream<Path> files = Files.list(temporary)) {
+					assertThat(files).singleElement().satisfies((file) -> {
+						assertThat(file).hasContent("Z");
+						assertThat(Files.getPosixFilePermissions(file))
+							.isEqualTo(PosixFilePermissions.fromString("rw-------"));
+					});
+				}
+			});
+		}
+		assertThat(restore.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
+		assertThat(temporary).isEmptyDirectory();
 	}
 
 	/** As on a full disk. */

@@ -176,7 +176,7 @@ final class LockCommand implements Callable<Integer> {
 			return acquired.copy().orTimeout(1, TimeUnit.SECONDS).join();
 		}
 		catch (CompletionException ex) {
-			if (!acquired.isDone()) {
+			if (!acquired.isDone() && !Duration.ZERO.equals(this.wait)) {
 				this.roster.terminal.err.println("roster: waits for the lock " + this.lock);
 			}
 		}

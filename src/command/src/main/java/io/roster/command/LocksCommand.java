@@ -56,6 +56,12 @@ final class LocksCommand implements Callable<Integer> {
 		else {
 			this.roster.terminal.printTable(rows);
 		}
+		JsonObject all = found.getObject("all");
+		if (all != null && all.getInt("locks") > rows.size() - 1) {
+			this.roster.terminal
+				.print("%d of %d locks, those with the longest waits. For another one: roster locks NAME"
+					.formatted(rows.size() - 1, all.getInt("locks")));
+		}
 		return 0;
 	}
 

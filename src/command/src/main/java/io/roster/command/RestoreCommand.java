@@ -1,10 +1,10 @@
 package io.roster.command;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 import java.util.Scanner;
 import java.util.concurrent.Callable;
@@ -83,7 +83,10 @@ final class RestoreCommand implements Callable<Integer> {
 	private static Path readInput() {
 		try {
 			Path backup = Files.createTempFile("roster-", ".snapshot");
-			Files.copy(System.in, backup, StandardCopyOption.REPLACE_EXISTING);
+			// Only its owner may read this file. Files.copy would replace it.
+			try (OutputStream out = Files.newOutputStream(backup)) {
+				System.in.transferTo(out);
+			}
 			return backup;
 		}
 		catch (IOException ex) {

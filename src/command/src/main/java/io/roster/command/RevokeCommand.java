@@ -81,9 +81,9 @@ final class RevokeCommand implements Callable<Integer> {
 		List<JsonObject> holders = queue.getArray("holders").stream().map(JsonObject.class::cast).toList();
 		String named = this.lease;
 		if (named != null) {
-			// The answer has only the front of a long queue.
+			// For a client of ZooKeeper, "roster locks" shows the znode as the lease.
 			return Stream.concat(holders.stream(), queue.getArray("waiters").stream().map(JsonObject.class::cast))
-				.filter((one) -> named.equals(one.getString("lease")))
+				.filter((one) -> named.equals(one.getString("lease")) || named.equals(one.getString("node")))
 				.findFirst()
 				.orElseGet(() -> JsonObject.builder().value("lease", named).done());
 		}

@@ -19,7 +19,9 @@ import picocli.CommandLine.Command;
 /**
  * Says in a few lines whether all is well.
  */
-@Command(name = "status", description = "Say whether all is well, for people and for monitoring.",
+@Command(name = "status", description = "Say whether all is well, for people and for monitoring.", footer = { "",
+		"A service that has lost its last instance gives the exit code 2 for an hour. A normal stop does not. "
+				+ "Drain a program without Roster's starter before you stop it, or its stop counts as a loss." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",
 				"2:something does not work, or no server answers" })
 final class StatusCommand implements Callable<Integer> {
@@ -226,8 +228,8 @@ final class StatusCommand implements Callable<Integer> {
 		foundSome(WARNING, waitedFor.entrySet().stream().map((one) -> longWait(one.getKey(), one.getValue())).toList(),
 				"owners hold locks that others wait for. See: roster locks");
 		JsonObject all = locks.getObject("all");
-		return "%d held, %d waiting".formatted((all != null) ? all.getInt("holders") : holders,
-				(all != null) ? all.getInt("waiters") : waiters);
+		return "%d held, %d waiting".formatted((all != null) ? all.getInt("held") : holders,
+				(all != null) ? all.getInt("waiting") : waiters);
 	}
 
 	private static List<String> texts(JsonObject from, String field) {
