@@ -38,6 +38,8 @@ final class FleetApplications {
 
 	private final Callers callers;
 
+	private final Set<Integer> begun = new HashSet<>();
+
 	private final Set<Integer> lost = new HashSet<>();
 
 	private final Set<Integer> stale = new HashSet<>();
@@ -97,7 +99,13 @@ final class FleetApplications {
 	}
 
 	private synchronized void onStaleness(int application, boolean isStale) {
-		if (isStale) {
+		if (!this.begun.contains(application)) {
+			// Lists are stale until they are read for the first time. That is no loss.
+			if (!isStale) {
+				this.begun.add(application);
+			}
+		}
+		else if (isStale) {
 			this.lost.add(application);
 			this.stale.add(application);
 		}
