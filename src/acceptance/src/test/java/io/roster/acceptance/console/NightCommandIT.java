@@ -26,24 +26,22 @@ class NightCommandIT {
 	/** Waits for a lock are reported after a minute. */
 	private static final Duration BOUND = Duration.ofMinutes(3);
 
-	private InstalledCommand roster;
-
 	@Test
 	void theTroubleIsFoundAndEnded(@TempDir Path folder) throws Exception {
 		try (RunningDemo demo = RunningDemo.start(folder); Night night = new Night(demo, folder)) {
-			this.roster = new InstalledCommand(folder, demo.uri("registry-server", 0, "/"));
+			InstalledCommand roster = new InstalledCommand(folder, demo.uri("registry-server", 0, "/"));
 			night.begin();
-			theStatusFitsTenLinesTheWorstFirst();
-			theEventsTellWhatHappened();
-			thePriceIsPutBack();
-			theDeadlockIsEnded();
-			theLocksPassOn();
+			theStatusFitsTenLinesTheWorstFirst(roster);
+			theEventsTellWhatHappened(roster);
+			thePriceIsPutBack(roster);
+			theDeadlockIsEnded(roster);
+			theLocksPassOn(roster);
 		}
 	}
 
-	private void theStatusFitsTenLinesTheWorstFirst() {
+	private void theStatusFitsTenLinesTheWorstFirst(InstalledCommand roster) {
 		eventually(() -> {
-			InstalledCommand.Answer status = this.roster.run("status");
+			InstalledCommand.Answer status = roster.run("status");
 			assertThat(status.output())
 				.containsSubsequence("! " + Night.LOST + ": 0 up since", "! Deadlock: ann, ben", "orders, stock",
 						"! " + Night.FLAPPING + " 127.0.0.1:9793 comes and goes",
@@ -54,48 +52,48 @@ class NightCommandIT {
 		});
 	}
 
-	private void theEventsTellWhatHappened() throws Exception {
-		eventually(() -> assertThat(this.roster.output("events")).contains("ride.price: 2.75 → 27.50, by ben")
+	private void theEventsTellWhatHappened(InstalledCommand roster) throws Exception {
+		eventually(() -> assertThat(roster.output("events")).contains("ride.price: 2.75 → 27.50, by ben")
 			.containsPattern("ZooKeeper +member \\d leads, before: member \\d")
 			.containsPattern(Night.FLAPPING + " +127.0.0.1:9793 session expired, \\d+ times since")
 			.containsPattern(Night.FINISHED.get(0) + " +127.0.0.1:9810 stopped normally"));
-		assertThat(this.roster.output("events", Night.LOST))
+		assertThat(roster.output("events", Night.LOST))
 			.contains("127.0.0.1:9801 session expired", "127.0.0.1:9802 session expired")
 			.doesNotContain(Night.FLAPPING);
-		assertThat(this.roster.output("events", Night.LOST, "--since", "10s")).startsWith("Nothing happened");
+		assertThat(roster.output("events", Night.LOST, "--since", "10s")).startsWith("Nothing happened");
 	}
 
-	private void thePriceIsPutBack() throws Exception {
-		assertThat(this.roster.output("config", "revert", "bikesvc", "ride.price", "--why", "a typo"))
+	private void thePriceIsPutBack(InstalledCommand roster) throws Exception {
+		assertThat(roster.output("config", "revert", "bikesvc", "ride.price", "--why", "a typo"))
 			.startsWith("- ride.price=27.50\n+ ride.price=2.75\n");
-		eventually(() -> assertThat(this.roster.output("events", "bikesvc")).contains("27.50 → 2.75", "(a typo)"));
+		eventually(() -> assertThat(roster.output("events", "bikesvc")).contains("27.50 → 2.75", "(a typo)"));
 	}
 
-	private void theDeadlockIsEnded() throws Exception {
-		String queue = this.roster.output("locks", "stock");
+	private void theDeadlockIsEnded(InstalledCommand roster) throws Exception {
+		String queue = roster.output("locks", "stock");
 		Matcher waiter = Pattern.compile("(?m)^waits +ben .* (\\S+)$").matcher(queue);
 		assertThat(waiter.find()).as(queue).isTrue();
-		assertThat(this.roster.output("revoke", "stock", waiter.group(1), "--why", "a deadlock"))
+		assertThat(roster.output("revoke", "stock", waiter.group(1), "--why", "a deadlock"))
 			.startsWith("ben: REVOKED. The lease stays")
 			.contains("--force");
-		eventually(() -> assertThat(this.roster.output("locks", "stock")).containsPattern("waits, revoked +ben"));
-		assertThat(this.roster.output("revoke", "stock", waiter.group(1), "--why", "a deadlock", "--force"))
+		eventually(() -> assertThat(roster.output("locks", "stock")).containsPattern("waits, revoked +ben"));
+		assertThat(roster.output("revoke", "stock", waiter.group(1), "--why", "a deadlock", "--force"))
 			.isEqualTo("ben: RELEASED\n");
-		eventually(() -> assertThat(this.roster.run("status").output()).contains("Locks").doesNotContain("Deadlock"));
+		eventually(() -> assertThat(roster.run("status").output()).contains("Locks").doesNotContain("Deadlock"));
 	}
 
-	private void theLocksPassOn() throws Exception {
-		force("orders", "ben");
+	private void theLocksPassOn(InstalledCommand roster) throws Exception {
+		force(roster, "orders", "ben");
 		for (String holder : List.of("billing-1", "billing-2", "billing-3")) {
 			for (String lock : Night.WAITED_FOR) {
-				force(lock, holder);
+				force(roster, lock, holder);
 			}
 		}
-		eventually(() -> assertThat(this.roster.run("status").output()).contains(" 0 waiting").doesNotContain("holds"));
+		eventually(() -> assertThat(roster.run("status").output()).contains(" 0 waiting").doesNotContain("holds"));
 	}
 
-	private void force(String lock, String holder) throws Exception {
-		assertThat(this.roster.output("revoke", lock, "--why", "it hangs", "--force")).startsWith(holder + ": ");
+	private void force(InstalledCommand roster, String lock, String holder) throws Exception {
+		assertThat(roster.output("revoke", lock, "--why", "it hangs", "--force")).startsWith(holder + ": ");
 	}
 
 	private static void eventually(ThrowingRunnable assertion) {

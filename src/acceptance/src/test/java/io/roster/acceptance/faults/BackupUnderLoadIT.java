@@ -28,6 +28,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -183,7 +184,7 @@ class BackupUnderLoadIT {
 	 * @param data one character for each byte; {@code null} for a znode without data
 	 * @param acl who may use the znode
 	 */
-	private record Content(String data, List<ACL> acl) {
+	private record Content(@Nullable String data, List<ACL> acl) {
 	}
 
 	/**
