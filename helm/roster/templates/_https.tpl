@@ -11,9 +11,9 @@
 {{ .Values.httpTls.existingSecret | default (include "roster.secretName" (list . "http-tls")) }}
 {{- end }}
 
-{{/* The name that the certificate must have for a service, of (list $ "lock-service"). */}}
+{{/* The name that the certificate must have for a service, of (list $ "lock-service"). Java rejects a URL whose host ends with a namespace such as "2026-shop". */}}
 {{- define "roster.httpsHost" -}}
-{{ include "roster.name" . }}.{{ (index . 0).Release.Namespace }}
+{{ include "roster.name" . }}.{{ (index . 0).Release.Namespace }}.svc
 {{- end }}
 
 {{/* Where pods of the release call a service, of (list $ "lock-service" 8770). */}}

@@ -1,6 +1,8 @@
 package io.roster.acceptance.chart;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.SignatureException;
 import java.security.cert.CertificateException;
@@ -9,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -42,20 +45,31 @@ class HttpsTests {
 			.containsOnly("HTTPS");
 		Object endpoint = at(this.manifests.object("ServiceMonitor", name), "spec", "endpoints", 0);
 		assertThat(text(endpoint, "scheme")).isEqualTo("https");
-		assertThat(text(endpoint, "tlsConfig", "serverName")).isEqualTo(name + ".team");
+		assertThat(text(endpoint, "tlsConfig", "serverName")).isEqualTo(name + ".team.svc");
 		assertThat(map(endpoint, "tlsConfig", "ca", "secret")).isEqualTo(Map.of("name", SECRET, "key", "ca.crt"));
 	}
 
 	@Test
 	void noPodSendsAKeyAsPlainText() {
 		assertThat(environment(pod("registry-server")))
-			.containsEntry("ROSTER_CONSOLE_LOCKSERVICE", "https://lock-service.team:8770")
+			.containsEntry("ROSTER_CONSOLE_LOCKSERVICE", "https://lock-service.team.svc:8770")
 			.containsEntry("ROSTER_CONSOLE_LOCKSERVICESSLBUNDLE", "http");
 		assertThat(environment(pod("demo-bikesvc")))
-			.containsEntry("ROSTER_LOCKS_CLIENT_URLS", "https://lock-service.team:8770")
+			.containsEntry("ROSTER_LOCKS_CLIENT_URLS", "https://lock-service.team.svc:8770")
 			.containsEntry("ROSTER_LOCKS_CLIENT_SSL_BUNDLE", "http");
 		assertThat(Stream.concat(this.manifests.pods(), this.manifests.all("ConfigMap")).map(Object::toString))
 			.noneMatch((object) -> object.contains("http://") || object.contains("Authorization:"));
+	}
+
+	/** The page on Kubernetes asks for these names in a certificate of the user. */
+	@ParameterizedTest
+	@ValueSource(strings = { "team", "2026-shop" })
+	void thePodsAndTheNotesUseThreeHostsThatJavaAccepts(String namespace) throws IOException {
+		Manifests all = Manifests.withNotes(namespace, ChartTests.ENCRYPTED);
+		assertThat(text(all.object("ConfigMap", "notes"), "data", "text")).contains("https://");
+		assertThat(Pattern.compile("https://[\\w.-]+:87[67]0").matcher(all.all().toList().toString()).results())
+			.map((url) -> URI.create(url.group()).getHost())
+			.containsOnly("registry-server." + namespace + ".svc", "lock-service." + namespace + ".svc", "localhost");
 	}
 
 	@Test
@@ -72,7 +86,8 @@ class HttpsTests {
 	void theCertificateNamesBothServicesAndIsNotThatOfAMember() throws GeneralSecurityException {
 		X509Certificate certificate = certificate(SECRET, "tls.crt");
 		assertThat(names(certificate)).contains("registry-server", "registry-server.team", "lock-service.team",
-				"lock-service.team.svc.cluster.local", "localhost", "127.0.0.1");
+				"registry-server.team.svc", "lock-service.team.svc", "lock-service.team.svc.cluster.local", "localhost",
+				"127.0.0.1");
 		certificate.verify(certificate(SECRET, "ca.crt").getPublicKey());
 		X509Certificate ofMembers = certificate("roster-zookeeper-tls", "ca.crt");
 		assertThatExceptionOfType(SignatureException.class)

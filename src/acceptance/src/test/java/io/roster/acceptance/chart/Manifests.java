@@ -46,7 +46,7 @@ final class Manifests {
 	 */
 	static Manifests rendered(String release, String kubeVersion, Map<String, ?> values) {
 		return RENDERED.computeIfAbsent(List.of(release, kubeVersion, values),
-				(key) -> render(CHART, release, kubeVersion, values));
+				(key) -> render(CHART, release, "team", kubeVersion, values));
 	}
 
 	/**
@@ -61,13 +61,34 @@ final class Manifests {
 	static Manifests reusing(Path chart, Path defaults, Map<String, ?> values) throws IOException {
 		Path copy = withoutCluster(chart);
 		Files.copy(defaults, copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
-		return render(copy, "roster", "1.33", values);
+		return render(copy, "roster", "team", "1.33", values);
 	}
 
-	private static Manifests render(Path chart, String release, String kubeVersion, Map<String, ?> values) {
+	/**
+	 * Renders the chart and its notes, which {@code helm template} leaves out.
+	 * @param namespace the release's namespace
+	 * @param values as for {@code helm --set}
+	 * @return the objects, and the notes as the ConfigMap {@code notes}
+	 */
+	static Manifests withNotes(String namespace, Map<String, ?> values) throws IOException {
+		Path copy = withoutCluster(ChartTests.CHART);
+		Files.writeString(copy.resolve("templates/notes.yaml"), """
+				{{ define "notes" }}%s{{ end }}
+				apiVersion: v1
+				kind: ConfigMap
+				metadata:
+				  name: notes
+				data:
+				  text: {{ include "notes" . | quote }}
+				""".formatted(Files.readString(copy.resolve("templates/NOTES.txt"))));
+		return render(copy, "roster", namespace, "1.33", values);
+	}
+
+	private static Manifests render(Path chart, String release, String namespace, String kubeVersion,
+			Map<String, ?> values) {
 		TemplateCommand command = new Helm(chart).template()
 			.withName(release)
-			.withNamespace("team")
+			.withNamespace(namespace)
 			.withKubeVersion(kubeVersion);
 		values.forEach(command::set);
 		return parsed(command.call());

@@ -39,6 +39,13 @@ class ReleasedChartTests {
 		ReleasedLines.verify("chart.txt", ChartLines.of(ChartTests.CHART, values));
 	}
 
+	@ParameterizedTest
+	@MethodSource("values")
+	void anUpgradeCanEncryptHttp(Path values) throws IOException {
+		assertThat(Manifests.reusing(ChartTests.CHART, values, Map.of("httpTls.enabled", true)).names("Secret"))
+			.contains("roster-http-tls");
+	}
+
 	/** Values that were the defaults of the chart before the page was moved. */
 	@ParameterizedTest
 	@ValueSource(strings = { "helm/OPERATIONS.md", "https://github.com/example/roster/blob/main/helm/OPERATIONS.md" })
