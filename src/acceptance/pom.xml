@@ -21,6 +21,7 @@
     <archunit.version>1.5.1</archunit.version>
     <japicmp.version>0.27.0</japicmp.version>
     <helm-java.version>0.0.21</helm-java.version>
+    <commons-cli.version>1.5.0</commons-cli.version>
     <axe-core.version>4.10.2</axe-core.version>
     <zookeeper.old.version>3.8.6</zookeeper.old.version>
     <!-- How long the faults of the locks last, and whether members and replicas run on hosts of their own: there are partitions then. -->
@@ -342,6 +343,13 @@
       <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The commands of zkCli.sh need it, and ZooKeeper does not bring it. -->
+    <dependency>
+      <groupId>commons-cli</groupId>
+      <artifactId>commons-cli</artifactId>
+      <version>${commons-cli.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Reads the answers of the processes under test. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -484,6 +492,8 @@
             <acceptance.repository>${settings.localRepository}</acceptance.repository>
             <!-- Members in this JVM accept a znode of a megabyte, also when a client was made before them. -->
             <jute.maxbuffer>4194304</jute.maxbuffer>
+            <!-- They enforce quotas, also when a test has read a transaction log before them: ZooKeeper reads this property once. -->
+            <zookeeper.enforceQuota>true</zookeeper.enforceQuota>
             <siege.seconds>${siege.seconds}</siege.seconds>
           </systemPropertyVariables>
         </configuration>

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * DNS over TCP by hand (RFC 1035, section 4).
  */
-final class Dns {
+public final class Dns {
 
 	private static final int HEADER = 12;
 
@@ -34,10 +34,12 @@ final class Dns {
 
 	/**
 	 * Asks for the addresses of a name.
+	 * @param port the port of the server on this machine
+	 * @param name the name, without a dot at its end
 	 * @return the number of answers
 	 * @throws IOException if there is no answer in time
 	 */
-	static int ask(int port, String name) throws IOException {
+	public static int ask(int port, String name) throws IOException {
 		try (Socket socket = RawHttp.connect(port)) {
 			socket.getOutputStream().write(query(name));
 			byte[] answer = new byte[HEADER];
