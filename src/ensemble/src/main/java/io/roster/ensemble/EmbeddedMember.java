@@ -191,9 +191,7 @@ public final class EmbeddedMember implements AutoCloseable {
 		if (stopping != null) {
 			this.running = null;
 			stopping.stop();
-			if (this.tls != null) {
-				MemberPorts.awaitFree(this.config);
-			}
+			MemberPorts.awaitFree(this.config);
 			log.info("Member {} has stopped", this.config.id());
 		}
 	}

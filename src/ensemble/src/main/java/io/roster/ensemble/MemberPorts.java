@@ -36,17 +36,20 @@ final class MemberPorts {
 	}
 
 	/**
-	 * Waits for the client port of a member that has stopped. ZooKeeper closes a port
-	 * with TLS in the background.
+	 * Waits for the ports of a member that has stopped. Netty closes its port in the
+	 * background, and once a member of a JVM has used TLS, all later ones use Netty.
 	 */
 	static void awaitFree(MemberConfig config) {
 		long deadline = System.nanoTime() + CLOSING.toNanos();
 		while (System.nanoTime() - deadline < 0) {
 			try {
-				requireFree("client port", config.client());
+				requireFree(config);
 				return;
 			}
 			catch (MemberStartException ex) {
+				if (ex.reason() != Reason.PORT_IN_USE) {
+					return;
+				}
 				LockSupport.parkNanos(PAUSE.toNanos());
 			}
 		}
