@@ -17,12 +17,15 @@ import io.roster.locks.contract.Mutexes;
 import io.roster.locks.contract.PrincipalContract;
 import io.roster.locks.contract.ReadWriteContract;
 import io.roster.locks.contract.SemaphoreContract;
+import io.roster.lockservice.direct.DirectCalls;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The contract, kept by two replicas that take turns and ask for credentials: over HTTP,
@@ -61,9 +64,11 @@ class ContractOverHttpTest {
 
 	@AfterAll
 	static void stop() {
+		long direct = replicas.stream().mapToLong((replica) -> replica.bean(DirectCalls.class).served()).sum();
 		replicas.forEach(Replica::close);
 		replicas.clear();
 		ensemble.close();
+		assertThat(direct).as("direct calls").isPositive();
 	}
 
 	private Locks replica() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
@@ -78,13 +79,14 @@ class AsyncAnswers implements SmartLifecycle {
 
 	/**
 	 * Answers a call that may wait for its locks.
-	 * @param http the call
+	 * @param watch watches the client: takes what to do if it leaves, and gives what ends
+	 * the watch
 	 * @param request what it asks for
 	 * @param toResponse what the result looks like over HTTP
 	 * @param interrupted what the call is answered where it is to wait no longer
 	 * @return the answer, or a {@link LaterAnswer}
 	 */
-	Object answer(HttpServletRequest http, AcquireRequest request,
+	Object answer(UnaryOperator<Runnable> watch, AcquireRequest request,
 			Function<AcquireResult, ResponseEntity<Object>> toResponse,
 			Function<FindResult, ResponseEntity<Object>> interrupted) {
 		CompletableFuture<AcquireResult> outcome = acquireWithinLimit(request);
@@ -95,8 +97,13 @@ class AsyncAnswers implements SmartLifecycle {
 				() -> this.locks.find(request.claim())
 					.exceptionally((failure) -> new FindResult.Gone())
 					.thenApply(interrupted));
-		add(call, http);
+		add(call, watch);
 		return call.answer;
+	}
+
+	/** Watches the client of a request that Tomcat serves. */
+	UnaryOperator<Runnable> watch(HttpServletRequest http) {
+		return (clientLeft) -> this.connections.add(http, clientLeft);
 	}
 
 	/**
@@ -171,12 +178,12 @@ class AsyncAnswers implements SmartLifecycle {
 		}
 	}
 
-	private void add(Waiting call, HttpServletRequest http) {
+	private void add(Waiting call, UnaryOperator<Runnable> watch) {
 		this.waiting.add(call);
 		Runnable interruption = () -> {
 			CompletableFuture<?> unused = interrupt(call);
 		};
-		Runnable forget = this.connections.add(http, interruption);
+		Runnable forget = watch.apply(interruption);
 		CompletableFuture<?> unused = call.outcome.whenComplete((result, failure) -> {
 			this.waiting.remove(call);
 			forget.run();

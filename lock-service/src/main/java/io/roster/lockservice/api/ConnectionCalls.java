@@ -216,8 +216,13 @@ class ConnectionCalls {
 	void report(ConnectionCall call, Caller caller, String remote, int status, Duration time) {
 		this.unanswered.decrementAndGet();
 		String template = call.template();
-		AuditLog.write(new AuditLog.Call(call.method(), call.path(), remote, template.endsWith("/renew")), caller,
-				status);
+		report(new AuditLog.Call(call.method(), call.path(), remote, template.endsWith("/renew")), template, caller,
+				status, time);
+	}
+
+	/** Likewise for any call that has passed no filter. */
+	void report(AuditLog.Call call, String template, Caller caller, int status, Duration time) {
+		AuditLog.write(call, caller, status);
 		this.meters
 			.timer("http.server.requests", "error", "none", "exception", "none", "method", call.method(), "outcome",
 					Outcome.forStatus(status).name(), "status", Integer.toString(status), "uri", template)

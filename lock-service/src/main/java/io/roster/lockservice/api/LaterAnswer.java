@@ -2,8 +2,10 @@ package io.roster.lockservice.api;
 
 import java.time.Duration;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.roster.http.stream.AfterFilters;
+import io.roster.lockservice.direct.Exchange;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -45,14 +47,32 @@ final class LaterAnswer extends DeferredResult<ResponseEntity<Object>> {
 	 * have ended.
 	 * @param request the request
 	 * @param response its response
+	 * @param afterFilters runs before anything of the answer is in the response
 	 * @param writer takes the answer or its failure on the thread that has it, and
 	 * completes the request. It must not block
 	 */
-	void whenThere(HttpServletRequest request, HttpServletResponse response, BiConsumer<Object, AsyncContext> writer) {
+	void whenThere(HttpServletRequest request, HttpServletResponse response, Runnable afterFilters,
+			BiConsumer<Object, AsyncContext> writer) {
 		AsyncContext open = request.startAsync(request, response);
 		open.setTimeout(this.longest.toMillis());
 		open.addListener(new Events());
-		AfterFilters.run(request, () -> setResultHandler((answer) -> writer.accept(answer, open)));
+		AfterFilters.run(request, () -> {
+			afterFilters.run();
+			setResultHandler((answer) -> writer.accept(answer, open));
+		});
+	}
+
+	/** Likewise for a direct call. The writer runs on the thread of the exchange. */
+	void whenThere(Exchange exchange, Consumer<Object> writer) {
+		exchange.onTimeout(this.longest, this::timedOut);
+		setResultHandler((answer) -> exchange.execute(() -> {
+			try {
+				writer.accept(answer);
+			}
+			finally {
+				this.ended.run();
+			}
+		}));
 	}
 
 	private final class Events implements AsyncListener {

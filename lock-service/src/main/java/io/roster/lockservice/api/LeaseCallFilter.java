@@ -2,7 +2,12 @@ package io.roster.lockservice.api;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
+import io.roster.http.access.Caller;
+import io.roster.lockservice.api.LeaseCalls.Answer;
+import io.roster.lockservice.direct.DirectCalls;
+import io.roster.lockservice.direct.DirectRoute;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -11,17 +16,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.http.ProblemDetail;
-import org.springframework.http.ResponseEntity;
 import org.springframework.http.server.PathContainer;
 import org.springframework.stereotype.Component;
-import org.springframework.web.context.request.RequestAttributes;
-import org.springframework.web.context.request.RequestContextHolder;
-import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.filter.ServerHttpObservationFilter;
 import org.springframework.web.util.ServletRequestPathUtils;
 import org.springframework.web.util.pattern.PathPattern;
@@ -30,7 +29,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
 /**
  * Passes the calls that make up nearly all load to the {@link LeaseController} without
  * Spring MVC, which takes more processor time than the locks: acquire, renew and release.
- * The last filter, so that credentials, roles and limits are checked before.
+ * The last filter, so that credentials, roles and limits are checked before. The
+ * {@link DirectCalls} serve further calls like this one on the same connection.
  * <p>
  * Spring MVC still serves each request that is unusual, with the same methods of the
  * controller: one with parameters, with a body that is large or no JSON, or for an answer
@@ -51,11 +51,11 @@ class LeaseCallFilter extends HttpFilter {
 	/** Bytes. Only larger bodies can be refused while they are read. */
 	private static final int USUAL_BODY = 8 * 1024;
 
-	private final transient LeaseController controller;
+	private final transient LeaseCalls calls;
 
-	private final transient ConnectionCalls calls;
+	private final transient AsyncAnswers answers;
 
-	private final transient JsonMapper json;
+	private final transient DirectCalls direct;
 
 	@Override
 	protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
@@ -67,16 +67,24 @@ class LeaseCallFilter extends HttpFilter {
 			chain.doFilter(request, response);
 			return;
 		}
+		String method = request.getMethod();
 		ServerHttpObservationFilter.findObservationContext(request)
-			.ifPresent((observation) -> observation
-				.setPathPattern(pattern.equals(LEASE) ? ConnectionCall.LEASE : ConnectionCall.LEASE + "/renew"));
+			.ifPresent((observation) -> observation.setPathPattern(LeaseCalls.template(method)));
 		ResponseHeaders.forbidCaching(response);
-		Object answer = call(request, path.getUriVariables());
-		if (answer instanceof LaterAnswer later) {
-			later.whenThere(request, response, (result, open) -> answerLater(result, open, response));
+		Map<String, String> names = path.getUriVariables();
+		Requester requester = Requester.of(request);
+		Object result = this.calls.call(method, names.getOrDefault("lock", ""), names.getOrDefault("lease", ""),
+				(request.getContentLengthLong() > 0) ? request.getInputStream() : null, requester,
+				this.answers.watch(request));
+		if (result instanceof LaterAnswer later) {
+			Optional<DirectRoute> route = Caller.of(request)
+				.map((caller) -> this.calls.route(method, caller, requester, request.getRemoteAddr()));
+			later.whenThere(request, response,
+					() -> route.ifPresent((further) -> this.direct.allow(request, response, further)),
+					(there, open) -> answerLater(this.calls.toAnswer(there), open, response));
 		}
 		else {
-			write((ResponseEntity<?>) answer, response);
+			answerNow(this.calls.toAnswer(result), response);
 		}
 	}
 
@@ -109,55 +117,24 @@ class LeaseCallFilter extends HttpFilter {
 	}
 
 	/**
-	 * The controller finds the caller in the current request, as Spring Security has it.
-	 */
-	private Object call(HttpServletRequest request, Map<String, String> path) {
-		RequestAttributes before = RequestContextHolder.getRequestAttributes();
-		RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
-		String lock = path.getOrDefault("lock", "");
-		String lease = path.getOrDefault("lease", "");
-		try {
-			return switch (request.getMethod()) {
-				case "PUT" -> this.controller.acquire(lock, lease, read(request, AcquireBody.class));
-				case "POST" -> this.controller.renew(lock, lease, read(request, RenewBody.class));
-				default -> this.controller.release(lock, lease, null, null);
-			};
-		}
-		catch (IOException | RuntimeException ex) {
-			return this.calls.refused(ex);
-		}
-		finally {
-			RequestContextHolder.setRequestAttributes(before);
-		}
-	}
-
-	private <T> @Nullable T read(HttpServletRequest request, Class<T> type) throws IOException {
-		return (request.getContentLengthLong() > 0) ? this.json.readValue(request.getInputStream(), type) : null;
-	}
-
-	/**
 	 * The thread may be ZooKeeper's event thread, so nothing is written to the connection
 	 * here: the answer stays in its buffer until Tomcat completes the request.
 	 */
-	private void answerLater(Object result, AsyncContext open, HttpServletResponse response) {
-		ResponseEntity<?> answer = (result instanceof ResponseEntity<?> there) ? there
-				: this.calls.refused((Throwable) result);
-		byte[] text = this.json.writeValueAsBytes(answer.getBody());
-		if (text.length < response.getBufferSize()) {
-			complete(answer, text, open, response);
+	private static void answerLater(Answer answer, AsyncContext open, HttpServletResponse response) {
+		if (answer.text.length < response.getBufferSize()) {
+			complete(answer, open, response);
 		}
 		else {
 			open.start(() -> {
-				response.setContentLength(text.length);
-				complete(answer, text, open, response);
+				response.setContentLength(answer.text.length);
+				complete(answer, open, response);
 			});
 		}
 	}
 
-	private static void complete(ResponseEntity<?> answer, byte[] text, AsyncContext open,
-			HttpServletResponse response) {
+	private static void complete(Answer answer, AsyncContext open, HttpServletResponse response) {
 		try {
-			write(answer, text, response);
+			write(answer, response);
 			open.complete();
 		}
 		catch (IOException | IllegalStateException ex) {
@@ -165,23 +142,20 @@ class LeaseCallFilter extends HttpFilter {
 		}
 	}
 
-	private void write(ResponseEntity<?> answer, HttpServletResponse response) throws IOException {
-		byte[] text = this.json.writeValueAsBytes(answer.getBody());
-		response.setContentLength(text.length);
+	private static void answerNow(Answer answer, HttpServletResponse response) {
+		response.setContentLength(answer.text.length);
 		try {
-			write(answer, text, response);
+			write(answer, response);
 		}
 		catch (IOException ex) {
 			// The client has gone. The call has ended as it did.
 		}
 	}
 
-	private static void write(ResponseEntity<?> answer, byte[] text, HttpServletResponse response) throws IOException {
-		response.setStatus(answer.getStatusCode().value());
-		answer.getHeaders().forEach((name, values) -> values.forEach((value) -> response.addHeader(name, value)));
-		response.setContentType((answer.getBody() instanceof ProblemDetail) ? MediaType.APPLICATION_PROBLEM_JSON_VALUE
-				: MediaType.APPLICATION_JSON_VALUE);
-		response.getOutputStream().write(text);
+	private static void write(Answer answer, HttpServletResponse response) throws IOException {
+		response.setStatus(answer.status);
+		answer.headers.forEach((name, values) -> values.forEach((value) -> response.addHeader(name, value)));
+		response.getOutputStream().write(answer.text);
 	}
 
 }

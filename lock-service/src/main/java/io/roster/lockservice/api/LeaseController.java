@@ -45,22 +45,27 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PutMapping("/{lease}")
 	public Object acquire(String lock, String lease, @Nullable AcquireBody body) {
-		return acquire(lock, LockNames.parseLease(lease), body, UnaryOperator.identity());
+		return acquire(Requester.of(this.http), this.answers.watch(this.http), lock, lease, body);
+	}
+
+	Object acquire(Requester requester, UnaryOperator<Runnable> watch, String lock, String lease,
+			@Nullable AcquireBody body) {
+		return acquire(requester, watch, lock, LockNames.parseLease(lease), body, UnaryOperator.identity());
 	}
 
 	@Override
 	@PostMapping
 	public Object acquireAnonymously(String lock, @Nullable AcquireBody body) {
 		UUID lease = UUID.randomUUID();
-		return acquire(lock, lease, body, (response) -> withLocation(lock, lease, response));
+		return acquire(Requester.of(this.http), this.answers.watch(this.http), lock, lease, body,
+				(response) -> withLocation(lock, lease, response));
 	}
 
-	private Object acquire(String lock, UUID lease, @Nullable AcquireBody body,
-			UnaryOperator<ResponseEntity<Object>> adaptResponse) {
-		Requester requester = Requester.of(this.http);
+	private Object acquire(Requester requester, UnaryOperator<Runnable> watch, String lock, UUID lease,
+			@Nullable AcquireBody body, UnaryOperator<ResponseEntity<Object>> adaptResponse) {
 		AcquireRequest request = ((body != null) ? body : AcquireBody.EMPTY).toRequest(List.of(lock), lease, requester,
 				this.properties.defaultTtl());
-		return this.answers.answer(this.http, request,
+		return this.answers.answer(watch, request,
 				(result) -> adaptResponse.apply(LeaseResponses.acquired(result, requester)),
 				(found) -> adaptResponse.apply(LeaseResponses.interrupted(found)));
 	}
@@ -77,7 +82,12 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lock, String lease, @Nullable RenewBody body) {
-		return this.answers.answer(RenewBody.renew(body, this.locks, claim(lock, lease)), LeaseResponses::renewed);
+		return renew(Requester.of(this.http), lock, lease, body);
+	}
+
+	Object renew(Requester requester, String lock, String lease, @Nullable RenewBody body) {
+		Claim claim = requester.claim(lock, LockNames.parseLease(lease));
+		return this.answers.answer(RenewBody.renew(body, this.locks, claim), LeaseResponses::renewed);
 	}
 
 	@Override
@@ -90,11 +100,14 @@ class LeaseController implements LeaseApi {
 	@DeleteMapping("/{lease}")
 	public Object release(String lock, String lease, @Nullable String force, @Nullable String reason) {
 		Claim claim = claim(lock, lease);
-		return RevokeBody.isForced(force, reason)
-				? this.answers.answer(
-						this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
-						LeaseResponses::forced)
-				: this.answers.answer(this.locks.release(claim), LeaseResponses::released);
+		return RevokeBody.isForced(force, reason) ? this.answers.answer(
+				this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
+				LeaseResponses::forced) : release(Requester.of(this.http), lock, lease);
+	}
+
+	Object release(Requester requester, String lock, String lease) {
+		Claim claim = requester.claim(lock, LockNames.parseLease(lease));
+		return this.answers.answer(this.locks.release(claim), LeaseResponses::released);
 	}
 
 	@Override

@@ -43,7 +43,7 @@ class MultiLockController implements MultiLockApi {
 	public Object acquire(MultiAcquireBody body) {
 		Requester requester = Requester.of(this.http);
 		AcquireRequest request = body.toRequest(requester, this.properties.defaultTtl());
-		return checked(() -> this.answers.answer(this.http, request,
+		return checked(() -> this.answers.answer(this.answers.watch(this.http), request,
 				(result) -> several(LeaseResponses.acquired(result, requester)),
 				(found) -> several(LeaseResponses.interrupted(found))));
 	}

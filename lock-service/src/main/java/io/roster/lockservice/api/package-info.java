@@ -7,10 +7,11 @@
  * node in the queue of the lock, and grant. A lease has a node in each of its locks. If a
  * lock has a znode that this replica has not read yet, {@code readLocks} comes first.
  * <ol>
- * <li>{@code LeaseCallFilter} passes the {@code PUT} to {@code LeaseController} without
- * Spring MVC. {@code LeaseController} makes a request of the {@code PUT}, and passes it
- * to {@code AsyncAnswers}. {@code AsyncAnswers} calls {@code ZooKeeperLocks.acquire},
- * waits for the result, and sends it to the client.</li>
+ * <li>{@code LeaseCallFilter} passes the {@code PUT} through {@code LeaseCalls} to
+ * {@code LeaseController}, without Spring MVC. For further calls on the connection,
+ * {@code DirectCalls} does so. {@code LeaseController} makes a request of the
+ * {@code PUT}, and passes it to {@code AsyncAnswers}. {@code AsyncAnswers} calls
+ * {@code ZooKeeperLocks.acquire}, waits for the result, and sends it to the client.</li>
  * <li>{@code ZooKeeperLocks} checks the request, and submits it to the
  * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} gives it to
  * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with its id, and

@@ -44,7 +44,10 @@ public final class WaitingConnections
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		factory.setProtocol(ProbedHttpProtocol.class.getName());
+		// A service may have set a subclass.
+		if (factory.getProtocol().equals(TomcatServletWebServerFactory.DEFAULT_PROTOCOL)) {
+			factory.setProtocol(ProbedHttpProtocol.class.getName());
+		}
 		factory.addConnectorCustomizers(this::follow);
 	}
 
