@@ -2,11 +2,14 @@ package io.roster.acceptance;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +23,9 @@ public final class InstalledCommand {
 
 	private final Path program;
 
-	private final URI server;
+	private final Map<String, String> environment;
+
+	private final String input;
 
 	/**
 	 * Installs the command.
@@ -29,8 +34,26 @@ public final class InstalledCommand {
 	 * @throws IOException if the command has not been built
 	 */
 	public InstalledCommand(Path folder, URI server) throws IOException {
-		this.program = CommandIT.installIn(Files.createTempDirectory(folder, "command"));
-		this.server = server;
+		this(CommandIT.installIn(Files.createTempDirectory(folder, "command")), Map.of("ROSTER_URL", server.toString()),
+				"");
+	}
+
+	private InstalledCommand(Path program, Map<String, String> environment, String input) {
+		this.program = program;
+		this.environment = environment;
+		this.input = input;
+	}
+
+	/** The same command with further environment variables. */
+	InstalledCommand with(Map<String, String> variables) {
+		Map<String, String> all = new HashMap<>(this.environment);
+		all.putAll(variables);
+		return new InstalledCommand(this.program, all, this.input);
+	}
+
+	/** The same command with a text on its standard input. */
+	InstalledCommand answering(String text) {
+		return new InstalledCommand(this.program, this.environment, text);
 	}
 
 	/** Runs the command, which must succeed, and returns its output. */
@@ -47,9 +70,10 @@ public final class InstalledCommand {
 		Path output = this.program.resolveSibling("output");
 		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
 		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-		builder.environment().put("ROSTER_URL", this.server.toString());
+		builder.environment().putAll(this.environment);
 		Process process = builder.start();
 		try {
+			process.getOutputStream().write(this.input.getBytes(StandardCharsets.UTF_8));
 			process.getOutputStream().close();
 			assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).as("the end of %s", command).isTrue();
 			return new Answer(process.exitValue(), Files.readString(output));

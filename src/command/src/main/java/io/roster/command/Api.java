@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,9 +39,12 @@ final class Api {
 
 	private final @Nullable String key;
 
-	Api(List<URI> urls, @Nullable String key) {
+	private final @Nullable TrustedCertificates trusted;
+
+	Api(List<URI> urls, @Nullable String key, @Nullable TrustedCertificates trusted) {
 		this.urls = urls;
 		this.key = key;
+		this.trusted = trusted;
 	}
 
 	/** Puts texts into a path or a query: each {@code %s} gets one of them. */
@@ -93,13 +97,22 @@ final class Api {
 				return attempt.with(URI.create(url + "/api/v1" + path));
 			}
 			catch (IOException ex) {
-				failures.append(failures.isEmpty() ? "" : "; ")
-					.append(url)
-					.append(" does not answer: ")
-					.append(cause(ex));
+				failures.append(failures.isEmpty() ? "" : "; ").append(url).append(problem(ex));
 			}
 		}
 		throw new Failure(Failure.UNAVAILABLE, failures + ". For another address, use --url or $ROSTER_URL");
+	}
+
+	private static String problem(IOException failure) {
+		Throwable innermost = failure;
+		boolean isOfCertificate = false;
+		while (innermost.getCause() != null) {
+			innermost = innermost.getCause();
+			isOfCertificate |= innermost instanceof CertificateException;
+		}
+		return isOfCertificate ? " has a certificate that is not trusted (" + innermost.getMessage()
+				+ "). It must name this host, and " + "its issuer must be in the PEM file of --cacert or $ROSTER_CACERT"
+				: " does not answer: " + cause(failure);
 	}
 
 	private static String cause(IOException failure) {
@@ -109,6 +122,9 @@ final class Api {
 
 	private HttpURLConnection open(URI url, String method, Map<String, String> headers) throws IOException {
 		HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+		if (this.trusted != null) {
+			this.trusted.applyTo(connection);
+		}
 		connection.setRequestMethod(method);
 		connection.setInstanceFollowRedirects(false);
 		connection.setConnectTimeout(CONNECT_MS);
@@ -141,12 +157,14 @@ final class Api {
 		if (this.key != null) {
 			request.header("Authorization", "Bearer " + this.key);
 		}
+		HttpClient.Builder client = HttpClient.newBuilder()
+			.version(HttpClient.Version.HTTP_1_1)
+			.connectTimeout(Duration.ofMillis(CONNECT_MS));
+		if (this.trusted != null) {
+			client.sslContext(this.trusted.context());
+		}
 		try {
-			HttpResponse<String> response = HttpClient.newBuilder()
-				.version(HttpClient.Version.HTTP_1_1)
-				.connectTimeout(Duration.ofMillis(CONNECT_MS))
-				.build()
-				.send(request.build(), HttpResponse.BodyHandlers.ofString());
+			HttpResponse<String> response = client.build().send(request.build(), HttpResponse.BodyHandlers.ofString());
 			return new Answer(url, response.statusCode(), response.body(), 0);
 		}
 		catch (InterruptedException ex) {

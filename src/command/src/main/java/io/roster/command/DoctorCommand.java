@@ -110,7 +110,7 @@ final class DoctorCommand implements Callable<Integer> {
 	}
 
 	private void server(URI url) {
-		Api api = new Api(List.of(url), this.roster.server.key());
+		Api api = this.roster.server.api(List.of(url));
 		try {
 			Api.Answer caller = api.call("GET", "/caller", null, Map.of());
 			clock(caller.date());

@@ -96,7 +96,12 @@ final class LockCommand implements Callable<Integer> {
 		if (this.keep != null && this.keep.compareTo(this.ttl) > 0) {
 			throw new Failure(Failure.USAGE, "--keep cannot be longer than --ttl");
 		}
-		LockClientBuilder builder = LockClient.builder().urls(lockServices()).bearerToken(this.roster.server::key);
+		List<URI> urls = lockServices();
+		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(this.roster.server::key);
+		TrustedCertificates trusted = this.roster.server.trusted(urls);
+		if (trusted != null) {
+			builder.sslContext(trusted::context);
+		}
 		if (this.owner != null) {
 			builder.owner(this.owner);
 		}
@@ -139,13 +144,13 @@ final class LockCommand implements Callable<Integer> {
 		String told = (this.lockService != null) ? this.lockService : environment.getOrDefault("ROSTER_LOCKS_URL",
 				environment.getOrDefault("ROSTER_CONSOLE_LOCKSERVICE", ""));
 		List<URI> urls = told.isBlank() ? server.urls() : Server.parse(told);
-		Api.Answer answer = firstAnswer(new Api(urls, server.key()));
+		Api.Answer answer = firstAnswer(server.api(urls));
 		if (answer.status() == NOT_FOUND && told.isBlank()) {
 			// A registry-server alone: its lock-service is beside it.
 			urls = urls.stream()
 				.map((url) -> URI.create(url.getScheme() + "://" + url.getHost() + ":" + LOCK_SERVICE_PORT))
 				.toList();
-			answer = firstAnswer(new Api(urls, server.key()));
+			answer = firstAnswer(server.api(urls));
 		}
 		answer.require();
 		return urls;

@@ -29,8 +29,28 @@ final class Server {
 			description = "The file with the API key. By default, the key is $ROSTER_KEY.")
 	@Nullable Path keyFile;
 
+	@Option(names = "--cacert", scope = ScopeType.INHERIT, paramLabel = "FILE",
+			description = "The PEM file with the certificates to trust for https addresses. "
+					+ "By default $ROSTER_CACERT, or the certificates that Java trusts.")
+	@Nullable Path cacert;
+
 	Api api() {
-		return new Api(urls(), key());
+		return api(urls());
+	}
+
+	Api api(List<URI> urls) {
+		return new Api(urls, key(), trusted(urls));
+	}
+
+	/** {@code null} if no file is named, or no address needs it. */
+	@Nullable TrustedCertificates trusted(List<URI> urls) {
+		String variable = System.getenv().getOrDefault("ROSTER_CACERT", "");
+		if ((this.cacert == null && variable.isBlank())
+				|| urls.stream().noneMatch((each) -> each.getScheme().equalsIgnoreCase("https"))) {
+			return null;
+		}
+		return (this.cacert != null) ? new TrustedCertificates(this.cacert, "--cacert")
+				: new TrustedCertificates(Path.of(variable), "$ROSTER_CACERT");
 	}
 
 	List<URI> urls() {
