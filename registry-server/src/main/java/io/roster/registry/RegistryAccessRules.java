@@ -48,6 +48,7 @@ class RegistryAccessRules {
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/lock-service/audit")
 			// It has the configuration, and the leases.
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/ensemble/backup")
+			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/teams")
 			.largeBody(HttpMethod.POST, "/api/v1/ensemble/restore")
 			// It changes nothing.
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")

@@ -18,6 +18,9 @@ public class ZnodeRoots {
 	/** What applications refuse of their configuration; they create their own znodes. */
 	public static final String REFUSALS = ROSTER + "/refusals";
 
+	/** The records of the teams that were added over HTTP. */
+	public static final String TEAMS = ROSTER + "/teams";
+
 	private final String instances;
 
 	private final String services;

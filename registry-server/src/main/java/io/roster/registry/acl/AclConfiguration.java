@@ -1,6 +1,5 @@
 package io.roster.registry.acl;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import io.roster.coordination.Coordination;
@@ -40,11 +39,11 @@ class AclConfiguration {
 		for (String root : properties.sharedRoots()) {
 			plan = plan.withTree(ZnodeRoots.absolute(root), ZnodeGrant.SHARED, 0);
 		}
-		List<String> taken = new ArrayList<>(List.of("/zookeeper", ZnodeRoots.ROSTER, roots.config(), roots.instances(),
-				roots.services(), roots.locks()));
-		properties.sharedRoots().stream().map(ZnodeRoots::absolute).forEach(taken::add);
+		ReservedPaths reserved = ReservedPaths.of(roots, properties);
 		for (int i = 0; i < properties.teams().size(); i++) {
-			plan = withTeam(plan, "roster.zookeeper.teams[" + i + "]", properties.teams().get(i), taken);
+			AclProperties.Team team = properties.teams().get(i);
+			plan = withTeam(plan, "roster.zookeeper.teams[" + i + "]", team, reserved);
+			reserved = reserved.with(List.of(team.strippedPath()));
 		}
 		if (properties.ownEnsemble()) {
 			plan = plan.withNode("/", ZnodeGrant.READABLE)
@@ -54,23 +53,18 @@ class AclConfiguration {
 		return new AclKeeper(coordination, plan);
 	}
 
-	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, List<String> taken) {
-		String path = (team.path() != null) ? team.path().strip() : "";
+	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, ReservedPaths reserved) {
+		String path = team.strippedPath();
 		try {
 			PathUtils.validatePath(path);
-			if (path.equals("/") || taken.stream().anyMatch((root) -> isBelow(path, root) || isBelow(root, path))) {
+			if (path.equals("/") || reserved.overlap(path).isPresent()) {
 				throw new IllegalArgumentException("Roster or another team has its data there");
 			}
-			taken.add(path);
 			return plan.withOwner(path, new DigestCredentials(text(team.username()), text(team.password())));
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidConfigurationPropertyValueException(property, team, ex.getMessage() + ".");
 		}
-	}
-
-	private static boolean isBelow(String path, String root) {
-		return (path + "/").startsWith(root + "/");
 	}
 
 	private static String text(@Nullable String value) {

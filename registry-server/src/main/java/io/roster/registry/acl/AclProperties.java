@@ -34,6 +34,10 @@ record AclProperties(@DefaultValue("false") boolean ownEnsemble, @DefaultValue L
 	 */
 	record Team(@Nullable String path, @Nullable String username, @Nullable String password) {
 
+		String strippedPath() {
+			return (this.path != null) ? this.path.strip() : "";
+		}
+
 		/** Without the password. */
 		@Override
 		public String toString() {

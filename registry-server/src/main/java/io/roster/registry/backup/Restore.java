@@ -254,6 +254,9 @@ final class Restore {
 	 * Passwords may have changed since the backup. Then its ACLs would lock Roster out.
 	 */
 	private List<ACL> acl(StoredZnode znode) {
+		if (this.scope.isOfTeamRecords(znode.path())) {
+			return this.znodes.access().acl(ZnodeGrant.PRIVATE);
+		}
 		if (this.scope.isConfiguration(znode.path())) {
 			return this.znodes.access().acl(ZnodeGrant.READABLE);
 		}

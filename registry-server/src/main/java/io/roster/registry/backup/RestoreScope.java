@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a restore writes. Instances and leases are of those who live now, and the records
  * in {@code /roster} are of what has happened in this ensemble. So both stay as they are,
- * also those of teams, whose own registry-servers restore them.
+ * also those of teams, whose own registry-servers restore them. The record of a team and
+ * its empty znode are restored where they are missing.
  */
 final class RestoreScope {
 
@@ -34,6 +35,9 @@ final class RestoreScope {
 	/** The paths of other installations of Roster in the same ensemble. */
 	private final Set<String> teams = new HashSet<>();
 
+	/** The znodes of the teams that have a record. */
+	private final Set<String> addedTeams = new HashSet<>();
+
 	/**
 	 * A scope.
 	 * @param roots where this installation has its data
@@ -48,6 +52,9 @@ final class RestoreScope {
 	void learn(StoredZnode znode) {
 		if (znode.path().equals(this.chosen)) {
 			this.found = znode;
+		}
+		if (isBelow(znode.path(), ZnodeRoots.TEAMS)) {
+			this.addedTeams.add(znode.path().substring(ZnodeRoots.TEAMS.length()));
 		}
 		if (znode.path().endsWith(MARK) && !znode.path().equals(MARK)) {
 			this.teams.add(znode.path().substring(0, znode.path().length() - MARK.length()));
@@ -64,8 +71,10 @@ final class RestoreScope {
 
 	boolean includes(StoredZnode znode) {
 		String path = znode.path();
-		if (path.equals("/") || !znode.stays() || isIn(path, ZnodeRoots.ROSTER)
-				|| this.teams.stream().anyMatch((team) -> isIn(path, team))) {
+		if (path.equals("/") || !znode.stays() || (isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path))) {
+			return false;
+		}
+		if (!this.addedTeams.contains(path) && this.teams.stream().anyMatch((team) -> isIn(path, team))) {
 			return false;
 		}
 		if (isIn(path, "/zookeeper") && !isBelow(path, QUOTAS)) {
@@ -90,12 +99,17 @@ final class RestoreScope {
 	}
 
 	/**
-	 * Whether a znode keeps its data if it is there: ZooKeeper counts in it, or only what
-	 * is below it was chosen.
+	 * Whether a znode keeps its data if it is there: ZooKeeper counts in it, it has the
+	 * passwords that a team has now, or only what is below it was chosen.
 	 */
 	boolean keepsData(String path) {
-		return (isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats"))
+		return (isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats")) || isOfTeamRecords(path)
 				|| (this.chosen != null && !isIn(path, this.chosen));
+	}
+
+	/** Whether only Roster may read what is created at a path. */
+	boolean isOfTeamRecords(String path) {
+		return isIn(path, ZnodeRoots.TEAMS);
 	}
 
 	/** Whether applications can only read what is created at a path. */

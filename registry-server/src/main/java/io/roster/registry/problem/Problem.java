@@ -101,6 +101,16 @@ public enum Problem implements ProblemType {
 	NOT_PERMITTED(HttpStatus.FORBIDDEN, "The ensemble does not permit it",
 			"Its ACL must name this server's user; nothing was changed."),
 
+	/** There is no team of a name. */
+	NO_SUCH_TEAM(HttpStatus.NOT_FOUND, "There is no such team", "Read the list of the teams; nothing was changed."),
+
+	/** A team cannot be added or removed as things are. */
+	TEAM_REFUSED(HttpStatus.CONFLICT, "The team cannot be added or removed", "Nothing was changed."),
+
+	/** A removal has met a znode that it cannot delete. */
+	TEAM_PARTLY_REMOVED(HttpStatus.CONFLICT, "The team is only partly removed",
+			"Until then, the team has the state REMOVING."),
+
 	/** Larger than what ZooKeeper takes. */
 	TOO_LARGE_FOR_ZOOKEEPER(HttpStatus.CONTENT_TOO_LARGE, "ZooKeeper does not take so much at once",
 			"Its jute.maxbuffer is the limit, and nothing was changed."),

@@ -53,6 +53,8 @@ public final class EndpointDeeds {
 			entry("GET /api/v1/ensemble/elections", "ensemble and elections: look"),
 			entry("GET /api/v1/ensemble/configuration", "ensemble and elections: look"),
 			entry("POST /api/v1/ensemble/elections/simulate", "ensemble and elections: simulate"),
+			entry("GET /api/v1/teams", "teams: look"), entry("POST /api/v1/teams", "teams: add"),
+			entry("DELETE /api/v1/teams/{team}", "teams: remove"),
 			entry("GET /api/v1/ensemble/backup", "all znodes: back up"),
 			entry("POST /api/v1/ensemble/restore", "all znodes: restore"), entry("GET /api/v1/znodes", "znodes: look"),
 			entry("GET /api/v1/znodes/search", "znodes: look"), entry("GET /api/v1/znodes/stream", "znodes: look"),

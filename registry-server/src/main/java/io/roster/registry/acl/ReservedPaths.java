@@ -1,0 +1,40 @@
+package io.roster.registry.acl;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.roster.registry.ZnodeRoots;
+
+/**
+ * The paths that no further team can get.
+ *
+ * @param roots the paths; all above and below them is reserved, too
+ */
+record ReservedPaths(List<String> roots) {
+
+	/** Those of ZooKeeper, of Roster and of its applications. */
+	static ReservedPaths of(ZnodeRoots roots, AclProperties properties) {
+		Stream<String> own = Stream.of("/zookeeper", ZnodeRoots.ROSTER, roots.config(), roots.instances(),
+				roots.services(), roots.locks());
+		return new ReservedPaths(
+				Stream.concat(own, properties.sharedRoots().stream().map(ZnodeRoots::absolute)).toList());
+	}
+
+	ReservedPaths with(List<String> paths) {
+		List<String> all = new ArrayList<>(this.roots);
+		all.addAll(paths);
+		return new ReservedPaths(all);
+	}
+
+	/** The reserved path that is at, above or below a path. */
+	Optional<String> overlap(String path) {
+		return this.roots.stream().filter((root) -> isIn(path, root) || isIn(root, path)).findFirst();
+	}
+
+	private static boolean isIn(String path, String root) {
+		return (path + "/").startsWith(root + "/");
+	}
+
+}

@@ -1,0 +1,98 @@
+package io.roster.registry.acl;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Node;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Tasks;
+import io.roster.coordination.znode.Znodes;
+import io.roster.registry.ZnodeRoots;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes the records of teams, for one task. All methods block.
+ *
+ * @param znodes the session
+ */
+record TeamStore(Znodes znodes) {
+
+	/** Lets the member catch up first, so that all replicas give the same answers. */
+	static TeamStore of(Coordination coordination) throws KeeperException, TimeoutException, InterruptedException {
+		Znodes znodes = Znodes.of(coordination);
+		done(znodes.sync());
+		return new TeamStore(znodes);
+	}
+
+	List<TeamName> names() throws KeeperException, TimeoutException, InterruptedException {
+		return decided(this.znodes.list(ZnodeRoots.TEAMS)).nodes()
+			.stream()
+			.map(Node::name)
+			.filter(TeamName::isValid)
+			.map(TeamName::new)
+			.toList();
+	}
+
+	@Nullable Stored find(TeamName team) throws KeeperException, TimeoutException, InterruptedException {
+		Node node = read(team.recordPath());
+		TeamRecord record = (node != null) ? TeamRecord.read(node) : null;
+		return (node != null && record != null)
+				? new Stored(team, record, Objects.requireNonNull(node.stat()).getVersion()) : null;
+	}
+
+	/** A znode; {@code null} if it does not exist. */
+	@Nullable Node read(String path) throws KeeperException, TimeoutException, InterruptedException {
+		Reply reply = decided(this.znodes.read(path));
+		return (reply.outcome() == Outcome.NO_NODE) ? null : reply.node();
+	}
+
+	/** Waits for a reply that is neither lost nor refused. */
+	static Reply decided(CompletableFuture<Reply> asked)
+			throws KeeperException, TimeoutException, InterruptedException {
+		try {
+			return Tasks.bounded(asked.thenApply(Reply::decided)).get();
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof KeeperException refusal) {
+				throw refusal;
+			}
+			if (ex.getCause() instanceof TimeoutException late) {
+				throw late;
+			}
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/** Waits until a request was done. */
+	static void done(CompletableFuture<Reply> asked) throws KeeperException, TimeoutException, InterruptedException {
+		decided(asked.thenApply(Reply::required));
+	}
+
+	/**
+	 * A record as it was read.
+	 *
+	 * @param name the team
+	 * @param record the data
+	 * @param version the version of the data
+	 */
+	record Stored(TeamName name, TeamRecord record, int version) {
+
+		/** Fails a transaction if somebody has written the record since. */
+		Op check() {
+			return Op.check(this.name.recordPath(), this.version);
+		}
+
+		Op replaceWith(TeamRecord other) {
+			return Op.setData(this.name.recordPath(), other.bytes(), this.version);
+		}
+
+	}
+
+}

@@ -1,0 +1,181 @@
+package io.roster.registry.acl;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Znodes;
+import io.roster.registry.ZnodeRoots;
+import io.roster.registry.acl.TeamStore.Stored;
+import io.roster.registry.acl.TeamView.State;
+import io.roster.registry.changes.Author;
+import io.roster.registry.changes.Change;
+import io.roster.registry.changes.ChangeLog;
+import io.roster.registry.problem.Problem;
+import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Quotas;
+import org.apache.zookeeper.StatsTrack;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Lists, adds and removes teams. All methods block.
+ */
+@Slf4j
+@Component
+class Teams {
+
+	private static final byte[] EMPTY = {};
+
+	private final Coordination coordination;
+
+	private final ChangeLog changes;
+
+	/** The paths in roster.zookeeper.teams. */
+	private final List<String> configured;
+
+	private final ReservedPaths reserved;
+
+	Teams(Coordination coordination, ChangeLog changes, AclProperties properties, ZnodeRoots roots) {
+		this.coordination = coordination;
+		this.changes = changes;
+		this.configured = properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
+		this.reserved = ReservedPaths.of(roots, properties).with(this.configured);
+	}
+
+	List<TeamView> list() throws KeeperException, TimeoutException, InterruptedException {
+		TeamStore store = TeamStore.of(this.coordination);
+		List<TeamView> teams = new ArrayList<>();
+		for (String path : this.configured) {
+			teams.add(view(store, path, State.CONFIGURED));
+		}
+		for (TeamName name : store.names()) {
+			Stored team = store.find(name);
+			if (team != null) {
+				teams.add(view(store, name.path(), (team.record().removing() != null) ? State.REMOVING : State.ADDED));
+			}
+		}
+		teams.sort(Comparator.comparing(TeamView::name));
+		return teams;
+	}
+
+	private static TeamView view(TeamStore store, String path, State state)
+			throws KeeperException, TimeoutException, InterruptedException {
+		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
+		StatsTrack quota = numbers(store.read(Quotas.limitPath(path)));
+		return new TeamView(path.substring(1), path, state, known(used.getCount()), known(quota.getCountHardLimit()),
+				known(used.getBytes()), known(quota.getByteHardLimit()));
+	}
+
+	private static StatsTrack numbers(@Nullable Node node) {
+		byte[] data = (node != null) ? node.data() : null;
+		try {
+			return (data != null) ? new StatsTrack(new String(data, StandardCharsets.UTF_8)) : new StatsTrack();
+		}
+		catch (IllegalArgumentException ex) {
+			// Somebody has written it by hand. The other teams are still listed.
+			return new StatsTrack();
+		}
+	}
+
+	private static @Nullable Long known(long number) {
+		return (number >= 0) ? number : null;
+	}
+
+	/** One transaction, which takes over nothing that exists. */
+	AddedTeam add(TeamName name, StatsTrack quota, Author author)
+			throws KeeperException, TimeoutException, InterruptedException {
+		List<DigestCredentials> keys = TeamUsers.keys(this.coordination.access().own());
+		requirePossible(keys);
+		requireNotReserved(name);
+		TeamStore store = TeamStore.of(this.coordination);
+		if (store.find(name) != null) {
+			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text()));
+		}
+		TeamUsers users = TeamUsers.random(name);
+		TeamRecord record = new TeamRecord(users.servers().id().getId(), users.encrypt(keys), null);
+		List<Op> creation = creation(store.znodes(), name, record, quota);
+		creation.add(this.changes.toOperation(Change.ofZnode(Change.Action.CREATED, name.path(), author)));
+		Reply reply = TeamStore.decided(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
+		KeeperException failure = reply.failure();
+		if (failure != null && reply.outcome() == Outcome.EXISTS) {
+			throw Problem.TEAM_REFUSED
+				.exception("The znode '%s' exists already. Choose another name.".formatted(failure.getPath()));
+		}
+		if (failure != null) {
+			throw failure;
+		}
+		log.info("The team {} was added by {}", name.text(), author.by());
+		return new AddedTeam(name.text(), connectString() + name.path(), this.coordination.tls() != null,
+				users.servers().username(), users.servers().password(), users.applications().username(),
+				users.applications().password(), quota.getCountHardLimit(), quota.getByteHardLimit());
+	}
+
+	private void requirePossible(List<DigestCredentials> keys) {
+		if (keys.isEmpty()) {
+			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user with a password. "
+					+ "Set roster.zookeeper.username and roster.zookeeper.password.");
+		}
+		if (connectString().contains("/")) {
+			throw Problem.TEAM_REFUSED.exception("This server has only a part of the ensemble (" + connectString()
+					+ "), and cannot set quotas. Call a registry-server whose connect string has no path.");
+		}
+	}
+
+	private void requireNotReserved(TeamName name) {
+		this.reserved.overlap(name.path()).ifPresent((root) -> {
+			throw Problem.TEAM_REFUSED.exception(this.configured.contains(root)
+					? "'%s' belongs to a team in roster.zookeeper.teams.".formatted(root)
+					: "'%s' belongs to Roster or to ZooKeeper, and cannot be the znode of a team.".formatted(root));
+		});
+	}
+
+	private String connectString() {
+		return this.coordination.client().getZookeeperClient().getCurrentConnectionString().replaceFirst("/$", "");
+	}
+
+	/** ZooKeeper counts the use when the znode with the statistics is created. */
+	private static List<Op> creation(Znodes znodes, TeamName name, TeamRecord record, StatsTrack quota) {
+		String path = name.path();
+		StatsTrack used = new StatsTrack();
+		used.setCount(0);
+		used.setBytes(0);
+		CreateMode mode = CreateMode.PERSISTENT;
+		return new ArrayList<>(List.of(Op.create(path, EMPTY, record.acl(znodes.access()), mode),
+				znodes.creation(Quotas.quotaPath(path), EMPTY, ZnodeGrant.READABLE, mode),
+				znodes.creation(Quotas.limitPath(path), quota.getStatsBytes(), ZnodeGrant.READABLE, mode),
+				znodes.creation(Quotas.statPath(path), used.getStatsBytes(), ZnodeGrant.READABLE, mode),
+				znodes.creation(name.recordPath(), record.bytes(), ZnodeGrant.PRIVATE, mode)));
+	}
+
+	/**
+	 * Removes a team, or ends a removal that was interrupted.
+	 * @param force whether to remove a team whose processes still run
+	 */
+	void remove(TeamName name, boolean force, Author author)
+			throws KeeperException, TimeoutException, InterruptedException {
+		requireNotReserved(name);
+		TeamStore store = TeamStore.of(this.coordination);
+		Stored team = store.find(name);
+		if (team == null) {
+			throw Problem.NO_SUCH_TEAM.exception("There is no team '%s'.".formatted(name.text()));
+		}
+		new TeamRemoval(this.coordination, store, team).run(force,
+				() -> this.changes.toOperation(Change.ofZnode(Change.Action.DELETED, name.path(), author)));
+		log.info("The team {} was removed by {}", name.text(), author.by());
+	}
+
+}

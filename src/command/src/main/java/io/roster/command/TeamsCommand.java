@@ -1,0 +1,148 @@
+package io.roster.command;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.grack.nanojson.JsonObject;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Lists, adds and removes the teams that share an ensemble.
+ */
+@Command(name = "teams", synopsisSubcommandLabel = "[COMMAND]",
+		description = "Show the teams that share the ensemble, with their use and quota. Add and remove teams.")
+final class TeamsCommand implements Callable<Integer> {
+
+	private static final String WHY = "The reason, for the console and the change log.";
+
+	private static final Pattern SIZE = Pattern.compile("(\\d{1,9}) ?(B|KB|MB|GB)");
+
+	/** Each is a thousand times the one before. */
+	private static final List<String> UNITS = List.of("B", "KB", "MB", "GB");
+
+	private final Roster roster;
+
+	TeamsCommand(Roster roster) {
+		this.roster = roster;
+	}
+
+	@Override
+	public Integer call() {
+		JsonObject found = this.roster.server.api().get("/teams");
+		if (this.roster.json) {
+			this.roster.terminal.printJson(found);
+			return 0;
+		}
+		List<List<String>> rows = new ArrayList<>(
+				List.of(List.of("TEAM", "ZNODES", "MAX ZNODES", "DATA", "MAX DATA", "STATE")));
+		teams(found).forEach((team) -> rows.add(List.of(team.getString("name"), count(team, "znodes"),
+				count(team, "maxZnodes"), size(team, "bytes"), size(team, "maxBytes"), team.getString("state"))));
+		this.roster.terminal.printTable(rows);
+		return 0;
+	}
+
+	@Command(description = "Give a team a znode, a quota and two ZooKeeper users. Prints the settings of the team.",
+			footer = "The passwords are shown only once.")
+	int add(@Parameters(paramLabel = "NAME", description = "Up to 40 characters of a-z, 0-9 and -.") String name,
+			@Option(names = "--max-znodes", paramLabel = "NUMBER",
+					description = "The quota of znodes. By default 100000.") @Nullable Long maxZnodes,
+			@Option(names = "--max-data", paramLabel = "SIZE",
+					description = "The quota of data, in KB, MB or GB. By default 100MB.") @Nullable String maxData,
+			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
+		JsonObject body = new JsonObject();
+		body.put("name", name);
+		body.put("maxZnodes", maxZnodes);
+		body.put("maxBytes", (maxData != null) ? bytes(maxData) : null);
+		body.put("reason", why);
+		JsonObject team = this.roster.server.api().change("POST", "/teams", body);
+		if (this.roster.json) {
+			this.roster.terminal.printJson(team);
+		}
+		else {
+			this.roster.terminal.print("Added the team %s, with a quota of %s znodes and %s.".formatted(name,
+					count(team, "maxZnodes"), size(team, "maxBytes")));
+			new TeamSettings(team).text().lines().map(Terminal::shown).forEach(this.roster.terminal::print);
+		}
+		return 0;
+	}
+
+	@Command(description = "Delete all znodes of a team, its quota and its users. Asks first.",
+			footer = "An interrupted removal can be repeated.")
+	int remove(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
+			@Option(names = "--force", description = "Remove the team also while its processes run.") boolean force,
+			@Option(names = "--yes", description = "Do not ask.") boolean yes,
+			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
+		Api api = this.roster.server.api();
+		JsonObject team = teams(api.get("/teams")).stream()
+			.filter((each) -> name.equals(each.getString("name")))
+			.findFirst()
+			.orElseThrow(() -> new Failure(Failure.REFUSED, "there is no team " + name + ". See: roster teams"));
+		if (team.getString("state").equals("CONFIGURED")) {
+			throw new Failure(Failure.REFUSED, "the team " + name + " is in roster.zookeeper.teams of registry-server. "
+					+ "To remove it, see 'Several teams' in the documentation");
+		}
+		if (!yes) {
+			ask(team);
+		}
+		String call = Api.path("/teams/%s?force=%s", name, force) + ((why != null) ? Api.path("&reason=%s", why) : "");
+		// Many znodes take their time.
+		api.transfer("DELETE", call, Api.Answer::read).require();
+		if (this.roster.json) {
+			this.roster.terminal.printJson(Map.of("removed", name));
+		}
+		else {
+			this.roster.terminal.print("Removed the team " + name + ".");
+		}
+		return 0;
+	}
+
+	/** Not on the standard output, which may be JSON. */
+	private void ask(JsonObject team) {
+		this.roster.terminal.err.println(Terminal.shown(
+				"This deletes %s with all instances, locks and configuration in it (znodes: %s). Remove it? Type yes:"
+					.formatted(team.getString("path"), count(team, "znodes"))));
+		Scanner input = new Scanner(System.in, StandardCharsets.UTF_8);
+		if (!input.hasNextLine() || !input.nextLine().strip().equalsIgnoreCase("yes")) {
+			throw new Failure(Failure.REFUSED, "nothing was changed. Without a question: --yes");
+		}
+	}
+
+	private static List<JsonObject> teams(JsonObject found) {
+		return found.getArray("teams").stream().map(JsonObject.class::cast).toList();
+	}
+
+	private static long bytes(String text) {
+		Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
+		if (!size.matches()) {
+			throw new Failure(Failure.USAGE, "'" + text + "' is no size such as 500KB, 100MB or 1GB");
+		}
+		return new BigDecimal(size.group(1)).movePointRight(3 * UNITS.indexOf(size.group(2))).longValueExact();
+	}
+
+	private static String count(JsonObject team, String field) {
+		return team.has(field) ? String.format(Locale.ROOT, "%,d", team.getLong(field)) : "-";
+	}
+
+	private static String size(JsonObject team, String field) {
+		if (!team.has(field)) {
+			return "-";
+		}
+		long bytes = team.getLong(field);
+		int unit = Math.min(UNITS.size() - 1, (Long.toString(bytes).length() - 1) / 3);
+		BigDecimal number = BigDecimal.valueOf(bytes, 3 * unit).round(new MathContext(3));
+		return number.stripTrailingZeros().toPlainString() + " " + UNITS.get(unit);
+	}
+
+}
