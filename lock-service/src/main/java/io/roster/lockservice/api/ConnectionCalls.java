@@ -30,6 +30,7 @@ import io.roster.lockservice.LockServiceProperties;
 import io.roster.lockservice.problem.Problem;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.KeeperException.QuotaExceededException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -194,6 +195,9 @@ class ConnectionCalls {
 		}
 		if (cause instanceof LocksUnavailableException unavailable) {
 			return this.problems.onUnavailable(unavailable);
+		}
+		if (cause.getCause() instanceof QuotaExceededException full) {
+			return this.problems.onFullQuota(full);
 		}
 		if (cause instanceof ProblemException problem) {
 			return ResponseEntity.status(problem.getStatusCode()).headers(problem.getHeaders()).body(problem.getBody());

@@ -4,6 +4,7 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.lockservice.problem.Problem;
+import org.apache.zookeeper.KeeperException.QuotaExceededException;
 
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -33,6 +34,12 @@ class LockProblems {
 		ProblemDetail problem = Problem.INVALID_REQUEST.because(fact);
 		problem.setProperty("field", field);
 		return LeaseResponses.problem(problem);
+	}
+
+	/** The locks give it as the cause of their failure. */
+	@ExceptionHandler
+	ResponseEntity<Object> onFullQuota(QuotaExceededException ex) {
+		return LeaseResponses.problem(Problem.QUOTA_EXCEEDED.because("The ZooKeeper quota is full."));
 	}
 
 	@ExceptionHandler

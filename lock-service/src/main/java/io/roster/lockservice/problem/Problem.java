@@ -79,6 +79,10 @@ public enum Problem implements ProblemType {
 	TOO_MANY_WAITS(HttpStatus.TOO_MANY_REQUESTS, "Too many of your calls wait",
 			"Wait with fewer calls at once, or raise roster.locks.max-waits-per-principal; nothing was changed."),
 
+	/** ZooKeeper refuses a write because of a quota. */
+	QUOTA_EXCEEDED(HttpStatus.TOO_MANY_REQUESTS, "The ZooKeeper quota is full",
+			"Release locks, deregister instances, or ask an operator of the ensemble to raise the quota; nothing was changed."),
+
 	/** The lease belongs to another principal. */
 	NOT_YOUR_LEASE(HttpStatus.FORBIDDEN, "The lease is another principal's",
 			"Use it with the credentials that made it, or make up a new lease; an operator may revoke or remove it. "

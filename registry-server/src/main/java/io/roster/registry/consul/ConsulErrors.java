@@ -6,6 +6,7 @@ import java.util.concurrent.TimeoutException;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.problem.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.KeeperException;
@@ -58,6 +59,13 @@ abstract class ConsulErrors {
 		HttpStatusCode shown = MISSING.contains(status) ? HttpStatus.NOT_FOUND
 				: (status == HttpStatus.SERVICE_UNAVAILABLE) ? HttpStatus.INTERNAL_SERVER_ERROR : status;
 		return answer(shown, String.valueOf(ex.getBody().getDetail()));
+	}
+
+	@ExceptionHandler
+	ResponseEntity<String> onFullQuota(KeeperException.QuotaExceededException ex, HttpServletRequest request) {
+		String fact = String.valueOf(Problem.quotaExceeded(ex).getDetail());
+		log(fact, request);
+		return answer(HttpStatus.TOO_MANY_REQUESTS, fact);
 	}
 
 	@ExceptionHandler({ KeeperException.class, TimeoutException.class })

@@ -210,6 +210,16 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		return ops;
 	}
 
+	/** Ends the registration without a write, which a full quota would refuse. */
+	List<Op> plainDeletion(int version) {
+		List<Op> ops = new ArrayList<>();
+		if (this.recordNode != null) {
+			ops.add(Op.delete(this.recordNode.path(), version));
+		}
+		instanceNodes().forEach((instance) -> ops.add(Op.delete(instance.path(), Znodes.ANY)));
+		return ops;
+	}
+
 	/**
 	 * Ends the registration because its time has passed. What operators have said stays
 	 * in the record, until the client registers the instance again.

@@ -249,7 +249,7 @@ final class RegistrationExpiry implements AutoCloseable {
 	private void expire(Deadline due) {
 		Registration found = this.nodes.mirrored(due.path());
 		CompletableFuture<Void> unused = this.nodes.znodes()
-			.commit(found.expiry(due.version()))
+			.commitOrDelete(found.expiry(due.version()), found.plainDeletion(due.version()))
 			.thenAccept((reply) -> this.thread.execute(() -> expired(due, found, reply)));
 	}
 

@@ -402,14 +402,16 @@ public final class Registrations {
 		if (recordPath == null) {
 			throw foreign(id);
 		}
-		return znodes.commit(found.deletion((node) -> Znodes.ANY)).thenCompose((reply) -> {
-			forget(recordPath);
-			if (reply.decided().isDone() || tries == 1) {
-				return CompletableFuture.completedFuture(reply.isDone());
-			}
-			// It has expired meanwhile, or another replica has registered it anew.
-			return lookup.ask(znodes).thenCompose((asked) -> deregister(znodes, id, lookup, asked, caller, tries - 1));
-		});
+		return znodes.commitOrDelete(found.deletion((node) -> Znodes.ANY), found.plainDeletion(Znodes.ANY))
+			.thenCompose((reply) -> {
+				forget(recordPath);
+				if (reply.decided().isDone() || tries == 1) {
+					return CompletableFuture.completedFuture(reply.isDone());
+				}
+				// It has expired meanwhile, or another replica has registered it anew.
+				return lookup.ask(znodes)
+					.thenCompose((asked) -> deregister(znodes, id, lookup, asked, caller, tries - 1));
+			});
 	}
 
 	/** Of an expired instance, only what operators have said is left. */

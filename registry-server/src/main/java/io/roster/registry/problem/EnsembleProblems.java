@@ -35,6 +35,7 @@ class EnsembleProblems {
 				answer(Problem.EPHEMERAL_PARENT.because(quoted(path, "would stand below an ephemeral znode.")));
 			case NOAUTH -> answer(Problem.NOT_PERMITTED
 				.because(quoted(path, "or its parent has an ACL that keeps this server out.")));
+			case QUOTAEXCEEDED -> answer(Problem.quotaExceeded(ex));
 			case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT ->
 				unreachable("The connection was lost", method);
 			default -> answer(Problem.INTERNAL_ERROR.because("The ensemble answered " + ex.code() + "."));

@@ -7,9 +7,11 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemCatalog;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.problem.ProblemType;
+import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Component;
 
 /**
@@ -66,6 +68,10 @@ public enum Problem implements ProblemType {
 	TOO_MANY_REGISTRATIONS(HttpStatus.TOO_MANY_REQUESTS, "The registrations take too much space",
 			"Remove instances, or raise roster.registrations.max-names, max-data or max-percent-per-principal; "
 					+ "nothing was changed."),
+
+	/** ZooKeeper refuses a write because of a quota. */
+	QUOTA_EXCEEDED(HttpStatus.TOO_MANY_REQUESTS, "The ZooKeeper quota is full",
+			"Deregister instances, release locks, or ask an operator of the ensemble to raise the quota; nothing was changed."),
 
 	/** There is no znode at a path, or no parent for a new one. */
 	NO_SUCH_ZNODE(HttpStatus.NOT_FOUND, "There is no such znode",
@@ -190,6 +196,15 @@ public enum Problem implements ProblemType {
 		if (HALF_PAIR.matcher(text).find()) {
 			throw new InvalidRequestException(field, field + " has half a surrogate pair, which is no character.");
 		}
+	}
+
+	/**
+	 * ZooKeeper has refused a write because of a quota.
+	 * @param refusal its answer
+	 * @return the body of the answer
+	 */
+	public static ProblemDetail quotaExceeded(KeeperException refusal) {
+		return QUOTA_EXCEEDED.because("The ZooKeeper quota is full: there is no room for '" + refusal.getPath() + "'.");
 	}
 
 	/**

@@ -46,6 +46,14 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	}
 
 	/**
+	 * Whether ZooKeeper has refused the request because of a quota.
+	 * @return whether it has
+	 */
+	public boolean isOverQuota() {
+		return this.failure instanceof KeeperException.QuotaExceededException;
+	}
+
+	/**
 	 * The first of the znodes.
 	 * @return the znode
 	 * @throws CompletionException with the {@link KeeperException} if nothing was done

@@ -157,6 +157,18 @@ public interface Znodes {
 	}
 
 	/**
+	 * Makes changes, all or none, or others if a quota refuses them. Above a quota of
+	 * bytes, ZooKeeper also refuses a write that makes the data smaller.
+	 * @param changes the changes
+	 * @param deletes what is done in their place; no quota refuses a delete
+	 * @return the reply to the last attempt
+	 */
+	default CompletableFuture<Reply> commitOrDelete(List<Op> changes, List<Op> deletes) {
+		return commit(changes)
+			.thenCompose((reply) -> reply.isOverQuota() ? commit(deletes) : CompletableFuture.completedFuture(reply));
+	}
+
+	/**
 	 * Makes sure that a znode is there: creates it, and all above it that is missing,
 	 * persistent and empty. Requests that are sent after this one find it.
 	 * @param path its path

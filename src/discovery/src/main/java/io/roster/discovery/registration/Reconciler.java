@@ -204,7 +204,9 @@ final class Reconciler {
 		if (this.closing) {
 			// Otherwise, the Registrar would call nodeGone for this delete.
 			unfollow();
-			this.calls.await(znodes, znodes.commit(DeregistrationMarker.andDelete(current.path(), current.version())),
+			this.calls.await(znodes,
+					znodes.commitOrDelete(DeregistrationMarker.andDelete(current.path(), current.version()),
+							List.of(Op.delete(current.path(), current.version()))),
 					(reply) -> afterDelete(znodes, current, reply));
 		}
 		else if (this.writtenData.isWritten(current)) {
@@ -401,7 +403,11 @@ final class Reconciler {
 
 	/** Says so once, and tries again until it works. */
 	private void retry(String what, Reply reply) {
-		if (this.refusals.fresh()) {
+		if (this.refusals.fresh() && reply.isOverQuota()) {
+			log.warn("cannot {} {} {}: the ZooKeeper quota is full. Trying again until there is room. An operator of "
+					+ "the ensemble can raise the quota", what, this.service, this.nodeLocation);
+		}
+		else if (this.refusals.fresh()) {
 			KeeperException failure = reply.failure();
 			log.warn("cannot {} {} {}: the ensemble says {}; trying on", what, this.service, this.nodeLocation,
 					(failure != null) ? failure.code() : reply.outcome());

@@ -43,7 +43,7 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 	private static final String DEADLOCK = "deadlock";
 
 	/** Of the answers 429, those that another replica gives as well, and for long. */
-	private static final Set<String> FULL = Set.of("too-many-locks", "too-many-own-locks");
+	private static final Set<String> FULL = Set.of("too-many-locks", "too-many-own-locks", "quota-exceeded");
 
 	/**
 	 * Reads a response. Who asks for credentials, or has an error, is believed also

@@ -293,7 +293,7 @@ class LockClientTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "too-many-locks", "too-many-own-locks" })
+	@ValueSource(strings = { "too-many-locks", "too-many-own-locks", "quota-exceeded" })
 	void aQuotaIsARefusalAndNoOutage(String type) {
 		ScriptedReplica replica = replica(
 				answers(429, "{\"type\":\"urn:roster:problem:%s\",\"detail\":\"There are 9 locks\"}".formatted(type)));
