@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.Http.Answer;
@@ -20,13 +21,14 @@ import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockRefusedException;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.KeeperException.QuotaExceededException;
-import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.cli.CliException;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +47,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Two teams with Roster servers of their own on one ensemble, beside a third Roster that
  * keeps their znodes. Nobody reads or changes anything of another team, through any door.
- * The commands for quotas and for the removal of a team are read from the manual.
+ * The team red is added by {@code roster teams}, and runs with the settings that the
+ * command prints. The team blue is in the properties. Commands of zkCli are read from the
+ * manual.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
@@ -53,13 +60,21 @@ class TeamsIT {
 
 	private static final List<String> TEAMS = List.of("red", "blue");
 
-	private static final String PAGE = "src/docs/how-to/secure.md";
+	private static final String PAGE = "src/docs/how-to/teams.md";
 
-	/** How many more znodes the quota lets a team create. */
-	private static final int ROOM = 20;
+	private static final Map<String, String> PATHS = Map.of("red", "/red", "blue", "/teams/blue");
 
-	private final Map<String, User> users = Map.of("platform", User.random("platform"), "red", User.random("red"),
-			"blue", User.random("blue"));
+	private static final int MAX_ZNODES = 2_000;
+
+	private static final int FLOOD_CONNECTIONS = 100;
+
+	private final Map<String, User> users = new TreeMap<>(
+			Map.of("platform", User.random("platform"), "blue", User.random("blue")));
+
+	/** What {@code roster teams add red} has printed. */
+	private String printed;
+
+	private InstalledCommand roster;
 
 	private final List<AutoCloseable> running = new ArrayList<>();
 
@@ -79,24 +94,28 @@ class TeamsIT {
 	private final Map<String, Integer> dnsPorts = Map.of("red", FreePorts.next(), "blue", FreePorts.next());
 
 	@BeforeAll
-	void start() {
+	void start() throws Exception {
 		this.ensemble = LocalEnsemble.start(1);
-		List<String> teams = new ArrayList<>(List.of("roster.zookeeper.own-ensemble=true"));
-		for (int i = 0; i < TEAMS.size(); i++) {
-			User user = user(TEAMS.get(i));
-			String team = "roster.zookeeper.teams[" + i + "].";
-			teams.addAll(List.of(team + "path=/teams/" + user.name(), team + "username=" + user.roster().username(),
-					team + "password=" + user.roster().password()));
-		}
-		this.platform = launch("registry-server", "platform", "", teams.toArray(String[]::new)).awaitReady();
+		DigestCredentials blue = user("blue").roster();
+		this.platform = launch("registry-server", "platform", "roster.zookeeper.own-ensemble=true",
+				"roster.zookeeper.acl-interval=2s", "roster.zookeeper.teams[0].path=" + path("blue"),
+				"roster.zookeeper.teams[0].username=" + blue.username(),
+				"roster.zookeeper.teams[0].password=" + blue.password())
+			.awaitReady();
+		this.roster = new InstalledCommand(folder, this.platform.uri(""));
+		this.printed = this.roster.output("teams", "add", "red", "--max-znodes", Integer.toString(MAX_ZNODES));
+		Map<String, String> secret = new Yaml()
+			.<Map<String, Map<String, String>>>load(String.join("\n", printed("# With Helm: a Secret")))
+			.get("stringData");
+		this.users.put("red", new User("red", credentials(secret, ""), credentials(secret, "client-")));
 		for (String team : TEAMS) {
 			List<String> more = new ArrayList<>(List.of("roster.dns.port=" + dnsPort(team)));
 			for (RunningApplication other : this.registries.values()) {
 				more.addAll(List.of("roster.imports[0].url=" + other.uri(""), "roster.imports[0].services=billing"));
 			}
-			this.registries.put(team, launch("registry-server", team, "/teams/" + team, more.toArray(String[]::new)));
-			this.locks.put(team, launch("lock-service", team, "/teams/" + team));
-			this.applications.put(team, launch("demo-bikesvc", team, "/teams/" + team));
+			this.registries.put(team, launch("registry-server", team, more.toArray(String[]::new)));
+			this.locks.put(team, launch("lock-service", team));
+			this.applications.put(team, launch("demo-bikesvc", team));
 		}
 		Stream.of(this.registries, this.locks, this.applications)
 			.flatMap((each) -> each.values().stream())
@@ -107,27 +126,50 @@ class TeamsIT {
 			.until(() -> TEAMS.stream().noneMatch((team) -> instances(team, "bikesvc").isEmpty()));
 	}
 
-	private RunningApplication launch(String module, String name, String chroot, String... more) {
-		User user = user(name);
-		DigestCredentials own = module.startsWith("demo") ? user.applications() : user.roster();
+	private static DigestCredentials credentials(@Nullable Map<String, String> secret, String prefix) {
+		Map<String, String> keys = Objects.requireNonNull(secret);
+		return new DigestCredentials(keys.getOrDefault(prefix + "username", ""),
+				keys.getOrDefault(prefix + "password", ""));
+	}
+
+	/** The lines below a heading of what the command has printed. */
+	private List<String> printed(String heading) {
+		return this.printed.lines()
+			.dropWhile((line) -> !line.startsWith(heading))
+			.skip(1)
+			.takeWhile((line) -> !line.isEmpty())
+			.toList();
+	}
+
+	private RunningApplication launch(String module, String name, String... more) {
+		boolean isApplication = module.startsWith("demo");
 		List<String> properties = new ArrayList<>(List.of(more));
-		properties.addAll(List.of("spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString() + chroot,
-				"roster.zookeeper.username=" + own.username(), "roster.zookeeper.password=" + own.password()));
-		if (!module.startsWith("demo")) {
-			properties.addAll(List.of("roster.zookeeper.clients[0].username=" + user.applications().username(),
-					"roster.zookeeper.clients[0].password=" + user.applications().password()));
-		}
+		properties.addAll(name.equals("red") ? printed(isApplication ? "# Each application" : "# registry-server")
+				: settings(user(name), isApplication));
 		RunningApplication launched = RunningApplication.launch(module, FreePorts.next(), folder,
 				properties.toArray(String[]::new));
 		this.running.add(0, launched);
 		return launched;
 	}
 
+	private List<String> settings(User user, boolean isApplication) {
+		DigestCredentials own = isApplication ? user.applications() : user.roster();
+		List<String> properties = new ArrayList<>(
+				List.of("spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString() + path(user.name()),
+						"roster.zookeeper.username=" + own.username(), "roster.zookeeper.password=" + own.password()));
+		if (!isApplication) {
+			properties.addAll(List.of("roster.zookeeper.clients[0].username=" + user.applications().username(),
+					"roster.zookeeper.clients[0].password=" + user.applications().password()));
+		}
+		return properties;
+	}
+
 	/** The removal is no test method, because all test methods need both teams. */
 	@AfterAll
-	void removeATeamAndStop() throws Exception {
+	void removeTheTeamsAndStop() throws Exception {
 		try {
-			aRemovedTeamLeavesNothing();
+			anAddedTeamLeavesNothingAlsoWhileItRuns();
+			aConfiguredTeamLeavesNothing();
 		}
 		finally {
 			for (AutoCloseable each : this.running) {
@@ -137,22 +179,50 @@ class TeamsIT {
 		}
 	}
 
-	private void aRemovedTeamLeavesNothing() throws Exception {
-		ZkCli.run(this.ensemble.connectString(), commandsForRed("set a quota in"));
-		Stream.of(this.applications, this.registries, this.locks).forEach((all) -> one(all, "red").kill());
+	private void anAddedTeamLeavesNothingAlsoWhileItRuns() throws Exception {
+		assertThat(this.roster.run("teams", "remove", "red", "--yes").output()).contains("still run");
+		writesAndLocks("red");
+		this.roster.output("teams", "remove", "red", "--yes", "--force");
+		assertThat(register("red").status()).isGreaterThanOrEqualTo(400);
+		assertThat(acquire("red", "late").status()).isGreaterThanOrEqualTo(400);
+		writesAndLocks("blue");
+		try (Coordination keeper = connect("platform")) {
+			assertThat(keeper.client().getChildren().forPath("/")).doesNotContain("red");
+			assertThat(keeper.client().getChildren().forPath("/roster")).doesNotContain("teams");
+			assertThat(keeper.client().getChildren().forPath("/zookeeper/quota")).isEmpty();
+		}
+	}
+
+	private void aConfiguredTeamLeavesNothing() throws Exception {
+		ZkCli.run(this.ensemble.connectString(), commands("To change a quota", "blue"));
+		assertThat(this.roster.output("teams")).containsPattern("teams/blue +\\d+ +200,000 .* 200 MB +CONFIGURED");
+		Stream.of(this.applications, this.registries, this.locks).forEach((all) -> one(all, "blue").kill());
 		// While it knows the team, it would create the znode again.
 		this.platform.kill();
-		List<String> removal = commandsForRed("To remove a team");
+		List<String> removal = commands("To remove such a team", "blue");
 		try (Coordination keeper = connect("platform")) {
-			assertThat(keeper.client().getChildren().forPath("/zookeeper/quota/teams")).containsExactly("red");
 			// deleteall fails if a session of the team expires meanwhile.
 			Awaitility.await().atMost(BOUND).ignoreExceptionsInstanceOf(CliException.class).untilAsserted(() -> {
 				ZkCli.run(this.ensemble.connectString(), removal);
-				assertThat(keeper.client().getChildren().forPath("/teams")).containsExactly("blue");
+				assertThat(keeper.client().getChildren().forPath("/teams")).isEmpty();
 			});
 			assertThat(keeper.client().getChildren().forPath("/zookeeper/quota")).isEmpty();
 		}
-		writesAndLocks("blue");
+	}
+
+	@Test
+	void theValuesForHelmNameThePrintedSecret() {
+		Map<String, Object> secret = new Yaml().load(String.join("\n", printed("# With Helm: a Secret")));
+		Map<String, Object> values = new Yaml().load(String.join("\n", printed("# With Helm: the values")));
+		assertThat(secret).containsEntry("kind", "Secret").containsEntry("metadata", Map.of("name", "red-ensemble"));
+		assertThat(values).isEqualTo(Map.of("ensembleAccess", Map.of("existingSecret", "red-ensemble"),
+				"externalEnsemble", Map.of("connectString", this.ensemble.connectString() + "/red")));
+	}
+
+	@Test
+	void theServerOfATeamAddsNoTeams() throws Exception {
+		assertThat(this.roster.run("teams", "add", "inner", "--url", registry("red", "").toString()).output())
+			.contains("has only a part of the ensemble");
 	}
 
 	@Test
@@ -170,7 +240,7 @@ class TeamsIT {
 			TreeSet<String> paths = new TreeSet<>();
 			User owner = user(team);
 			try (Coordination own = connect(team)) {
-				walk(own.client(), "/teams/" + team, paths);
+				walk(own.client(), path(team), paths);
 			}
 			assertThat(paths).anyMatch((path) -> path.contains("/servers/bikesvc"))
 				.anyMatch((path) -> path.contains("/locks/invoices/"));
@@ -258,35 +328,109 @@ class TeamsIT {
 				Http.put(registry(team, "/v1/agent/service/deregister/" + consul), ""));
 	}
 
-	@Test
-	void aTeamThatFillsItsQuotaIsRefusedWhileTheOtherGoesOn() throws Exception {
-		String connectString = this.ensemble.connectString();
-		List<String> quota = commandsForRed("set a quota in");
-		String login = quota.get(0);
-		writesAndLocks("red");
-		try (Coordination keeper = connect("platform"); Coordination red = connect("red")) {
-			ZkCli.run(connectString, quota);
-			long used = new StatsTrack(keeper.client().getData().forPath("/zookeeper/quota/teams/red/zookeeper_stats"))
-				.getCount();
-			ZkCli.run(connectString, List.of(login, "setquota -N " + (used + ROOM) + " /teams/red"));
-			// The servers of the team may delete a znode at any time, which makes room.
-			Awaitility.await().atMost(BOUND).untilAsserted(() -> {
-				assertThatExceptionOfType(QuotaExceededException.class).isThrownBy(() -> fill(red.client()));
-				assertThat(register("red").body()).containsIgnoringCase("quota");
-				assertThat(acquire("red", UUID.randomUUID().toString()).status()).isGreaterThanOrEqualTo(400);
-			});
+	/** One znode and one byte are less than the team has, so no delete makes room. */
+	@ParameterizedTest
+	@ValueSource(strings = { "-N", "-B" })
+	void aFullQuotaIsNamedAtEveryDoorAndWhatExistsCanBeEnded(String limit) throws Exception {
+		String eureka = """
+				{"instance":{"instanceId":"%s","hostName":"10.0.0.8","port":8080,"leaseInfo":{"durationInSecs":3600}}}""";
+		String consul = "{\"Name\":\"full\",\"ID\":\"%s\",\"Address\":\"10.0.0.9\",\"Port\":8080}";
+		String instance = "/api/v1/services/orders/instances/" + register("red").json().path("id").asString();
+		assertThat(Http.post(registry("red", "/eureka/apps/full"), eureka.formatted("old")).status()).isEqualTo(204);
+		assertThat(Http.put(registry("red", "/v1/agent/service/register"), consul.formatted("old")).status())
+			.isEqualTo(200);
+		RunningApplication application = launch("demo-bikesvc", "red", "spring.application.name=full").awaitReady();
+		Awaitility.await().atMost(BOUND).untilAsserted(() -> assertThat(instances("red", "full")).hasSize(3));
+		URI lease = one(this.locks, "red").uri("/api/v1/locks/full/leases/" + UUID.randomUUID());
+		assertThat(Http.put(lease, "{\"owner\":\"red\",\"ttl\":\"5m\"}").status()).isEqualTo(200);
+		RunningApplication late;
+		try (LockClient client = LockClient.builder().urls(List.of(one(this.locks, "red").uri(""))).build()) {
+			HeldLock held = client.acquire("full-too");
+			setQuotaOfRed(limit + " 1");
+			late = launch("demo-bikesvc", "red", "spring.application.name=late");
+			assertThat(List.of(register("red"),
+					Http.post(registry("red", "/eureka/apps/full"), eureka.formatted("new")),
+					Http.put(registry("red", "/api/v1/config/full/price"), "{\"value\":\"3\"}"),
+					Http.post(registry("red", "/api/v1/znodes"), "{\"path\":\"/more\",\"data\":\"x\"}"),
+					acquire("red", "full" + limit), Http.put(one(this.locks, "red").uri("/api/v1/locks/declared"),
+							"{\"kind\":\"SEMAPHORE\",\"permits\":2}")))
+				.allSatisfy((answer) -> {
+					assertThat(answer.status()).as(answer.body()).isEqualTo(429);
+					assertThat(answer.json().path("type").asString()).isEqualTo("urn:roster:problem:quota-exceeded");
+					assertThat(answer.json().path("detail").asString()).contains("ZooKeeper quota is full");
+				});
+			Answer refused = Http.put(registry("red", "/v1/agent/service/register"), consul.formatted("new"));
+			assertThat(refused.body()).contains("ZooKeeper quota is full");
+			assertThat(refused.status()).isEqualTo(429);
+			assertThatExceptionOfType(LockRefusedException.class).isThrownBy(() -> client.acquire("another"))
+				.withMessageContaining("ZooKeeper quota is full");
+			Awaitility.await()
+				.atMost(BOUND)
+				.untilAsserted(() -> assertThat(late.output())
+					.containsPattern("cannot register late .*ZooKeeper quota is full"));
 			writesAndLocks("blue");
+
+			assertThat(List.of(Http.put(registry("red", instance + "/heartbeat"), ""),
+					Http.put(registry("red", "/eureka/apps/full/old"), ""),
+					Http.post(URI.create(lease + "/renew"), "{}"), Http.delete(lease),
+					Http.delete(registry("red", instance)), Http.delete(registry("red", "/eureka/apps/full/old")),
+					Http.put(registry("red", "/v1/agent/service/deregister/old"), "")))
+				.allSatisfy((answer) -> assertThat(answer.status()).as(answer.body()).isIn(200, 204));
+			held.close();
+			application.stop();
+			assertThat(application.output()).doesNotContain("cannot deregister");
+			Awaitility.await().atMost(BOUND).untilAsserted(() -> {
+				assertThat(instances("red", "full")).isEmpty();
+				for (String lock : List.of("full", "full-too")) {
+					assertThat(Http.get(one(this.locks, "red").uri("/api/v1/locks/" + lock)).json().path("holders"))
+						.isEmpty();
+				}
+			});
 		}
 		finally {
-			ZkCli.run(connectString, List.of(login, "delquota /teams/red"));
+			setQuotaOfRed("-N " + MAX_ZNODES, "-B 100000000");
 		}
 		writesAndLocks("red");
+		Awaitility.await().atMost(BOUND).untilAsserted(() -> assertThat(instances("red", "late")).hasSize(1));
+		late.stop();
 	}
 
-	private static void fill(CuratorFramework client) throws Exception {
-		for (int i = 0; i <= ROOM; i++) {
-			client.create().withMode(CreateMode.PERSISTENT_SEQUENTIAL).forPath("/teams/red/filler-", new byte[0]);
+	private void setQuotaOfRed(String... limits) throws Exception {
+		ZkCli.run(this.ensemble.connectString(),
+				Stream
+					.concat(Stream.of("addauth digest " + digest(user("platform").roster())),
+							Stream.of(limits).map((limit) -> "setquota " + limit + " /red"))
+					.toList());
+	}
+
+	@Test
+	void aTeamThatFloodsTheEnsembleMakesNoCallOfTheOtherFail() throws Exception {
+		try (Flood flood = new Flood(this.ensemble.connectString() + path("red"), user("red").roster(),
+				FLOOD_CONNECTIONS)) {
+			AtomicInteger rounds = new AtomicInteger();
+			// An assertion that fails in here ends the wait.
+			Awaitility.await().atMost(BOUND.multipliedBy(2)).pollInterval(Duration.ofMillis(1)).until(() -> {
+				boolean isFull = flood.connected() == FLOOD_CONNECTIONS && flood.overQuota() > 0;
+				registersLocksAndEnds("blue");
+				return isFull && rounds.incrementAndGet() >= 20 && flood.written() > 20_000
+						&& flood.overQuota() > 20_000;
+			});
+			assertThat(register("red").status()).isEqualTo(429);
 		}
+		assertThat(one(this.applications, "blue").output()).doesNotContain("session lost");
+		Awaitility.await().atMost(BOUND).untilAsserted(() -> writesAndLocks("red"));
+	}
+
+	private void registersLocksAndEnds(String team) {
+		Answer registered = register(team);
+		assertThat(registered.status()).as(registered.body()).isEqualTo(201);
+		URI lease = one(this.locks, team).uri("/api/v1/locks/rounds/leases/" + UUID.randomUUID());
+		Answer acquired = Http.put(lease, "{\"owner\":\"" + team + "\",\"ttl\":\"5m\",\"wait\":\"0s\"}");
+		assertThat(acquired.json().path("state").asString()).as(acquired.body()).isEqualTo("HELD");
+		assertThat(List.of(Http.delete(lease),
+				Http.delete(registry(team,
+						"/api/v1/services/orders/instances/" + registered.json().path("id").asString()))))
+			.allSatisfy((answer) -> assertThat(answer.status()).as(answer.body()).isIn(200, 204));
 	}
 
 	private void writesAndLocks(String team) {
@@ -306,15 +450,19 @@ class TeamsIT {
 				"{\"owner\":\"" + team + "\",\"ttl\":\"5m\",\"wait\":\"0s\"}");
 	}
 
-	/** Commands of the page, with the users and the path of the team red. */
-	private List<String> commandsForRed(String after) throws IOException {
+	/** Commands of the page, with the users and the path of a team. */
+	private List<String> commands(String after, String team) throws IOException {
 		return ZkCli.commands(PAGE, after)
 			.stream()
 			.map((line) -> line.replace("roster:PASSWORD-OF-REGISTRY-SERVER", digest(user("platform").roster()))
-				.replace("team-a-apps:PASSWORD-OF-ITS-APPLICATIONS", digest(user("red").applications()))
-				.replace("team-a:PASSWORD", digest(user("red").roster()))
-				.replace("/team-a", "/teams/red"))
+				.replace("team-a-apps:PASSWORD-OF-ITS-APPLICATIONS", digest(user(team).applications()))
+				.replace("team-a:PASSWORD", digest(user(team).roster()))
+				.replace("/team-a", path(team)))
 			.toList();
+	}
+
+	private static String path(String team) {
+		return PATHS.getOrDefault(team, "");
 	}
 
 	private static String digest(DigestCredentials user) {
