@@ -58,11 +58,12 @@ class CommandTlsIT {
 		this.http = HttpClient.newBuilder().sslContext(TestCertificates.withoutKey(own)).build();
 		this.server = RunningApplication.launch("src/server", FreePorts.next(), temporary,
 				"roster.embedded.client-port=" + this.zooKeeperPort, "roster.embedded.data-dir=" + file("data"),
-				"roster.zookeeper.username=roster", "roster.zookeeper.password=of-this-test", "roster.zookeeper.ssl.bundle=zookeeper",
-"spring.ssl.bundle.pem.zookeeper.truststore.certificate=" + file("other.crt"),
-"spring.ssl.bundle.pem.zookeeper.keystore.certificate=" + file("other.crt"),
-"spring.ssl.bundle.pem.zookeeper.keystore.private-key=" + file("other.key"),
-"server.ssl.bundle=http", "spring.ssl.bundle.pem.http.keystore.certificate=" + file("tls.crt"),
+				"roster.zookeeper.username=roster", "roster.zookeeper.password=of-this-test",
+				"roster.zookeeper.ssl.bundle=zookeeper",
+				"spring.ssl.bundle.pem.zookeeper.truststore.certificate=" + file("other.crt"),
+				"spring.ssl.bundle.pem.zookeeper.keystore.certificate=" + file("other.crt"),
+				"spring.ssl.bundle.pem.zookeeper.keystore.private-key=" + file("other.key"), "server.ssl.bundle=http",
+				"spring.ssl.bundle.pem.http.keystore.certificate=" + file("tls.crt"),
 				"spring.ssl.bundle.pem.http.keystore.private-key=" + file("tls.key"));
 		this.roster = new InstalledCommand(temporary, URI.create("https://127.0.0.1:" + this.server.port()));
 		await().atMost(BOUND)
