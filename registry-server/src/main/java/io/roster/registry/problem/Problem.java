@@ -7,9 +7,11 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemCatalog;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.problem.ProblemType;
+import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Component;
 
 /**
@@ -67,6 +69,10 @@ public enum Problem implements ProblemType {
 			"Remove instances, or raise roster.registrations.max-names, max-data or max-percent-per-principal; "
 					+ "nothing was changed."),
 
+	/** ZooKeeper refuses a write because of a quota. */
+	QUOTA_EXCEEDED(HttpStatus.TOO_MANY_REQUESTS, "The ZooKeeper quota is full",
+			"Deregister instances, release locks, or ask an operator of the ensemble to raise the quota; nothing was changed."),
+
 	/** There is no znode at a path, or no parent for a new one. */
 	NO_SUCH_ZNODE(HttpStatus.NOT_FOUND, "There is no such znode",
 			"Check the path, and make the parents first; nothing was changed."),
@@ -100,6 +106,16 @@ public enum Problem implements ProblemType {
 	/** The ACL of a znode does not let this server do it. */
 	NOT_PERMITTED(HttpStatus.FORBIDDEN, "The ensemble does not permit it",
 			"Its ACL must name this server's user; nothing was changed."),
+
+	/** There is no team of a name. */
+	NO_SUCH_TEAM(HttpStatus.NOT_FOUND, "There is no such team", "Read the list of the teams; nothing was changed."),
+
+	/** A team cannot be added or removed as things are. */
+	TEAM_REFUSED(HttpStatus.CONFLICT, "The team cannot be added or removed", "Nothing was changed."),
+
+	/** A removal has met a znode that it cannot delete. */
+	TEAM_PARTLY_REMOVED(HttpStatus.CONFLICT, "The team is only partly removed",
+			"Until then, the team has the state REMOVING."),
 
 	/** Larger than what ZooKeeper takes. */
 	TOO_LARGE_FOR_ZOOKEEPER(HttpStatus.CONTENT_TOO_LARGE, "ZooKeeper does not take so much at once",
@@ -180,6 +196,15 @@ public enum Problem implements ProblemType {
 		if (HALF_PAIR.matcher(text).find()) {
 			throw new InvalidRequestException(field, field + " has half a surrogate pair, which is no character.");
 		}
+	}
+
+	/**
+	 * ZooKeeper has refused a write because of a quota.
+	 * @param refusal its answer
+	 * @return the body of the answer
+	 */
+	public static ProblemDetail quotaExceeded(KeeperException refusal) {
+		return QUOTA_EXCEEDED.because("The ZooKeeper quota is full: there is no room for '" + refusal.getPath() + "'.");
 	}
 
 	/**
