@@ -2,6 +2,8 @@ package io.roster.lockservice;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,6 +51,8 @@ class GoneClientTest {
 
 	private static Replica tls;
 
+	private static int plainPortOfTls;
+
 	private final UUID waiter = UUID.randomUUID();
 
 	private String lock;
@@ -59,8 +63,12 @@ class GoneClientTest {
 		plain = Replica.start(ensemble.connectString()).awaitReady();
 		Path store = keys.resolve("keys.p12");
 		makeKey(store);
+		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			plainPortOfTls = free.getLocalPort();
+		}
 		tls = Replica.start(ensemble.connectString(), "server.ssl.key-store=" + store,
-				"server.ssl.key-store-password=for-this-test", "server.ssl.key-store-type=PKCS12");
+				"server.ssl.key-store-password=for-this-test", "server.ssl.key-store-type=PKCS12",
+				"roster.access.plain-port=" + plainPortOfTls);
 		await().atMost(BOUND).until(tls.bean(ZooKeeperLocks.class)::available);
 	}
 
@@ -91,6 +99,15 @@ class GoneClientTest {
 	@ValueSource(booleans = { false, true })
 	void whoClosesItsConnectionLeavesTheQueue(boolean encrypted) throws Exception {
 		try (Socket client = connect(encrypted)) {
+			send(client, put("5m", "5s"));
+			awaitWaiters(1);
+		}
+		awaitWaiters(0);
+	}
+
+	@Test
+	void whoClosesItsConnectionToThePlainPortLeavesTheQueue() throws Exception {
+		try (Socket client = new Socket(tls.url().getHost(), plainPortOfTls)) {
 			send(client, put("5m", "5s"));
 			awaitWaiters(1);
 		}

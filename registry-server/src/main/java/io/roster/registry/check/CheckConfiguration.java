@@ -23,7 +23,7 @@ class CheckConfiguration {
 
 	/** The first two are known when the web servers run. */
 	private static final List<String> OWN_PORTS = List.of("local.server.port", "local.management.port",
-			"roster.consul.port", "roster.dns.port");
+			"roster.access.plain-port", "roster.consul.port", "roster.dns.port");
 
 	@Bean(destroyMethod = "close")
 	CheckingReplicas checkingReplicas(Coordination coordination) {

@@ -177,6 +177,11 @@ public final class AccessAutoConfiguration {
 		return new PathFirewall();
 	}
 
+	@Bean
+	PlainPort plainPort(AccessProperties properties) {
+		return new PlainPort(properties.plainPort());
+	}
+
 	/** Tomcat refuses encoded slashes by default, which names may have. */
 	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> encodedSlashes() {

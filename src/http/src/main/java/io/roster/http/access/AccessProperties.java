@@ -24,10 +24,13 @@ import org.springframework.util.unit.DataSize;
  * @param allowedHosts further host names that the header Host may contain while no
  * credentials are configured. localhost and the addresses of this machine are always
  * accepted
+ * @param plainPort a further port without TLS, while callers change to HTTPS. It needs
+ * server.ssl. Remove it when all callers use server.port
  */
 @ConfigurationProperties("roster.access")
 record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jwt, @DefaultValue Session session,
-		@DefaultValue("64KB") DataSize maxBodySize, @DefaultValue List<String> allowedHosts) {
+		@DefaultValue("64KB") DataSize maxBodySize, @DefaultValue List<String> allowedHosts,
+		@Nullable Integer plainPort) {
 
 	/**
 	 * One API key. {@link ApiKeys} reports all missing parts at once.

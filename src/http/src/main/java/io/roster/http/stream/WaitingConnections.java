@@ -1,8 +1,10 @@
 package io.roster.http.stream;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -36,7 +38,8 @@ public final class WaitingConnections
 	/** What to do when a client has left, by the id of its connection. */
 	private final Map<String, Runnable> calls = new ConcurrentHashMap<>();
 
-	private volatile @Nullable ProbedHttpProtocol protocol;
+	/** One for each port. */
+	private final List<ProbedHttpProtocol> protocols = new CopyOnWriteArrayList<>();
 
 	private volatile @Nullable ScheduledExecutorService timer;
 
@@ -50,7 +53,7 @@ public final class WaitingConnections
 
 	private void follow(Connector connector) {
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol probed) {
-			this.protocol = probed;
+			this.protocols.add(probed);
 		}
 	}
 
@@ -78,11 +81,10 @@ public final class WaitingConnections
 	}
 
 	private void look() {
-		ProbedHttpProtocol probed = this.protocol;
 		try {
-			if (probed != null && !this.calls.isEmpty()) {
-				probed.connections()
-					.stream()
+			if (!this.calls.isEmpty()) {
+				this.protocols.stream()
+					.flatMap((protocol) -> protocol.connections().stream())
 					.map((connection) -> ProbedHttpProtocol.findClosed(connection, this.calls::containsKey))
 					.flatMap((id) -> Stream.ofNullable(this.calls.get(id)))
 					.forEach(Runnable::run);
