@@ -19,6 +19,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.grack.nanojson.JsonWriter;
 import io.roster.acceptance.cluster.load.LoadProgram;
 import io.roster.locks.Mode;
 import io.roster.locks.client.LockClient;
@@ -32,8 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class LoadJar {
 
-	private static final List<Class<?>> LIBRARIES = List.of(LockClient.class, Mode.class, JsonMapper.class,
-			JsonParser.class, JsonProperty.class, Logger.class);
+	private static final List<Class<?>> LIBRARIES = List.of(LockClient.class, Mode.class, JsonWriter.class,
+			JsonMapper.class, JsonParser.class, JsonProperty.class, Logger.class);
 
 	private LoadJar() {
 	}
