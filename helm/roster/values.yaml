@@ -52,22 +52,30 @@ ensembleAccess:
   # A Secret of your own instead. Its keys: username, password, client-username, client-password. Either Secret may have, while
   # users are being replaced, additional-username, -password and client-additional-username, -password.
   existingSecret: ""
+  # True: certificates in place of passwords, with the subjects CN=roster and CN=applications. Only for a new installation, with
+  # tls.mode "mutual".
+  byCertificate: false
 
-# TLS from applications to ZooKeeper, and among the members.
-ensembleTls:
-  # "required" for a new installation. A running one goes there by three upgrades: offered, preferred, required.
+# TLS for ZooKeeper, registry-server and lock-service. Without it, passwords, API keys and data cross the network as plain text.
+tls:
+  # A new installation takes any mode. A running one goes by one step with each upgrade:
+  # - none
+  # - offered: all servers also accept TLS. HTTPS has the ports 8763 and 8773.
+  # - preferred: the pods of the chart use TLS.
+  # - required: all servers accept only TLS.
+  # - mutual: ZooKeeper also accepts only clients with a certificate.
   mode: none
-  # A Secret of your own, with ca.crt, tls.crt and tls.key, as cert-manager makes it. By default, the chart makes one, once, in the
-  # Secret "<release>-zookeeper-tls", good for ten years.
-  existingSecret: ""
-
-# TLS from callers to registry-server and lock-service. Without it, API keys cross the cluster's network as plain text.
-httpTls:
-  # Both services then accept only HTTPS, on the same ports. In a running installation, callers fail until they use HTTPS.
-  enabled: false
-  # A Secret of your own, with ca.crt, tls.crt and tls.key. By default, the chart makes one, once, in the Secret
-  # "<release>-http-tls", good for ten years.
-  existingSecret: ""
+  # Secrets of your own, each with ca.crt, tls.crt and tls.key, as cert-manager makes them. By default, the chart makes
+  # "<release>-zookeeper-tls" and so on, once, good for ten years.
+  existingSecrets:
+    # The certificate of the ZooKeeper servers. For an external ensemble, ca.crt is enough.
+    zookeeper: ""
+    # The certificate of registry-server and lock-service for HTTPS.
+    http: ""
+    # The certificates that ZooKeeper's clients show: registry-server and lock-service, and the applications. If "zookeeper" is
+    # your own, the chart does not make these two, and "mutual" needs them. Their issuer must not be that of "zookeeper".
+    services: ""
+    applications: ""
 
 zookeeper:
   # The official image.

@@ -89,7 +89,12 @@
 
 {{/* The ensemble's user of Roster's own services, who are the applications' user besides. */}}
 {{- define "roster.ensembleService" -}}
-{{- if .Values.ensembleAccess.enabled }}
+{{- if .Values.ensembleAccess.byCertificate }}
+- name: ROSTER_ZOOKEEPER_USERNAME
+  value: CN=roster
+- name: ROSTER_ZOOKEEPER_CLIENTS_0_USERNAME
+  value: CN=applications
+{{- else if .Values.ensembleAccess.enabled }}
 {{- $secret := include "roster.ensembleSecret" . }}
 {{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_USERNAME" $secret "username") }}
 {{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_PASSWORD" $secret "password") }}
@@ -102,12 +107,40 @@
 
 {{/* The ensemble's user of applications. */}}
 {{- define "roster.ensembleClient" -}}
-{{- if .Values.ensembleAccess.enabled }}
+{{- if .Values.ensembleAccess.byCertificate }}
+- name: ROSTER_ZOOKEEPER_USERNAME
+  value: CN=applications
+- name: ROSTER_ZOOKEEPER_ACL_0
+  value: x509:CN=roster:cdrwa
+{{- else if .Values.ensembleAccess.enabled }}
 {{- $secret := include "roster.ensembleSecret" . }}
 {{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_USERNAME" $secret "client-username") }}
 {{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_PASSWORD" $secret "client-password") }}
 {{- include "roster.whileReplaced" (list "ROSTER_ZOOKEEPER_ADDITIONAL_0" $secret "client-additional") }}
 {{- end }}
+{{- end }}
+
+{{/* Refuses values that contradict each other, and a change between passwords and certificates: the znodes belong to the old users. */}}
+{{- define "roster.checkEnsembleAccess" -}}
+{{- $access := .Values.ensembleAccess -}}
+{{- if $access.byCertificate -}}
+{{- if not (include "roster.tls" (list . "mutual")) -}}
+{{- fail (printf "ensembleAccess.byCertificate needs tls.mode \"mutual\", and it is %q." (include "roster.tlsMode" .)) -}}
+{{- else if not $access.enabled -}}
+{{- fail "ensembleAccess.byCertificate needs ensembleAccess.enabled." -}}
+{{- else if $access.existingSecret -}}
+{{- fail "ensembleAccess.byCertificate uses no passwords. Remove ensembleAccess.existingSecret." -}}
+{{- end -}}
+{{- end -}}
+{{- if .Release.IsUpgrade -}}
+{{- with (lookup "apps/v1" "Deployment" .Release.Namespace (include "roster.name" (list . "registry-server"))).spec -}}
+{{- range (first .template.spec.containers).env -}}
+{{- if and (eq .name "ROSTER_ZOOKEEPER_USERNAME") (ne (eq (.value | default "") "CN=roster") ($access.byCertificate | default false)) -}}
+{{- fail "ensembleAccess.byCertificate cannot change in a running installation: the znodes belong to its present users. Keep the value, or install anew with empty volumes." -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- end }}
 
 {{/* A second user, of (list "VARIABLE" "secret" "additional"), where the Secret has one. */}}

@@ -1,14 +1,19 @@
 {{/*
 One application, of (dict "root" $ "part" "registry-server" "port" 8760 "values" .Values.registryServer "environment" "- name: ...").
 With "connectString" it connects elsewhere than to the members. "https" says what it is where the services have HTTPS: "server" or "caller".
+A server shows ZooKeeper the certificate of the services, and all others that of the applications.
 */}}
 {{- define "roster.application" -}}
 {{- $root := .root -}}
 {{- $name := include "roster.name" (list $root .part) -}}
 {{- $labels := include "roster.labels" (list $root .part) -}}
 {{- $selector := include "roster.selector" (list $root .part) -}}
-{{- $https := and (include "roster.https" $root) (.https | default "") -}}
-{{- $scheme := eq $https "server" | ternary "HTTPS" "HTTP" -}}
+{{- $https := and (include "roster.tls" (list $root "offered")) (.https | default "") -}}
+{{- $server := eq (.https | default "") "server" -}}
+{{- $certificate := list $root ($server | ternary "services" "applications") -}}
+{{- $ports := $server | ternary (include "roster.servicePorts" $root) "http" | splitList " " -}}
+{{- $numbers := dict "http" .port "https" (include "roster.httpsPort" .port) -}}
+{{- $main := first $ports -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -24,12 +29,14 @@ metadata:
 spec:
   selector: {{- $selector | nindent 4 }}
   ports:
-    - name: http
-      port: {{ .port }}
-      targetPort: http
-      {{- if eq $https "server" }}
+    {{- range $ports }}
+    - name: {{ . }}
+      port: {{ get $numbers . }}
+      targetPort: {{ . }}
+      {{- if eq . "https" }}
       appProtocol: https
       {{- end }}
+    {{- end }}
 ---
 apiVersion: {{ include "roster.budgetApiVersion" $root }}
 kind: PodDisruptionBudget
@@ -79,7 +86,11 @@ spec:
             - name: SERVER_ADDRESS
               value: 0.0.0.0
             - name: SERVER_PORT
+              value: {{ get $numbers $main | quote }}
+            {{- if rest $ports }}
+            - name: ROSTER_ACCESS_PLAINPORT
               value: {{ .port | quote }}
+            {{- end }}
             - name: SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING
               value: {{ .connectString | default (include "roster.connectString" $root) | quote }}
             - name: JAVA_TOOL_OPTIONS
@@ -87,7 +98,7 @@ spec:
             {{- with .environment | default "" | trim }}
             {{- . | nindent 12 }}
             {{- end }}
-            {{- with include "roster.tlsEnvironment" $root | trim }}
+            {{- with include "roster.tlsEnvironment" $certificate | trim }}
             {{- . | nindent 12 }}
             {{- end }}
             {{- if $https }}
@@ -98,28 +109,30 @@ spec:
               value: {{ $value | quote }}
             {{- end }}
           ports:
-            - name: http
-              containerPort: {{ .port }}
+            {{- range $ports }}
+            - name: {{ . }}
+              containerPort: {{ get $numbers . }}
+            {{- end }}
           startupProbe:
             httpGet:
               path: /actuator/health/liveness
-              port: http
-              scheme: {{ $scheme }}
+              port: {{ $main }}
+              scheme: {{ upper $main }}
             periodSeconds: 1
             timeoutSeconds: 5
             failureThreshold: 600
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness
-              port: http
-              scheme: {{ $scheme }}
+              port: {{ $main }}
+              scheme: {{ upper $main }}
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
-              port: http
-              scheme: {{ $scheme }}
+              port: {{ $main }}
+              scheme: {{ upper $main }}
             periodSeconds: 5
             timeoutSeconds: 5
           lifecycle:
@@ -132,7 +145,7 @@ spec:
           volumeMounts:
             - name: tmp
               mountPath: /tmp
-            {{- if include "roster.tlsClients" $root }}
+            {{- if include "roster.tls" (list $root "preferred") }}
             {{- include "roster.tlsMount" $root | nindent 12 }}
             {{- end }}
             {{- if $https }}
@@ -141,8 +154,8 @@ spec:
       volumes:
         - name: tmp
           emptyDir: {}
-        {{- if include "roster.tlsClients" $root }}
-        {{- include "roster.tlsVolume" (list $root "ca.crt") | nindent 8 }}
+        {{- if include "roster.tls" (list $root "preferred") }}
+        {{- include "roster.tlsVolume" $certificate | nindent 8 }}
         {{- end }}
         {{- if $https }}
         {{- include "roster.httpsVolumes" (list $root $https) | nindent 8 }}

@@ -1,14 +1,30 @@
-{{/* Whether registry-server and lock-service accept only HTTPS. Their ports stay the same. */}}
+{{/* Whether the pods of the chart call registry-server and lock-service by HTTPS: not before each replica accepts it. */}}
 {{- define "roster.https" -}}
-{{ if (.Values.httpTls | default dict).enabled }}true{{ end }}
+{{ include "roster.tls" (list . "preferred") }}
 {{- end }}
 
+{{/* Also the name of the port that they call. */}}
 {{- define "roster.scheme" -}}
 {{ if include "roster.https" . }}https{{ else }}http{{ end }}
 {{- end }}
 
+{{/* The port with TLS, of the port without: 8763 for 8760. A running release needs both for a time. */}}
+{{- define "roster.httpsPort" -}}
+{{ add . 3 }}
+{{- end }}
+
+{{/* The port that the pods of the chart call, of (list $ 8770). */}}
+{{- define "roster.port" -}}
+{{ if include "roster.https" (index . 0) }}{{ include "roster.httpsPort" (index . 1) }}{{ else }}{{ index . 1 }}{{ end }}
+{{- end }}
+
+{{/* The names of the open ports of both services, separated by spaces. */}}
+{{- define "roster.servicePorts" -}}
+{{ if include "roster.tls" (list . "required") }}https{{ else if include "roster.tls" (list . "offered") }}https http{{ else }}http{{ end }}
+{{- end }}
+
 {{- define "roster.httpsSecret" -}}
-{{ .Values.httpTls.existingSecret | default (include "roster.secretName" (list . "http-tls")) }}
+{{ include "roster.tlsSecret" (list . "http") }}
 {{- end }}
 
 {{/* The name that the certificate must have for a service, of (list $ "lock-service"). Java rejects a URL whose host ends with a namespace such as "2026-shop". */}}
@@ -19,7 +35,7 @@
 {{/* Where pods of the release call a service, of (list $ "lock-service" 8770). */}}
 {{- define "roster.url" -}}
 {{- if include "roster.https" (index . 0) -}}
-https://{{ include "roster.httpsHost" . }}:{{ index . 2 }}
+https://{{ include "roster.httpsHost" . }}:{{ include "roster.httpsPort" (index . 2) }}
 {{- else -}}
 http://{{ include "roster.name" . }}:{{ index . 2 }}
 {{- end -}}

@@ -32,7 +32,7 @@ spec:
               service:
                 name: {{ include "roster.name" (list $.root $.part) }}
                 port:
-                  name: http
+                  name: {{ include "roster.scheme" $.root }}
           {{- end }}
 {{- end }}
 {{- end }}

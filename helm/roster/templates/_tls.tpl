@@ -1,34 +1,56 @@
-{{/*
-How connections to the ZooKeeper servers, and among them, are encrypted. Each port stays the same.
-- offered: with or without TLS; nobody uses it yet
-- preferred: with or without TLS; Roster's own pods and the ZooKeeper servers use it
-- required: only with TLS
-*/}}
+{{/* The value tls.mode. It is missing in an upgrade with the values of an older chart. */}}
 {{- define "roster.tlsMode" -}}
-{{ (.Values.ensembleTls | default dict).mode | default "" | replace "none" "" }}
+{{ (.Values.tls | default dict).mode | default "none" }}
 {{- end }}
 
+{{- define "roster.tlsModes" -}}
+none offered preferred required mutual
+{{- end }}
+
+{{/* Whether tls.mode is this step or a later one, of (list $ "preferred"): then the step is among the modes up to tls.mode. */}}
+{{- define "roster.tls" -}}
+{{- $modes := include "roster.tlsModes" . -}}
+{{- if contains (index . 1) (regexFind (printf ".*%s" (include "roster.tlsMode" (index . 0))) $modes) }}true{{ end -}}
+{{- end }}
+
+{{/* The user's Secret with a certificate, of (list $ "zookeeper"); nothing if there is none. */}}
+{{- define "roster.existingTlsSecret" -}}
+{{ get (((index . 0).Values.tls | default dict).existingSecrets | default dict) (index . 1) }}
+{{- end }}
+
+{{/*
+The Secret with a certificate, of (list $ "zookeeper"). The chart makes the certificates of clients only together with that of the servers.
+So there may be none for "services" and "applications".
+*/}}
 {{- define "roster.tlsSecret" -}}
-{{ .Values.ensembleTls.existingSecret | default (include "roster.secretName" (list . "zookeeper-tls")) }}
+{{- $root := index . 0 -}}
+{{- $kind := index . 1 -}}
+{{- if include "roster.existingTlsSecret" . -}}
+{{ include "roster.existingTlsSecret" . }}
+{{- else if or (eq $kind "http") (not (include "roster.existingTlsSecret" (list $root "zookeeper"))) -}}
+{{ include "roster.secretName" (list $root (printf "%s-tls" $kind)) }}
+{{- end -}}
 {{- end }}
 
 {{/* What zoo.cfg says about it, of a member and of an observer. */}}
 {{- define "roster.tlsConfig" -}}
-{{- $mode := include "roster.tlsMode" . -}}
-{{- if $mode -}}
+{{- $required := include "roster.tls" (list . "required") -}}
+{{- $mutual := include "roster.tls" (list . "mutual") -}}
+{{- if include "roster.tls" (list . "offered") -}}
 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
-sslQuorum={{ ne $mode "offered" }}
-portUnification={{ ne $mode "required" }}
-client.portUnification={{ ne $mode "required" }}
+sslQuorum={{ ne (include "roster.tlsMode" .) "offered" }}
+portUnification={{ not $required }}
+client.portUnification={{ not $required }}
 {{- range $who := list "ssl" "ssl.quorum" }}
 {{ $who }}.keyStore.type=PEM
 {{ $who }}.keyStore.location=/tmp/tls.pem
 {{ $who }}.trustStore.type=PEM
-{{ $who }}.trustStore.location=/tmp/ca.crt
 {{- end }}
+ssl.trustStore.location=/tmp/{{ if $mutual }}clients{{ else }}ca{{ end }}.crt
+ssl.quorum.trustStore.location=/tmp/ca.crt
 client.certReload=true
 sslQuorumReloadCertFiles=true
-ssl.clientAuth=none
+ssl.clientAuth={{ if $mutual }}need{{ else }}none{{ end }}
 # Otherwise, the leader waits for a member that has died, and forgets the others meanwhile.
 leader.closeSocketAsync=true
 learner.closeSocketAsync=true
@@ -36,7 +58,7 @@ learner.closeSocketAsync=true
 fips-mode=false
 # A member is known by its address when it connects, and certificates have names.
 ssl.quorum.clientHostnameVerification=false
-{{- if eq $mode "required" }}
+{{- if $required }}
 # Without TLS only for the pod itself: its probe, and commands of operators.
 clientPort=2181
 clientPortAddress=127.0.0.1
@@ -47,15 +69,14 @@ secureClientPort=2181
 
 {{/* The end of a server's line in zoo.cfg: it would open a port without TLS. */}}
 {{- define "roster.plainPort" -}}
-{{ if ne (include "roster.tlsMode" .) "required" }};2181{{ end }}
+{{ if not (include "roster.tls" (list . "required")) }};2181{{ end }}
 {{- end }}
 
 {{/*
-Makes the files that ZooKeeper reads, and makes them again when Kubernetes has renewed the Secret: the key in PKCS #8 with the certificate,
-and the trusted certificates. Helm and cert-manager write RSA keys in PKCS #1 by default, which is the last part of PKCS #8.
+The shell function "key", of the name of a Secret: prints the key in PKCS #8, as ZooKeeper reads it. Helm and cert-manager write RSA keys in
+PKCS #1 by default, which is the last part of PKCS #8.
 */}}
-{{- define "roster.tlsFiles" -}}
-{{- if include "roster.tlsMode" . -}}
+{{- define "roster.tlsKey" -}}
 umask 077
 length() { printf '\\x%02x\\x%02x' $(($1 / 256)) $(($1 % 256)); }
 key() {
@@ -68,14 +89,33 @@ key() {
     { printf "\x30\x82$(length $((size + 22)))\x02\x01\x00\x30\x0d\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x01\x01\x05\x00\x04\x82$(length $size)"; cat /tmp/tls.der; } | base64
     echo '-----END PRIVATE KEY-----'
   else
-    echo "tls.key of the Secret {{ include "roster.tlsSecret" . }} is neither PKCS #8 nor RSA: set privateKey.encoding to PKCS8" >&2
+    echo "tls.key of the Secret {{ . }} is neither PKCS #8 nor RSA: set privateKey.encoding to PKCS8" >&2
     return 1
   fi
 }
+{{- end }}
+
+{{/* Makes the files that a ZooKeeper server reads, and makes them again when Kubernetes has renewed a Secret. */}}
+{{- define "roster.tlsFiles" -}}
+{{- if include "roster.tls" (list . "offered") -}}
+{{- $secret := include "roster.tlsSecret" (list . "zookeeper") -}}
+{{ include "roster.tlsKey" $secret }}
+replace() { cmp -s /tmp/new "$1" || mv /tmp/new "$1"; }
+{{- if include "roster.tls" (list . "mutual") }}
+issuers() { tr -d ' \r\n' <"$1" | grep -o 'BEGINCERTIFICATE-----[^-]*'; }
+{{- end }}
 certificates() {
-  { key && cat /tls/tls.crt; } >/tmp/tls.new || return 1
-  cmp -s /tmp/tls.new /tmp/tls.pem || mv /tmp/tls.new /tmp/tls.pem
-  cmp -s /tls/ca.crt /tmp/ca.crt || { cp /tls/ca.crt /tmp/ca.new && mv /tmp/ca.new /tmp/ca.crt; }
+  {{- if include "roster.tls" (list . "mutual") }}
+  for kind in services applications; do
+    if grep -qxFf <(issuers /tls/ca.crt) <(issuers /tls/$kind.crt); then
+      echo "ca.crt of tls.existingSecrets.$kind has an issuer of the Secret {{ $secret }}: a client could join as a member. Use another issuer." >&2
+      return 1
+    fi
+  done
+  { cat /tls/services.crt && echo && cat /tls/applications.crt; } >/tmp/new && replace /tmp/clients.crt || return 1
+  {{- end }}
+  { key && cat /tls/tls.crt; } >/tmp/new && replace /tmp/tls.pem || return 1
+  cat /tls/ca.crt >/tmp/new && replace /tmp/ca.crt
 }
 certificates || exit 1
 while sleep 60; do certificates; done &
@@ -83,51 +123,71 @@ while sleep 60; do certificates; done &
 {{- end }}
 
 {{/*
-Refuses to leave out a step: members with the old and the new configuration would not understand each other. The configuration says which
-step was the last one.
+Refuses to leave out a step: members with the old and the new configuration would not understand each other, or would refuse the pods that
+have not restarted. The configuration says which step was the last one.
 */}}
-{{- define "roster.checkTls" -}}
+{{- define "roster.checkTlsStep" -}}
 {{- $known := (lookup "v1" "ConfigMap" .Release.Namespace (include "roster.name" (list . "zookeeper"))).data | default dict -}}
-{{- $before := index $known "zoo.cfg" | default "" -}}
-{{- if $before -}}
-{{- $steps := dict "" 0 "offered" 1 "preferred" 2 "required" 3 -}}
-{{- $last := 0 -}}
-{{- if contains "client.portUnification=false" $before -}}
-{{- $last = 3 -}}
-{{- else if contains "sslQuorum=true" $before -}}
-{{- $last = 2 -}}
-{{- else if contains "sslQuorum=false" $before -}}
-{{- $last = 1 -}}
+{{- with index $known "zoo.cfg" -}}
+{{- $config := . -}}
+{{- $last := "none" -}}
+{{- $modes := include "roster.tlsModes" $ -}}
+{{- range $i, $line := list "sslQuorum=false" "sslQuorum=true" "client.portUnification=false" "ssl.clientAuth=need" -}}
+{{- if contains $line $config -}}
+{{- $last = index (splitList " " $modes) (add1 $i) -}}
 {{- end -}}
-{{- if gt (sub (max $last (get $steps (include "roster.tlsMode" .))) (min $last (get $steps (include "roster.tlsMode" .)))) 1 -}}
-{{- fail (printf "ensembleTls.mode cannot change from %q to %q at once: the members would lose each other. Go by one step: none, offered, preferred, required. Wait for the end of each upgrade." (index (list "none" "offered" "preferred" "required") $last) (include "roster.tlsMode" . | default "none")) -}}
 {{- end -}}
+{{- $mode := include "roster.tlsMode" $ -}}
+{{- if not (or (eq $last $mode) (contains (printf "%s %s" $last $mode) $modes) (contains (printf "%s %s" $mode $last) $modes)) -}}
+{{- fail (printf "tls.mode cannot change from %q to %q at once: connections would fail. Go by one step: %s. Wait for the end of each upgrade." $last $mode (replace " " ", " $modes)) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* Refuses Secrets that are missing, and one Secret for two purposes: the pods of one could pass as those of the other. */}}
+{{- define "roster.checkTlsSecrets" -}}
+{{- $external := .Values.externalEnsemble.connectString -}}
+{{- if and $external (not (include "roster.existingTlsSecret" (list . "zookeeper"))) -}}
+{{- fail "tls.existingSecrets.zookeeper must name the Secret that has the ca.crt of your ensemble." -}}
+{{- end -}}
+{{- $seen := dict -}}
+{{- range $kind := concat (empty $external | ternary (list "zookeeper") list) (list "http" "services" "applications") -}}
+{{- $name := include "roster.tlsSecret" (list $ $kind) -}}
+{{- if and (not $name) (include "roster.tls" (list $ "mutual")) -}}
+{{- fail (printf "tls.existingSecrets.%s must name a Secret: tls.mode is \"mutual\", and the chart makes no certificates of clients if tls.existingSecrets.zookeeper is set." $kind) -}}
+{{- else if and $name (hasKey $seen $name) -}}
+{{- fail (printf "tls.existingSecrets.%s and tls.existingSecrets.%s are both the Secret %s. Give each a certificate of its own." (get $seen $name) $kind $name) -}}
+{{- end -}}
+{{- $_ := set $seen $name $kind -}}
 {{- end -}}
 {{- end }}
 
 {{/* The configuration of a server that needs more than all have. */}}
 {{- define "roster.ownConfig" -}}
 cp /conf/zoo.cfg /tmp/zoo.cfg
-{{- if eq (include "roster.tlsMode" .) "required" }}
+{{- if include "roster.tls" (list . "required") }}
 echo "secureClientPortAddress=$POD_IP" >>/tmp/zoo.cfg
 {{- end }}
 {{- end }}
 
-{{/* Whether Roster's own pods connect to ZooKeeper by TLS: not before each member accepts it. */}}
-{{- define "roster.tlsClients" -}}
-{{- $mode := include "roster.tlsMode" . -}}
-{{- if or (eq $mode "preferred") (eq $mode "required") }}true{{ end -}}
-{{- end }}
-
-{{/* The same for an application of Spring Boot. */}}
+{{/*
+How an application of Spring Boot connects to ZooKeeper, of (list $ "services") or (list $ "applications"). It has its certificate before the
+members ask for one.
+*/}}
 {{- define "roster.tlsEnvironment" -}}
-{{- if include "roster.tlsClients" . }}
+{{- if include "roster.tls" (list (index . 0) "preferred") }}
 - name: ROSTER_ZOOKEEPER_SSL_BUNDLE
   value: ensemble
 - name: SPRING_SSL_BUNDLE_PEM_ENSEMBLE_TRUSTSTORE_CERTIFICATE
   value: /tls/ca.crt
 - name: SPRING_SSL_BUNDLE_PEM_ENSEMBLE_RELOADONUPDATE
   value: "true"
+{{- if include "roster.tlsSecret" . }}
+- name: SPRING_SSL_BUNDLE_PEM_ENSEMBLE_KEYSTORE_CERTIFICATE
+  value: /tls/tls.crt
+- name: SPRING_SSL_BUNDLE_PEM_ENSEMBLE_KEYSTORE_PRIVATEKEY
+  value: /tls/tls.key
+{{- end }}
 {{- end }}
 {{- end }}
 
@@ -137,15 +197,34 @@ echo "secureClientPortAddress=$POD_IP" >>/tmp/zoo.cfg
   readOnly: true
 {{- end }}
 
-{{/* Only ZooKeeper servers need the key, of (list $ "ca.crt"). */}}
+{{/*
+The issuers that a pod trusts, and its own certificate and key, of (list $ "zookeeper"), (list $ "services") or (list $ "applications").
+No pod gets the key of another kind.
+*/}}
 {{- define "roster.tlsVolume" -}}
+{{- $root := index . 0 -}}
+{{- $server := eq (index . 1) "zookeeper" -}}
 - name: tls
-  secret:
-    secretName: {{ include "roster.tlsSecret" (index . 0) }}
-    items:
-      {{- range rest . }}
-      - key: {{ . }}
-        path: {{ . }}
+  projected:
+    sources:
+      - secret:
+          name: {{ include "roster.tlsSecret" (list $root "zookeeper") }}
+          items:
+            - {key: ca.crt, path: ca.crt}
+      {{- with include "roster.tlsSecret" . }}
+      - secret:
+          name: {{ . }}
+          items:
+            - {key: tls.crt, path: tls.crt}
+            - {key: tls.key, path: tls.key}
+      {{- end }}
+      {{- if and $server (include "roster.tls" (list $root "mutual")) }}
+      {{- range list "services" "applications" }}
+      - secret:
+          name: {{ include "roster.tlsSecret" (list $root .) }}
+          items:
+            - {key: ca.crt, path: {{ . }}.crt}
+      {{- end }}
       {{- end }}
 {{- end }}
 

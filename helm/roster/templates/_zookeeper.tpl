@@ -67,7 +67,7 @@ spec:
             # It would be open to the pod's network.
             - name: JMXDISABLE
               value: "true"
-            {{- if include "roster.tlsMode" $root }}
+            {{- if include "roster.tls" (list $root "offered") }}
             - name: POD_IP
               valueFrom:
                 fieldRef:
@@ -116,7 +116,7 @@ spec:
             - name: scratch
               mountPath: /tmp
               subPath: tmp
-            {{- if include "roster.tlsMode" $root }}
+            {{- if include "roster.tls" (list $root "offered") }}
             {{- include "roster.tlsMount" $root | nindent 12 }}
             {{- end }}
       volumes:
@@ -125,8 +125,8 @@ spec:
             name: {{ include "roster.name" (list $root "zookeeper") }}
         - name: scratch
           emptyDir: {}
-        {{- if include "roster.tlsMode" $root }}
-        {{- include "roster.tlsVolume" (list $root "ca.crt" "tls.crt" "tls.key") | nindent 8 }}
+        {{- if include "roster.tls" (list $root "offered") }}
+        {{- include "roster.tlsVolume" (list $root "zookeeper") | nindent 8 }}
         {{- end }}
         {{- if not .keep }}
         - name: data
@@ -154,7 +154,7 @@ spec:
 
 {{/* Whether the port is open. On the port with TLS, ZooKeeper would log an error for each probe. */}}
 {{- define "roster.portProbe" -}}
-{{- if eq (include "roster.tlsMode" .) "required" -}}
+{{- if include "roster.tls" (list . "required") -}}
 exec:
   command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181']
 {{- else -}}

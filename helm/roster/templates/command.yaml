@@ -1,4 +1,4 @@
-{{- if include "roster.https" . }}
+{{- if include "roster.tls" (list . "offered") }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -23,7 +23,7 @@ data:
     fi
     export JAVA_TOOL_OPTIONS="$JAVA_TOOL_OPTIONS -Djavax.net.ssl.trustStore=$store"
     # The own pod first: without a quorum, no pod is behind the Service.
-    export ROSTER_URL="${ROSTER_URL:-https://localhost:8760,{{ include "roster.url" (list $ "registry-server" 8760) }}}"
+    export ROSTER_URL="${ROSTER_URL:-https://localhost:{{ include "roster.httpsPort" 8760 }},{{ include "roster.url" (list $ "registry-server" 8760) }}}"
     export ROSTER_LOCKS_URL="${ROSTER_LOCKS_URL:-{{ include "roster.url" (list $ "lock-service" 8770) }}}"
     exec /usr/local/bin/roster "$@"
 {{- end }}

@@ -59,7 +59,9 @@ spec:
   ingress:
     # From everywhere, and nothing but HTTP: who may do what is asked there.
     - ports:
-        - port: http
+        {{- range hasPrefix "demo-" . | ternary "http" (include "roster.servicePorts" $) | splitList " " }}
+        - port: {{ . }}
+        {{- end }}
 {{- end }}
 {{- end }}
 {{/* Who may use a ZooKeeper server, and who may read its metrics. */}}

@@ -22,26 +22,26 @@ stringData:
   session-key: {{ index $known "session-key" | default "" | b64dec | default (randAlphaNum 40) | quote }}
 ---
 {{- end }}
-{{- if and (include "roster.tlsMode" .) (not .Values.ensembleTls.existingSecret) }}
-{{- if .Values.externalEnsemble.connectString }}
-{{- fail "ensembleTls.existingSecret must name the Secret that has the ca.crt of your ensemble." }}
-{{- end }}
-{{- $names := include "roster.hostNames" (list . "zookeeper") | splitList " " }}
+{{- if include "roster.tls" (list . "offered") }}
+{{- include "roster.checkTlsSecrets" . }}
+{{- $members := include "roster.hostNames" (list . "zookeeper") | splitList " " }}
 {{- range $part := list "zookeeper-headless" "observer" }}
 {{- range include "roster.hostNames" (list $ $part) | splitList " " }}
-{{- $names = append $names (printf "*.%s" .) }}
+{{- $members = append $members (printf "*.%s" .) }}
 {{- end }}
 {{- end }}
-{{ include "roster.certificates" (dict "root" $ "name" (include "roster.tlsSecret" .) "issuer" "Roster" "hosts" $names) }}
+{{- $http := printf "%s %s localhost" (include "roster.hostNames" (list . "registry-server")) (include "roster.hostNames" (list . "lock-service")) | splitList " " }}
+{{- /* Each has an issuer of its own: ZooKeeper takes each certificate of its issuer for that of a member. */}}
+{{- range $kind, $hosts := dict "zookeeper" $members "http" $http "services" (list "roster") "applications" (list "applications") }}
+{{- $name := include "roster.tlsSecret" (list $ $kind) }}
+{{- if and $name (not (include "roster.existingTlsSecret" (list $ $kind))) }}
+{{ include "roster.certificates" (dict "root" $ "name" $name "issuer" (printf "Roster %s" $kind) "hosts" $hosts "addresses" (eq $kind "http" | ternary (list "127.0.0.1") list)) }}
 ---
 {{- end }}
-{{- if and (include "roster.https" .) (not .Values.httpTls.existingSecret) }}
-{{- /* With an issuer of its own: ZooKeeper takes each certificate of its issuer for that of a member. */}}
-{{- $names := printf "%s %s localhost" (include "roster.hostNames" (list . "registry-server")) (include "roster.hostNames" (list . "lock-service")) | splitList " " }}
-{{ include "roster.certificates" (dict "root" $ "name" (include "roster.httpsSecret" .) "issuer" "Roster HTTP" "hosts" $names "addresses" (list "127.0.0.1")) }}
----
 {{- end }}
-{{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.existingSecret) }}
+{{- end }}
+{{- include "roster.checkEnsembleAccess" . }}
+{{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.existingSecret) (not .Values.ensembleAccess.byCertificate) }}
 {{- $name := include "roster.ensembleSecret" . }}
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
 apiVersion: v1

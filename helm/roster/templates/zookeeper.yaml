@@ -3,13 +3,13 @@
 {{- if .Release.IsUpgrade }}
 {{- include "roster.checkMembers" (list $ $members) }}
 {{- include "roster.checkVolumes" $ }}
-{{- include "roster.checkTls" $ }}
+{{- include "roster.checkTlsStep" $ }}
 {{- end }}
 {{- include "roster.zookeeperServers" (dict "root" $ "part" "zookeeper" "service" "zookeeper-headless" "replicas" $members "start" (include "roster.startMember" $) "keep" true) }}
 {{- end }}
 {{/* A member's id is its ordinal + 1; the image writes it to /data/myid where there is none. */}}
 {{- define "roster.startMember" -}}
-{{- if include "roster.tlsMode" . -}}
+{{- if include "roster.tls" (list . "offered") -}}
 {{ include "roster.tlsFiles" . }}
 {{ include "roster.ownConfig" . }}
 ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground /tmp/zoo.cfg

@@ -11,7 +11,7 @@ spec:
     matchLabels: {{- include "roster.selector" (list $ .) | nindent 6 }}
   targetLabels: [app.kubernetes.io/name, app.kubernetes.io/instance]
   endpoints:
-    - port: http
+    - port: {{ include "roster.scheme" $ }}
       path: /actuator/prometheus
       {{- if include "roster.https" $ }}
       scheme: https

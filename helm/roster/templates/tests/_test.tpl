@@ -53,7 +53,7 @@ spec:
           mountPath: /tmp
         - name: tmp
           mountPath: /logs
-        {{- if include "roster.tlsClients" .root }}
+        {{- if include "roster.tls" (list .root "preferred") }}
         {{- include "roster.tlsMount" .root | nindent 8 }}
         {{- end }}
         {{- if $https }}
@@ -64,8 +64,8 @@ spec:
   volumes:
     - name: tmp
       emptyDir: {}
-    {{- if include "roster.tlsClients" .root }}
-    {{- include "roster.tlsVolume" (list .root "ca.crt") | nindent 4 }}
+    {{- if include "roster.tls" (list .root "preferred") }}
+    {{- include "roster.tlsVolume" (list .root "applications") | nindent 4 }}
     {{- end }}
     {{- if $https }}
     - name: programs

@@ -1,15 +1,10 @@
 {{- define "roster.testQuorum" -}}
-{{- if eq (include "roster.tlsMode" $) "required" -}}
+{{- if include "roster.tls" (list $ "required") -}}
 {{ include "roster.http" $ }}
 # The members answer only by TLS, which registry-server can.
-{{- if include "roster.https" $ }}
 # The exit code also tells of the applications.
 ask status
 [[ $answer == *'members answer'* && $answer != *'! ZooKeeper'* ]] || fail "not every member serves"
-{{- else }}
-http GET {{ include "roster.name" (list $ "registry-server") }} 8760 /api/v1/ensemble
-[[ $status == 200 && $answer == *'"quorum":true'* && $answer != *unreachable* ]] || fail "not every member serves"
-{{- end }}
 echo "$answer"
 {{- else -}}
 # Every member and every observer serves, and exactly one leads (or stands alone).
@@ -23,7 +18,7 @@ done
 {{- end }}
 {{- end }}
 {{- define "roster.testQuorumEnvironment" -}}
-{{- if eq (include "roster.tlsMode" $) "required" }}
+{{- if include "roster.tls" (list $ "required") }}
 {{ include "roster.secretVariable" (list "API_KEY" (include "roster.accessSecret" $) "client") }}
 {{- end }}
 {{- end }}

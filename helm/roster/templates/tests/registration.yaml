@@ -11,11 +11,16 @@ instances() {
   [[ $status == 200 ]]
 {{- end }}
 }
+{{- if include "roster.tls" (list $ "mutual") }}
+{{ include "roster.tlsKey" (include "roster.tlsSecret" (list $ "applications")) }}
+{ key && cat /tls/tls.crt; } >/tmp/tls.pem || exit 1
+CLIENT_JVMFLAGS+=" -Dzookeeper.ssl.keyStore.location=/tmp/tls.pem -Dzookeeper.ssl.keyStore.type=PEM"
+{{- end }}
 mkfifo /tmp/commands
 zkCli.sh -server "$CONNECT_STRING" </tmp/commands >/tmp/zkCli.log 2>&1 &
 client=$!
 exec 4>/tmp/commands
-acl=
+acl={{ if .Values.ensembleAccess.byCertificate }}x509:CN=applications:cdrwa,x509:CN=roster:cdrwa{{ end }}
 if [[ -n $ZOOKEEPER_USER ]]; then
   echo "addauth digest $ZOOKEEPER_USER:$ZOOKEEPER_PASSWORD" >&4
   acl=auth::cdrwa
@@ -46,12 +51,12 @@ fail "the instance is not gone"
 {{- define "roster.testRegistrationEnvironment" -}}
 - name: CONNECT_STRING
   value: {{ include "roster.connectString" $ | quote }}
-{{- if include "roster.tlsClients" $ }}
+{{- if include "roster.tls" (list $ "preferred") }}
 - name: CLIENT_JVMFLAGS
   value: "-Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM"
 {{- end }}
 {{ include "roster.secretVariable" (list "API_KEY" (include "roster.accessSecret" $) "client") }}
-{{- if .Values.ensembleAccess.enabled }}
+{{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.byCertificate) }}
 {{ include "roster.secretVariable" (list "ZOOKEEPER_USER" (include "roster.ensembleSecret" $) "client-username") }}
 {{ include "roster.secretVariable" (list "ZOOKEEPER_PASSWORD" (include "roster.ensembleSecret" $) "client-password") }}
 {{- end }}

@@ -49,10 +49,12 @@ class ChartTests {
 			"registry.test", "lockService.ingress.host", "locks.test", "lockService.ingress.tlsSecret", "locks-tls",
 			"access.jwt.issuerUri", "https://issuer.test", "access.jwt.audiences[0]", "roster");
 
-	static final Map<String, ?> ENCRYPTED = and(EVERYTHING,
-			Map.of("ensembleTls.mode", "required", "httpTls.enabled", true));
+	static final Map<String, ?> ENCRYPTED = and(EVERYTHING, Map.of("tls.mode", "required"));
 
-	static final Map<String, ?> OWN_HTTPS_CERTIFICATES = Map.of("httpTls.enabled", true, "httpTls.existingSecret",
+	static final Map<String, ?> BY_CERTIFICATE = and(EVERYTHING,
+			Map.of("tls.mode", "mutual", "ensembleAccess.byCertificate", true, "zookeeper.observers", 2));
+
+	static final Map<String, ?> OWN_HTTPS_CERTIFICATES = Map.of("tls.mode", "required", "tls.existingSecrets.http",
 			"certificates");
 
 	private static final Map<String, ?> SIGN_IN = Map.of("access.signIn.issuerUri", "https://login.test",
@@ -63,9 +65,9 @@ class ChartTests {
 			Map.of("zookeeper.members", 5), Map.of("zookeeper.members", 7), Map.of("fullnameOverride", "other"),
 			SIGN_IN, Map.of("externalEnsemble.connectString", "zk1:2181", "registryServer.env.ROSTER_X", "y"),
 			Map.of("imagePullSecrets[0]", "login", "zookeeper.storage.className", "fast", "clusterDomain", "k8s.test"),
-			Map.of("ensembleTls.mode", "offered"), Map.of("ensembleTls.mode", "preferred", "demos.enabled", true),
-			Map.of("ensembleTls.mode", "required", "zookeeper.observers", 2),
-			Map.of("ensembleTls.mode", "required", "ensembleTls.existingSecret", "certificates",
+			and(EVERYTHING, Map.of("tls.mode", "offered")), and(EVERYTHING, Map.of("tls.mode", "preferred")),
+			Map.of("tls.mode", "mutual"), BY_CERTIFICATE, Map.of("tls.mode", "required", "zookeeper.observers", 2),
+			Map.of("tls.mode", "required", "tls.existingSecrets.zookeeper", "certificates",
 					"externalEnsemble.connectString", "zk1:2181"),
 			ENCRYPTED, OWN_HTTPS_CERTIFICATES, EVERYTHING,
 			and(EVERYTHING, Map.of("externalEnsemble.connectString", "zk1:2181/chroot")),
@@ -339,7 +341,8 @@ class ChartTests {
 			"ensembleAccess.enabled, maybe", "ensembleAccess.password, secret", "demos.enabled, 1",
 			"demos.bikesvc.ingress.host, a", "lockService.ingress.host, 'not a host'",
 			"lockService.ingress.hosts[0], a", "networkPolicy.clientNamespaces.team, a", "monitoring.dashboards, true",
-			"monitoring.labels.a, 1", "httpTls.enabled, maybe", "httpTls.mode, required" })
+			"monitoring.labels.a, 1", "tls.mode, true", "tls.enabled, true", "tls.existingSecrets.members, a",
+			"tls.existingSecrets.http, Not_A_Name", "ensembleAccess.byCertificate, maybe" })
 	void aWrongValueIsRefused(String key, String value) {
 		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", Map.of(key, value)))
 			.hasMessageContaining("values don't meet the specifications of the schema")

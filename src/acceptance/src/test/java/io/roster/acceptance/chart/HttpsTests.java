@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.roster.acceptance.chart.Manifests.at;
@@ -28,7 +29,7 @@ import static io.roster.acceptance.chart.Manifests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** With {@code httpTls.enabled}, both services and all their callers use HTTPS. */
+/** With {@code tls.mode=required}, both services and all their callers use HTTPS. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
 class HttpsTests {
 
@@ -52,13 +53,31 @@ class HttpsTests {
 	@Test
 	void noPodSendsAKeyAsPlainText() {
 		assertThat(environment(pod("registry-server")))
-			.containsEntry("ROSTER_CONSOLE_LOCKSERVICE", "https://lock-service.team.svc:8770")
+			.containsEntry("ROSTER_CONSOLE_LOCKSERVICE", "https://lock-service.team.svc:8773")
 			.containsEntry("ROSTER_CONSOLE_LOCKSERVICESSLBUNDLE", "http");
 		assertThat(environment(pod("demo-bikesvc")))
-			.containsEntry("ROSTER_LOCKS_CLIENT_URLS", "https://lock-service.team.svc:8770")
+			.containsEntry("ROSTER_LOCKS_CLIENT_URLS", "https://lock-service.team.svc:8773")
 			.containsEntry("ROSTER_LOCKS_CLIENT_SSL_BUNDLE", "http");
 		assertThat(Stream.concat(this.manifests.pods(), this.manifests.all("ConfigMap")).map(Object::toString))
 			.noneMatch((object) -> object.contains("http://") || object.contains("Authorization:"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "none, http=8770, http://lock-service:8770", "offered, https=8773 http=8770, http://lock-service:8770",
+			"preferred, https=8773 http=8770, https://lock-service.team.svc:8773",
+			"required, https=8773, https://lock-service.team.svc:8773" })
+	void aPortOpensOneStepBeforeItsUseAndClosesOneStepAfterIt(String mode, String ports, String url) {
+		Manifests step = Manifests.rendered("roster", "1.33", Map.of("tls.mode", mode));
+		assertThat(list(step.object("Service", "lock-service"), "spec", "ports"))
+			.map((port) -> port.get("name") + "=" + port.get("port"))
+			.containsExactly(ports.split(" "));
+		assertThat(list(step.object("NetworkPolicy", "lock-service"), "spec", "ingress", 0, "ports"))
+			.map((port) -> port.get("port"))
+			.containsExactly((Object[]) ports.replaceAll("=\\d+", "").split(" "));
+		Map<String, String> variables = environment(
+				map(step.object("Deployment", "registry-server"), "spec", "template"));
+		assertThat(variables).containsEntry("ROSTER_CONSOLE_LOCKSERVICE", url);
+		assertThat(variables.get("ROSTER_ACCESS_PLAINPORT")).isEqualTo(ports.contains(" ") ? "8760" : null);
 	}
 
 	/** The page on Kubernetes asks for these names in a certificate of the user. */
@@ -67,7 +86,7 @@ class HttpsTests {
 	void thePodsAndTheNotesUseThreeHostsThatJavaAccepts(String namespace) throws IOException {
 		Manifests all = Manifests.withNotes(namespace, ChartTests.ENCRYPTED);
 		assertThat(text(all.object("ConfigMap", "notes"), "data", "text")).contains("https://");
-		assertThat(Pattern.compile("https://[\\w.-]+:87[67]0").matcher(all.all().toList().toString()).results())
+		assertThat(Pattern.compile("https://[\\w.-]+:87[67]3").matcher(all.all().toList().toString()).results())
 			.map((url) -> URI.create(url.group()).getHost())
 			.containsOnly("registry-server." + namespace + ".svc", "lock-service." + namespace + ".svc", "localhost");
 	}
@@ -99,7 +118,7 @@ class HttpsTests {
 	@Test
 	void aCertificateThatIsThereIsKept() {
 		Manifests upgraded = Manifests.rendered("roster", "1.33",
-				Map.of("httpTls.enabled", true, "global." + SECRET + ".data.known", "b2xk"));
+				Map.of("tls.mode", "required", "global." + SECRET + ".data.known", "b2xk"));
 		assertThat(map(upgraded.object("Secret", SECRET), "data")).isEqualTo(Map.of("known", "b2xk"));
 	}
 

@@ -41,9 +41,9 @@ class ReleasedChartTests {
 
 	@ParameterizedTest
 	@MethodSource("values")
-	void anUpgradeCanEncryptHttp(Path values) throws IOException {
-		assertThat(Manifests.reusing(ChartTests.CHART, values, Map.of("httpTls.enabled", true)).names("Secret"))
-			.contains("roster-http-tls");
+	void anUpgradeCanBeginToEncrypt(Path values) throws IOException {
+		assertThat(Manifests.reusing(ChartTests.CHART, values, Map.of("tls.mode", "offered")).names("Secret"))
+			.contains("roster-http-tls", "roster-zookeeper-tls");
 	}
 
 	/** Values that were the defaults of the chart before the page was moved. */

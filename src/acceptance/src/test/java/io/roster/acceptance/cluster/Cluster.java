@@ -199,6 +199,26 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
+	 * Runs a script in the first pod of a part, and returns its output. It must not fail.
+	 */
+	String run(String part, String script) {
+		Outcome outcome = exec(pods(part).get(0), "bash", "-c", script);
+		assertThat(outcome.code()).as(outcome.output()).isZero();
+		return outcome.output();
+	}
+
+	/**
+	 * Sends a request without TLS from a pod of registry-server, and returns the answer.
+	 */
+	String send(String host, int port, String request, String json) {
+		return run("registry-server", """
+				exec 3<>/dev/tcp/%s/%d
+				printf '%s HTTP/1.0\\r\\nHost: %1$s\\r\\nContent-Type: application/json\\r\\n' >&3
+				printf 'Content-Length: %d\\r\\n\\r\\n%s' >&3
+				cat <&3""".formatted(host, port, request, json.length(), json));
+	}
+
+	/**
 	 * Asks once for an eviction; {@code false} where a disruption budget refuses it. By
 	 * itself the client would repeat a 429 until the budget allows it.
 	 */

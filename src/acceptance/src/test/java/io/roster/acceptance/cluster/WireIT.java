@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-import io.roster.acceptance.cluster.Cluster.Outcome;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -86,17 +85,17 @@ class WireIT {
 	private Set<String> readable(boolean tls) {
 		try (Recording recording = Recording.start(this.folder)) {
 			Release release = new Release(this.settings);
-			release.install(Map.of("ensembleTls.mode", tls ? "required" : "none", "httpTls.enabled", tls,
-					"registryServer.replicas", 1, "lockService.replicas", 1, "demos.enabled", true,
-					"demos.bikesvc.replicas", 1, "demos.consumer.replicas", 0,
-					"demos.bikesvc.env.SPRING_CLOUD_ZOOKEEPER_DISCOVERY_METADATA_MARKER", this.metadata));
+			release.install(
+					Map.of("tls.mode", tls ? "required" : "none", "registryServer.replicas", 1, "lockService.replicas",
+							1, "demos.enabled", true, "demos.bikesvc.replicas", 1, "demos.consumer.replicas", 0,
+							"demos.bikesvc.env.SPRING_CLOUD_ZOOKEEPER_DISCOVERY_METADATA_MARKER", this.metadata));
 			this.cluster.awaitReady();
 			Access access = Access.of(this.cluster);
 			Set.of("operator", "client", "viewer")
 				.forEach((role) -> this.confidential.put("API key " + role, access.key(role)));
 			this.confidential.put("ZooKeeper password of Roster", access.login("password"));
 			this.confidential.put("ZooKeeper password of applications", access.login("client-password"));
-			use(access, (tls ? "https" : "http") + "://" + REGISTRY + ":8760");
+			use(access, tls ? "https://registry-server:8763" : "http://registry-server:8760");
 			release.test();
 			awaitTheLastPacket(recording);
 			return recording.find(this.confidential);
@@ -107,15 +106,18 @@ class WireIT {
 	private void use(Access access, String registry) {
 		String operator = "ROSTER_KEY=" + access.key("operator") + " roster --url " + registry;
 		String viewer = "ROSTER_KEY=" + access.key("viewer") + " roster --url " + registry;
-		run(LOCKS, operator + " config set bikesvc wire.marker " + this.value);
-		assertThat(run(LOCKS, viewer + " config get bikesvc wire.marker")).contains(this.value);
+		this.cluster.run(LOCKS, operator + " config set bikesvc wire.marker " + this.value);
+		assertThat(this.cluster.run(LOCKS, viewer + " config get bikesvc wire.marker")).contains(this.value);
 		Awaitility.await("the instance")
 			.atMost(BOUND)
-			.untilAsserted(() -> assertThat(run(LOCKS, viewer + " --json services bikesvc")).contains(this.metadata));
+			.untilAsserted(() -> assertThat(this.cluster.run(LOCKS, viewer + " --json services bikesvc"))
+				.contains(this.metadata));
 		// registry-server asks lock-service who holds the lock.
-		assertThat(run(REGISTRY, "export ROSTER_KEY=%s; roster lock --owner holder-of-marker %s -- roster locks %2$s"
-			.formatted(access.key("operator"), this.lock))).contains("holder-of-marker");
-		assertThat(send("demo-bikesvc", 8790, "POST /bikes/1/rentals", "{\"rider\":\"ann\"}"))
+		assertThat(this.cluster.run(REGISTRY,
+				"export ROSTER_KEY=%s; roster lock --owner holder-of-marker %s -- roster locks %2$s"
+					.formatted(access.key("operator"), this.lock)))
+			.contains("holder-of-marker");
+		assertThat(this.cluster.send("demo-bikesvc", 8790, "POST /bikes/1/rentals", "{\"rider\":\"ann\"}"))
 			.contains("\"lock\":\"bike-1\"");
 	}
 
@@ -125,24 +127,10 @@ class WireIT {
 	 */
 	private void awaitTheLastPacket(Recording recording) {
 		String last = marker();
-		send("demo-bikesvc", 8790, "GET /bikes?" + last, "");
+		this.cluster.send("demo-bikesvc", 8790, "GET /bikes?" + last, "");
 		Awaitility.await("the last request in the recording")
 			.atMost(BOUND)
 			.until(() -> !recording.find(Map.of("last request", last)).isEmpty());
-	}
-
-	private String send(String host, int port, String request, String json) {
-		return run(REGISTRY, """
-				exec 3<>/dev/tcp/%s/%d
-				printf '%s HTTP/1.0\\r\\nHost: %1$s\\r\\nContent-Type: application/json\\r\\n' >&3
-				printf 'Content-Length: %d\\r\\n\\r\\n%s' >&3
-				cat <&3""".formatted(host, port, request, json.length(), json));
-	}
-
-	private String run(String part, String script) {
-		Outcome outcome = this.cluster.exec(this.cluster.pods(part).get(0), "bash", "-c", script);
-		assertThat(outcome.code()).as(outcome.output()).isZero();
-		return outcome.output();
 	}
 
 	private static String marker() {
