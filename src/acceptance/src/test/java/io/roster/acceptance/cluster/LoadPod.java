@@ -38,6 +38,8 @@ final class LoadPod implements AutoCloseable {
 
 	private static final String START = """
 			cat /program/* >/tmp/load.jar
+			echo "$TRUST_STORE" | base64 -d >/tmp/trusted.p12
+			echo "$KEY_STORE" | base64 -d >/tmp/shown.p12
 			home=$(dirname "$(readlink -f "$(command -v zkServer.sh)")")/..
 			libraries=$(ls "$home"/lib/*.jar | grep -v logback | tr '\\n' ':')
 			exec java -Xmx160m -cp "/tmp/load.jar:$libraries" %s""".formatted(LoadProgram.class.getName());
@@ -147,6 +149,16 @@ final class LoadPod implements AutoCloseable {
 	/** A variable with a value. */
 	static EnvVar variable(String name, String value) {
 		return new EnvVarBuilder().withName(name).withValue(value).build();
+	}
+
+	/** The variables for TLS to ZooKeeper and to both services. */
+	static List<EnvVar> tls(String issuers, Certificate shown) {
+		return List.of(variable("TRUST_STORE", Certificate.trustStore(issuers)),
+				variable("KEY_STORE", shown.keyStore()),
+				variable("JAVA_TOOL_OPTIONS",
+						Certificate.zookeeperOptions("/tmp/trusted.p12", "/tmp/shown.p12")
+								+ " -Djavax.net.ssl.trustStore=/tmp/trusted.p12 -Djavax.net.ssl.trustStorePassword="
+								+ Certificate.PASSWORD));
 	}
 
 	private void awaitWarm() {

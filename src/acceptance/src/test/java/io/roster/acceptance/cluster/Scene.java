@@ -32,7 +32,7 @@ final class Scene implements AutoCloseable {
 
 	private final Release release;
 
-	private final Report report = new Report(Path.of("target/cluster-report.md"));
+	private final Report report;
 
 	private int pieces;
 
@@ -42,7 +42,14 @@ final class Scene implements AutoCloseable {
 
 	private long lastWritten = -1;
 
+	private boolean tls;
+
 	Scene(Settings settings) {
+		this(settings, Path.of("target/cluster-report.md"));
+	}
+
+	Scene(Settings settings, Path report) {
+		this.report = new Report(report);
 		this.settings = settings;
 		this.cluster = new Cluster(settings);
 		this.release = new Release(settings);
@@ -117,14 +124,27 @@ final class Scene implements AutoCloseable {
 		return summary;
 	}
 
+	/** All further loads use TLS, with the certificates of the chart. */
+	void callByTls() {
+		this.tls = true;
+	}
+
 	private List<EnvVar> targets(boolean withRides) {
 		Access access = Access.of(this.cluster);
-		List<EnvVar> variables = new ArrayList<>(
-				List.of(LoadPod.variable("LOCK_SERVICE_URL", "http://lock-service:8770"),
-						LoadPod.variable("REGISTRY_URL", "http://registry-server:8760"),
-						LoadPod.variable("CONNECT_STRING", connectString()), LoadPod.variable("ZNODE", COUNTER),
-						LoadPod.variable("CLIENT_KEY", access.key("client")),
-						LoadPod.variable("ZOOKEEPER_LOGIN", access.clientLogin())));
+		List<EnvVar> variables = new ArrayList<>(List.of(
+				LoadPod.variable("LOCK_SERVICE_URL",
+						this.tls ? "https://lock-service:8773" : "http://lock-service:8770"),
+				LoadPod.variable("REGISTRY_URL",
+						this.tls ? "https://registry-server:8763" : "http://registry-server:8760"),
+				LoadPod.variable("CONNECT_STRING", connectString()), LoadPod.variable("ZNODE", COUNTER),
+				LoadPod.variable("CLIENT_KEY", access.key("client")),
+				LoadPod.variable("ZOOKEEPER_LOGIN", access.clientLogin())));
+		if (this.tls) {
+			variables.addAll(LoadPod.tls(
+					Certificate.read(this.cluster, "roster-zookeeper-tls").issuer()
+							+ Certificate.read(this.cluster, "roster-http-tls").issuer(),
+					Certificate.read(this.cluster, "roster-applications-tls")));
+		}
 		if (withRides && this.cluster.parts().contains(CONSUMER)) {
 			variables.add(LoadPod.variable("CONSUMER_URL", "http://" + CONSUMER + ":8780"));
 		}
