@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Services of other registries.
  *
- * @param imports the registries, each with url, token and services. Their instances are
- * also listed here
+ * @param imports the registries, each with url, token, services and ssl-bundle. Their
+ * instances are also listed here
  */
 @ConfigurationProperties("roster")
 record ImportProperties(@DefaultValue List<Registry> imports) {
@@ -23,13 +23,20 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 	 * @param url the URL of a registry-server, or of a load balancer in front of several
 	 * @param token an API key of that registry, with the role viewer
 	 * @param services the names of the services
+	 * @param sslBundle the name of the SSL bundle for an https URL. By default, the
+	 * certificates of the JVM are trusted
 	 */
-	record Registry(@DefaultValue("") URI url, @Nullable String token, @DefaultValue List<String> services) {
+	record Registry(@DefaultValue("") URI url, @Nullable String token, @DefaultValue List<String> services,
+			@DefaultValue("") String sslBundle) {
 
 		Registry {
 			if (!url.toString().matches("https?://[^/?#@]+(/[^?#]*)?")) {
 				throw new IllegalArgumentException(
 						"roster.imports.url must be an address such as https://registry.example.com, but is " + url);
+			}
+			if (!sslBundle.isBlank() && !"https".equals(url.getScheme())) {
+				throw new IllegalArgumentException(
+						"roster.imports.ssl-bundle is set, so roster.imports.url must begin with https, but is " + url);
 			}
 			url = URI.create(url.toString().replaceFirst("/+$", ""));
 		}

@@ -1,7 +1,6 @@
 package io.roster.registry.imports;
 
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ class ImportedRegistry implements AutoCloseable {
 
 	private final List<RemoteService> services;
 
-	private final HttpClient http;
+	private final RegistryClient http;
 
 	private final Registrations registrations;
 
@@ -59,7 +58,7 @@ class ImportedRegistry implements AutoCloseable {
 
 	private long renewed = System.nanoTime();
 
-	ImportedRegistry(ImportProperties.Registry registry, HttpClient http, Registrations registrations,
+	ImportedRegistry(ImportProperties.Registry registry, RegistryClient http, Registrations registrations,
 			CheckingReplicas replicas, Collection<ClientState> imported) {
 		this.services = registry.services().stream().map((name) -> new RemoteService(registry, name)).toList();
 		this.http = http;
@@ -97,7 +96,7 @@ class ImportedRegistry implements AutoCloseable {
 			return;
 		}
 		try {
-			Map<RegistrationKey, ClientRegistration> there = service.read(this.http);
+			Map<RegistrationKey, ClientRegistration> there = service.read(this.http.get());
 			if (this.failing.remove(service)) {
 				log.info("The instances of {} can be read from {} again", service.name(), service.registry().url());
 			}

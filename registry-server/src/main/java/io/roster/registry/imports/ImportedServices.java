@@ -1,7 +1,5 @@
 package io.roster.registry.imports;
 
-import java.net.http.HttpClient;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +14,7 @@ import io.roster.registry.instance.Registrations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -25,8 +24,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class ImportedServices implements ClientStates.Listener, AutoCloseable {
-
-	private static final Duration CONNECT = Duration.ofSeconds(5);
 
 	/** What was imported, by any replica. */
 	private final Map<String, ClientState> imported = new ConcurrentHashMap<>();
@@ -38,11 +35,11 @@ class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	private volatile boolean loaded;
 
 	ImportedServices(ImportProperties properties, Registrations registrations, CheckingReplicas replicas,
-			ClientStates states) {
-		HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
+			ClientStates states, SslBundles bundles) {
 		this.registries = properties.imports()
 			.stream()
-			.map((registry) -> new ImportedRegistry(registry, http, registrations, replicas, this.imported.values()))
+			.map((registry) -> new ImportedRegistry(registry, new RegistryClient(registry, bundles), registrations,
+					replicas, this.imported.values()))
 			.toList();
 		this.subscription = this.registries.isEmpty() ? () -> {
 		} : states.subscribe(this);
