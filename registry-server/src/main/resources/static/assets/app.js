@@ -147,6 +147,13 @@ function signedIn() {
 	shown?.enter?.(state.route);
 }
 
+// Without credentials, each call of the stream and of the view would be refused.
+function signedOut() {
+	following?.();
+	following = null;
+	shown?.leave?.();
+}
+
 const theme = localStorage.getItem(THEME);
 if (theme) {
 	document.documentElement.dataset.theme = theme;
@@ -157,4 +164,4 @@ addEventListener('hashchange', navigate);
 // Ages and leases run on while nothing happens.
 setInterval(redraw, TICK);
 navigate();
-start(signedIn);
+start(signedIn, signedOut);

@@ -39,10 +39,12 @@ let returning = false;
 /** How to sign in at the issuer, if there is one. */
 let issuer = null;
 let begin = () => {};
+let end = () => {};
 
-/** Finds out who one is; calls back each time that somebody is signed in. */
-export function start(signedIn) {
+/** Finds out who one is; calls back each time that somebody is signed in, and when the server no longer accepts them. */
+export function start(signedIn, signedOut) {
 	begin = signedIn;
+	end = signedOut;
 	onRefusedCredentials(() => {
 		const token = credentials.get();
 		wrong ??= token === null ? null : [token.startsWith('rs_') ? 'session.ended' : 'session.wrong'];
@@ -63,6 +65,9 @@ function ask() {
 			issuer = offered;
 			redraw();
 		}).catch(failed);
+	}
+	if (state.caller !== null) {
+		end();
 	}
 	asked = true;
 	state.caller = null;
