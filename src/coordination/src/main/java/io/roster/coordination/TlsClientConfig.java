@@ -3,6 +3,8 @@ package io.roster.coordination;
 import java.util.HashMap;
 import java.util.Map;
 
+import javax.security.auth.login.Configuration;
+
 import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
@@ -40,6 +42,26 @@ final class TlsClientConfig extends ZKClientConfig {
 			if (!tls.ciphers().isEmpty()) {
 				this.own.put(names.getSslCipherSuitesProperty(), String.join(",", tls.ciphers()));
 			}
+		}
+	}
+
+	/**
+	 * For SASL, ZooKeeper's client 3.9 looks up the name of an IP address, also without a
+	 * login. It then expects that name in the certificate, in place of the address.
+	 */
+	@Override
+	public boolean isSaslClientEnabled() {
+		return super.isSaslClientEnabled() && hasLogin();
+	}
+
+	private boolean hasLogin() {
+		try {
+			return Configuration.getConfiguration()
+				.getAppConfigurationEntry(getProperty(LOGIN_CONTEXT_NAME_KEY, LOGIN_CONTEXT_NAME_KEY_DEFAULT)) != null;
+		}
+		catch (SecurityException ex) {
+			// The JAAS configuration cannot be read. ZooKeeper's client reports this.
+			return true;
 		}
 	}
 

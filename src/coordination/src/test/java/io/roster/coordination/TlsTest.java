@@ -104,6 +104,19 @@ class TlsTest {
 		}
 	}
 
+	/** The address 127.0.0.1 has the name localhost. */
+	@Test
+	void aCertificateForAnAddressNeedsNoNameOfTheAddress() throws Exception {
+		TestCertificates byAddress = TestCertificates.create(folder, "by-address", "-ext", "san=ip:127.0.0.1");
+		serverContext.set(byAddress.context(client));
+		try (Coordination coordination = connect(client.context(byAddress))) {
+			assertThat(coordination.awaitConnected(Duration.ofSeconds(20))).isTrue();
+		}
+		finally {
+			serverContext.set(server.context(server, client));
+		}
+	}
+
 	@Test
 	void eachClientHasItsOwnSettings() throws Exception {
 		try (LocalEnsemble plain = LocalEnsemble.start(1);
