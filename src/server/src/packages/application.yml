@@ -19,3 +19,8 @@ roster.embedded.data-dir: /var/lib/roster
 #roster.zookeeper.password: "PASSWORD"
 #roster.zookeeper.clients[0].username: apps
 #roster.zookeeper.clients[0].password: "ANOTHER-PASSWORD"
+
+# TLS for ZooKeeper, from one secret that is the same on all machines: openssl rand -hex 32
+# The second line also encrypts the console and the APIs. Clients trust /var/lib/roster/ca.crt.
+#roster.embedded.tls-secret: "SECRET"
+#server.ssl.bundle: roster

@@ -9,9 +9,6 @@ spring:
   lifecycle:
     timeout-per-shutdown-phase: 20s
 roster:
-  console:
-    # The lock service is in this process.
-    lock-service: http://${server.address}:${server.port}
   embedded:
     # --members on the command line.
     members: ${members:}

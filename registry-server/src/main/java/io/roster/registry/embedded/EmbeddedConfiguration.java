@@ -24,16 +24,18 @@ import org.springframework.context.annotation.Configuration;
 @Conditional(OnNoConnectString.class)
 class EmbeddedConfiguration {
 
-	private static final String BUNDLE = "roster.zookeeper.ssl.bundle";
+	static final String BUNDLE = "roster.zookeeper.ssl.bundle";
 
 	@Bean(initMethod = "start", destroyMethod = "close")
 	EmbeddedMember embeddedMember(EmbeddedProperties properties, ZnodeAccess access, ObjectProvider<ClientTls> clients,
-			ObjectProvider<SslBundles> bundles, @Value("${" + BUNDLE + ":}") String bundle) {
+			ObjectProvider<SslBundles> bundles, ObjectProvider<SecretBundle> secret,
+			@Value("${" + BUNDLE + ":}") String bundle) {
 		ClientTls client = clients.getIfAvailable();
 		if (client != null && !bundle.isEmpty()) {
 			requireKey(bundles.getObject(), bundle);
 		}
-		return new EmbeddedMember(new MemberSetup(properties, access).toConfig(), tls(properties, client));
+		boolean ownIssuer = client != null && bundle.equals(SecretBundle.NAME) && secret.getIfAvailable() != null;
+		return new EmbeddedMember(new MemberSetup(properties, access, ownIssuer).toConfig(), tls(properties, client));
 	}
 
 	/** The member uses the keys and certificates of this process's own client. */

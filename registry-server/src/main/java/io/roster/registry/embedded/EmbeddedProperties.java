@@ -23,8 +23,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param memberId the position of this member in the list of members, from 1. By default
  * the member finds its position by the names and addresses of its host
  * @param tls which connections of the embedded ZooKeeper member use TLS, if
- * roster.zookeeper.ssl.bundle is set. required: all. preferred: clients may connect
- * without TLS. offered: the members also use no TLS among each other
+ * roster.zookeeper.ssl.bundle or roster.embedded.tls-secret is set. required: all.
+ * preferred: clients may connect without TLS. offered: the members also use no TLS among
+ * each other
  * @param clientCertificates whether the embedded ZooKeeper member accepts only clients
  * with a certificate that it trusts
  */

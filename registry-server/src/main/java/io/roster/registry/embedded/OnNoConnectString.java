@@ -2,6 +2,7 @@ package io.roster.registry.embedded;
 
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
@@ -15,7 +16,11 @@ class OnNoConnectString implements Condition {
 
 	@Override
 	public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		return !StringUtils.hasText(context.getEnvironment().getProperty(PROPERTY));
+		return isEmbedded(context.getEnvironment());
+	}
+
+	static boolean isEmbedded(Environment environment) {
+		return !StringUtils.hasText(environment.getProperty(PROPERTY));
 	}
 
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
@@ -62,6 +64,15 @@ class MemberSetupTests {
 			.withMessageContaining("roster.zookeeper.password");
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "OFFERED", "PREFERRED" })
+	void aCertificateFromTheSecretIsNoLoginWhileMembersMayConnectWithoutTls(Mode mode) {
+		EmbeddedProperties properties = new EmbeddedProperties(2181, this.data, List.of("localhost"), 1, mode, false);
+		MemberSetup setup = new MemberSetup(properties, ZnodeAccess.as(new DigestCredentials("CN=roster", "")), true);
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class).isThrownBy(setup::toConfig)
+			.withMessageContaining("roster.embedded.tls=required");
+	}
+
 	@Test
 	void membersWithCredentialsLogInToEachOther() throws Exception {
 		startThree(null);
@@ -93,7 +104,7 @@ class MemberSetupTests {
 	private MemberConfig config(List<String> members, @Nullable Integer member, ZnodeAccess access) {
 		EmbeddedProperties properties = new EmbeddedProperties(2181, this.data.resolve("member-" + member), members,
 				member, Mode.REQUIRED, false);
-		return new MemberSetup(properties, access).toConfig();
+		return new MemberSetup(properties, access, false).toConfig();
 	}
 
 	private static int port() {

@@ -1,0 +1,44 @@
+package io.roster.server;
+
+import java.util.Map;
+import java.util.Set;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Gives the console the address of the lock service in this process, unless the operator
+ * sets one.
+ */
+class OwnLockService implements EnvironmentPostProcessor {
+
+	private static final String URL = "roster.console.lock-service";
+
+	/** The bundle from {@code roster.embedded.tls-secret}. */
+	private static final String BUNDLE = "roster";
+
+	private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "::", "[::]");
+
+	@Override
+	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+		if (!environment.containsProperty(URL)) {
+			environment.getPropertySources().addLast(new MapPropertySource("ownLockService", defaults(environment)));
+		}
+	}
+
+	private static Map<String, Object> defaults(Environment environment) {
+		if (!BUNDLE.equals(environment.getProperty("server.ssl.bundle"))
+				|| !environment.getProperty("server.ssl.enabled", Boolean.class, true)) {
+			return Map.of(URL, "http://${server.address}:${server.port}");
+		}
+		// The certificate names the address and loopback, and no wildcard.
+		String address = environment.getProperty("server.address", "");
+		String host = WILDCARDS.contains(address) ? "127.0.0.1" : address;
+		return Map.of(URL, "https://" + (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host) + ":${server.port}",
+				URL + "-ssl-bundle", BUNDLE);
+	}
+
+}
