@@ -150,7 +150,7 @@ public class EnsembleMonitor {
 		}
 	}
 
-	/** Members that accept TLS answer all questions by TLS. */
+	/** Members that accept TLS are asked by TLS. */
 	@Nullable Supplier<SSLContext> tls() {
 		ClientTls tls = this.coordination.tls();
 		return (tls != null) ? tls.contexts() : null;

@@ -9,6 +9,7 @@ import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -132,6 +133,46 @@ class SharedSecretIT {
 		assertThat(rental.status()).as(rental.body()).isEqualTo(201);
 	}
 
+	@Test
+	void aRunningEnsembleIsEncryptedAndGetsAnotherSecretWithoutALoss() throws Exception {
+		List<String> common = List.of("roster.zookeeper.username=roster",
+				"roster.zookeeper.password=" + UUID.randomUUID());
+		Member first = this.members.get(0);
+		this.members.forEach((member) -> member.launch(common));
+		awaitEnsemble();
+		String lease = "/api/v1/locks/invoice-42/leases/" + UUID.randomUUID();
+		long token = first.acquire(lease);
+
+		restartOneByOne(common, SECRET + this.secret, "roster.embedded.tls=offered");
+		assertThat(first.answersWithoutTls()).isTrue();
+		Path trusted = Files.copy(first.issuers(), this.folder.resolve("ca.crt"));
+		launchApplication(trusted, this.members.toArray(Member[]::new));
+		soon(() -> assertThat(first.instances()).hasSize(1));
+		List<String> registered = first.instances();
+		restartOneByOne(common, SECRET + this.secret, "roster.embedded.tls=preferred");
+		restartOneByOne(common, SECRET + this.secret);
+		assertThat(first.answersWithoutTls()).isFalse();
+		assertThat(first.issuers()).hasSameBinaryContentAs(trusted);
+		assertThat(first.acquire(lease)).isEqualTo(token);
+
+		String next = secret();
+		restartOneByOne(common, SECRET + this.secret + "," + next);
+		Files.write(trusted, Files.readAllBytes(first.issuers()));
+		assertThat(first.acquire(lease)).isEqualTo(token);
+		restartOneByOne(common, SECRET + next + "," + this.secret);
+		restartOneByOne(common, SECRET + next);
+		assertThat(first.acquire(lease)).isEqualTo(token);
+		assertThat(first.instances()).isEqualTo(registered);
+	}
+
+	private void restartOneByOne(List<String> common, String... more) {
+		for (Member member : this.members) {
+			member.process.stop();
+			member.launch(common, more);
+			awaitEnsemble();
+		}
+	}
+
 	/** Each member serves. */
 	private void awaitEnsemble() {
 		for (Member member : this.members) {
@@ -236,6 +277,14 @@ class SharedSecretIT {
 				.valueStream()
 				.map((instance) -> instance.path("id").asString())
 				.toList();
+		}
+
+		long acquire(String lease) {
+			Answer answer = send(HttpRequest.newBuilder(uri(lease))
+				.header("Content-Type", "application/json")
+				.PUT(BodyPublishers.ofString("{\"owner\":\"billing-1\",\"ttl\":\"10m\"}")));
+			assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+			return answer.json().get("fencingToken").asLong();
 		}
 
 		Answer get(String path) {

@@ -18,6 +18,8 @@ import io.roster.ensemble.MemberTls;
 import io.roster.ensemble.MemberTls.Mode;
 import io.roster.ensemble.TcpProxy;
 import io.roster.ensemble.TestCertificates;
+import io.roster.ensemble.status.EnsembleStatus;
+import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException.NoAuthException;
@@ -223,6 +225,10 @@ class TlsTest {
 		try (LocalEnsemble three = LocalEnsemble.start(3)) {
 			try (Coordination plain = Coordination.connect(three.connectString(), SESSION);
 					Load load = new Load(plain)) {
+				assertThat(EnsembleStatus
+					.of(MemberAddress.parseAll(three.connectString()), List.of(), Duration.ofSeconds(20),
+							() -> client.context(server))
+					.members()).as("asked by one who has TLS already").allMatch(MemberStatus::isServing);
 				restart(three, offered);
 				load.assertOk();
 			}

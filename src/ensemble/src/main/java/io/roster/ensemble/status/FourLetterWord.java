@@ -1,15 +1,19 @@
 package io.roster.ensemble.status;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -42,6 +46,38 @@ final class FourLetterWord {
 	 * @throws IOException if there is none in time
 	 */
 	static Answer ask(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
+			throws IOException {
+		try {
+			return askOnce(address, word, deadline, tls);
+		}
+		catch (SSLException | SocketException ex) {
+			if (tls == null || ex instanceof ConnectException || ex.getCause() instanceof CertificateException) {
+				throw ex;
+			}
+			return askWithoutTls(address, word, deadline, ex);
+		}
+	}
+
+	/**
+	 * While an ensemble changes to TLS, some members do not offer it yet. The words have
+	 * no secret.
+	 */
+	private static Answer askWithoutTls(MemberAddress address, String word, long deadline, IOException withTls)
+			throws IOException {
+		try {
+			Answer answer = askOnce(address, word, deadline, null);
+			// A member that requires TLS sends nothing, or an alert.
+			if (!answer.text().isEmpty() && Character.isLetter(answer.text().charAt(0))) {
+				return answer;
+			}
+		}
+		catch (IOException ex) {
+			withTls.addSuppressed(ex);
+		}
+		throw withTls;
+	}
+
+	private static Answer askOnce(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
 			throws IOException {
 		InetSocketAddress resolved = address.resolve();
 		if (resolved.isUnresolved()) {
