@@ -77,9 +77,10 @@ record TeamSettings(JsonObject team) {
 				ensembleAccess:
 				  existingSecret: %s
 				""".formatted(field("connectString"), secretName()) + withTls("""
-				ensembleTls:
+				tls:
 				  mode: required
-				  existingSecret: %s-tls
+				  existingSecrets:
+				    zookeeper: %s-tls
 				""".formatted(secretName()));
 	}
 
