@@ -20,6 +20,7 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +33,7 @@ import javax.net.ssl.TrustManagerFactory;
 import io.roster.acceptance.Http.Answer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -101,9 +103,9 @@ class SharedSecretIT {
 		first.launch(common, SECRET + this.secret);
 		second.launch(common, SECRET + this.secret);
 		third.launch(common, SECRET + secret());
-		soon(() -> assertThat(first.process.output()).contains("127.0.0.13 has another TLS secret"));
-		soon(() -> assertThat(third.process.output()).contains("roster-1.test has another TLS secret"));
-		third.process.kill();
+		soon(() -> assertThat(first.process().output()).contains("127.0.0.13 has another TLS secret"));
+		soon(() -> assertThat(third.process().output()).contains("roster-1.test has another TLS secret"));
+		third.process().kill();
 		third.launch(common, SECRET + this.secret);
 
 		soon(() -> assertThat(first.issuers()).exists());
@@ -122,7 +124,7 @@ class SharedSecretIT {
 				.isNotInstanceOf(ConnectException.class);
 			// The console asks the lock service over HTTPS.
 			assertThat(member.get("/api/v1/lock-service/locks").status()).isEqualTo(200);
-			assertThat(member.process.output()).doesNotContain(this.secret);
+			assertThat(member.process().output()).doesNotContain(this.secret);
 		}
 		for (String endpoint : List.of("env", "configprops")) {
 			assertThat(first.get("/actuator/" + endpoint).body()).containsPattern("tls-secret|tlsSecret")
@@ -167,7 +169,7 @@ class SharedSecretIT {
 
 	private void restartOneByOne(List<String> common, String... more) {
 		for (Member member : this.members) {
-			member.process.stop();
+			member.process().stop();
 			member.launch(common, more);
 			awaitEnsemble();
 		}
@@ -238,7 +240,7 @@ class SharedSecretIT {
 
 		private final int electionPort = FreePorts.next();
 
-		private RunningApplication process;
+		private @Nullable RunningApplication process;
 
 		Member(int id, String host, String address) {
 			this.id = id;
@@ -256,6 +258,10 @@ class SharedSecretIT {
 			this.process = RunningApplication.launch("src/server", new Host(this.address, withNames), this.port, folder,
 					all.toArray(String[]::new));
 			running.add(this.process);
+		}
+
+		RunningApplication process() {
+			return Objects.requireNonNull(this.process);
 		}
 
 		private String entry() {
