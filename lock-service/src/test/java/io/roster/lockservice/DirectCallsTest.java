@@ -273,6 +273,24 @@ class DirectCallsTest {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void halfABodyIsRefusedWhenItsTimeIsOver(CapturedOutput log) throws IOException {
+		String lease = path();
+		try (PlainClient whole = connect(plain); PlainClient direct = known(plain, billing.value())) {
+			direct.send(request("PUT", lease, "{\"owner\":\"a\"}").replace("\"a\"}", ""));
+			Answer expected = whole.call(request("PUT", path(), "{\"owner\":\"a\"}").replace("\"a\"}", ""));
+			long refused = System.nanoTime();
+			assertThat(expected.status()).isEqualTo(408);
+			assertThat(lasting(direct.read())).containsExactlyInAnyOrderElementsOf(lasting(expected));
+			assertThat(Duration.ofNanos(System.nanoTime() - refused)).as("less than a second time-out")
+				.isLessThan(Duration.ofSeconds(9));
+			assertThat(direct.isAtItsEnd()).isTrue();
+		}
+		await().atMost(BOUND)
+			.untilAsserted(() -> assertThat(log).contains(lease + " by billing (client) from 127.0.0.1: 408 refused"));
+	}
+
+	@Test
 	void aReplicaThatStopsTellsAWaiterThatItKeepsItsPlace() throws IOException {
 		try (Replica stopping = replica();
 				PlainClient holder = connect(plain);

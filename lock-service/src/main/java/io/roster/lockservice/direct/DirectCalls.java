@@ -115,7 +115,7 @@ public final class DirectCalls
 	private boolean take(SocketWrapperBase<NioChannel> socket, SocketEvent event) {
 		DirectConnection connection = this.connections.get(socket);
 		if (connection == null || socket.getCurrentProcessor() != null
-				|| (event != SocketEvent.OPEN_READ && event != SocketEvent.OPEN_WRITE)) {
+				|| (event != SocketEvent.OPEN_READ && event != SocketEvent.OPEN_WRITE && event != SocketEvent.ERROR)) {
 			return false;
 		}
 		this.thread.execute(() -> connection.on(event));

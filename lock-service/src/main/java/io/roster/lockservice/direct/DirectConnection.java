@@ -73,8 +73,12 @@ final class DirectConnection {
 			this.socket.getLock().lock();
 		}
 		try {
-			if (this.call != null) {
+			if (this.call != null && event != SocketEvent.ERROR) {
 				this.call.flush();
+			}
+			else if (event == SocketEvent.ERROR && this.call == null && this.unread.length > 0) {
+				// The rest of a body has not come in time. Tomcat refuses the request.
+				giveBack();
 			}
 			else if (event == SocketEvent.OPEN_READ && this.socket.getCurrentProcessor() == null) {
 				read();

@@ -4,6 +4,7 @@ import java.util.function.BiPredicate;
 
 import io.roster.http.stream.ProbedHttpProtocol;
 import jakarta.servlet.ServletConnection;
+import org.apache.coyote.Adapter;
 import org.apache.coyote.Processor;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.tomcat.util.net.NioChannel;
@@ -47,6 +48,18 @@ public final class DirectProtocol extends ProbedHttpProtocol {
 			protected ServletConnection getServletConnection() {
 				return new Connection(super.getServletConnection(), (NioSocketWrapper) getSocketWrapper(),
 						DirectProtocol.this);
+			}
+
+			// Tomcat calls this between the head of a request and its body. If the time
+			// for the body was over before Tomcat got the request, it does not wait
+			// again.
+			@Override
+			public Adapter getAdapter() {
+				SocketWrapperBase<?> socket = getSocketWrapper();
+				if (socket != null && socket.getError() != null) {
+					socket.setReadTimeout(1);
+				}
+				return super.getAdapter();
 			}
 		};
 	}
