@@ -291,6 +291,24 @@ class DirectCallsTest {
 	}
 
 	@Test
+	void aDirectCallCountsAmongThoseThatWait() throws IOException {
+		try (Replica limited = replica("roster.locks.max-waits-per-principal=1");
+				PlainClient whole = connect(limited);
+				PlainClient holder = connect(limited);
+				PlainClient waiter = known(limited, billing.value())) {
+			holder.call(request("PUT", path(), "{\"ttl\":\"10m\"}"));
+			begin(limited, waiter, request("PUT", path(), "{\"wait\":\"5m\"}"));
+			String tooMany = request("PUT", path(), "{\"wait\":\"5m\"}");
+			Answer expected = whole.call(tooMany);
+			assertThat(expected.status()).isEqualTo(429);
+			try (PlainClient direct = known(limited, billing.value())) {
+				assertThat(lasting(directly(limited, direct, tooMany)))
+					.containsExactlyInAnyOrderElementsOf(lasting(expected));
+			}
+		}
+	}
+
+	@Test
 	void aReplicaThatStopsTellsAWaiterThatItKeepsItsPlace() throws IOException {
 		try (Replica stopping = replica();
 				PlainClient holder = connect(plain);
