@@ -144,6 +144,21 @@ have not restarted. The configuration says which step was the last one.
 {{- end -}}
 {{- end }}
 
+{{/*
+With an external ensemble, no configuration says which step was the last one. Refuses to close the only port that callers have, by the ports
+of the Service. Other steps may be left out: the ensemble may require TLS already.
+*/}}
+{{- define "roster.checkOpenPort" -}}
+{{- $name := include "roster.name" (list . "lock-service") -}}
+{{- $ports := ((lookup "v1" "Service" .Release.Namespace $name).spec | default dict).ports | default list -}}
+{{- if eq (len $ports) 1 -}}
+{{- $port := first $ports -}}
+{{- if not (has $port.name (include "roster.servicePorts" . | splitList " ")) -}}
+{{- fail (printf "tls.mode cannot change to %q at once: it closes the port %v, the only one that callers of %s have. First upgrade to \"preferred\", and let all callers change their port." (include "roster.tlsMode" .) $port.port $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Refuses Secrets that are missing, and one Secret for two purposes: the pods of one could pass as those of the other. */}}
 {{- define "roster.checkTlsSecrets" -}}
 {{- $external := .Values.externalEnsemble.connectString -}}

@@ -28,6 +28,7 @@ import static io.roster.acceptance.chart.Manifests.map;
 import static io.roster.acceptance.chart.Manifests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** With {@code tls.mode=required}, both services and all their callers use HTTPS. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
@@ -78,6 +79,27 @@ class HttpsTests {
 				map(step.object("Deployment", "registry-server"), "spec", "template"));
 		assertThat(variables).containsEntry("ROSTER_CONSOLE_LOCKSERVICE", url);
 		assertThat(variables.get("ROSTER_ACCESS_PLAINPORT")).isEqualTo(ports.contains(" ") ? "8760" : null);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "http, 8770, required", "https, 8773, none" })
+	void withAnExternalEnsembleNoUpgradeClosesTheOnlyPort(String name, int port, String mode) {
+		assertThatThrownBy(() -> upgradedTeam(name, port, mode)).hasMessageContaining("closes the port " + port);
+		assertThat(upgradedTeam(name, port, "preferred").names("Service")).contains("lock-service");
+	}
+
+	private static Manifests upgradedTeam(String portName, int port, String mode) {
+		return Manifests.rendered("roster", "1.33",
+				Map.of("externalEnsemble.connectString", "zk:2181/team", "tls.existingSecrets.zookeeper", "ensemble",
+						"tls.mode", mode, "global.lock-service.spec.ports[0].name", portName,
+						"global.lock-service.spec.ports[0].port", port));
+	}
+
+	@Test
+	void theNotesGiveApplicationsNoKeyOfAServer() throws IOException {
+		assertThat(text(Manifests.withNotes("team", ChartTests.ENCRYPTED).object("ConfigMap", "notes"), "data", "text"))
+			.contains("roster-zookeeper-tls, mounted without the other files",
+					SECRET + ", mounted without the other files");
 	}
 
 	/** The page on Kubernetes asks for these names in a certificate of the user. */

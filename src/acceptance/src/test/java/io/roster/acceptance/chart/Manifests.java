@@ -109,6 +109,8 @@ final class Manifests {
 						Files.readString(file)
 							.replaceAll("(?m)^ +helm.sh/hook.*$", "")
 							.replace("(lookup \"v1\" \"Secret\" .Release.Namespace $name)",
+									"(index (.Values.global | default dict) $name | default dict)")
+							.replace("(lookup \"v1\" \"Service\" .Release.Namespace $name)",
 									"(index (.Values.global | default dict) $name | default dict)"));
 			}
 			return copy;
