@@ -97,7 +97,7 @@ class CommandTlsIT {
 	void aTeamIsAddedAndRemovedOnAnEncryptedEnsemble() throws Exception {
 		InstalledCommand trusting = this.roster.with(Map.of("ROSTER_CACERT", file("ca.crt")));
 		assertThat(trusting.output("teams", "add", "green")).contains(":" + this.zooKeeperPort + "/green",
-				"roster.zookeeper.ssl.bundle=", "mode: required");
+				"roster.zookeeper.ssl.bundle=", "mode: required", "tls.mode=mutual");
 		assertThat(trusting.output("teams")).containsPattern("green +1 +100,000 +0 B +100 MB +ADDED");
 		trusting.output("teams", "remove", "green", "--yes");
 		assertThat(trusting.output("teams")).doesNotContain("green");

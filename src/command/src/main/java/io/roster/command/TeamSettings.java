@@ -27,8 +27,11 @@ record TeamSettings(JsonObject team) {
 		if (LOOPBACK.matcher(field("connectString")).matches()) {
 			notes += "On other machines, replace the loopback address with the addresses of the ZooKeeper servers.\n";
 		}
-		return notes + withTls(
-				"Give the team the ca.crt of the ensemble: as a file, or in the Secret " + secretName() + "-tls.\n");
+		return notes + withTls("""
+				Give the team the ca.crt of the ensemble: as a file, or in the Secret %s-tls.
+				If the ensemble requires client certificates, also set the keystore of the SSL bundle.
+				With Helm, these are tls.mode=mutual, tls.existingSecrets.services and tls.existingSecrets.applications.
+				""".formatted(secretName()));
 	}
 
 	private String ofServers() {
