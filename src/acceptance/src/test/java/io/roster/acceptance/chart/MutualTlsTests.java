@@ -1,10 +1,14 @@
 package io.roster.acceptance.chart;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.roster.acceptance.Repository;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -76,6 +80,20 @@ class MutualTlsTests {
 		Manifests own = rendered("tls.mode=required tls.existingSecrets.zookeeper=own");
 		assertThat(own.names("Secret")).filteredOn((name) -> name.endsWith("-tls")).containsExactly("roster-http-tls");
 		assertThat(environment(pod(own, "lock-service"))).doesNotContainKey(KEY);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "operate.md, k get secret roster-access roster-", "kubernetes.md, k delete secret roster-access" })
+	void theBackupAndTheRemovalNameEachCertificate(String page, String command) throws IOException {
+		List<String> kinds = this.manifests.names("Secret")
+			.stream()
+			.filter((name) -> name.endsWith("-tls"))
+			.map((name) -> name.split("-")[1])
+			.toList();
+		assertThat(Files.readAllLines(Repository.root().resolve("src/docs/how-to").resolve(page)))
+			.filteredOn((line) -> line.contains(command))
+			.singleElement(InstanceOfAssertFactories.STRING)
+			.contains(kinds);
 	}
 
 	@ParameterizedTest
