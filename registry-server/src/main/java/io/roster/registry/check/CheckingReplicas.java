@@ -7,6 +7,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
@@ -15,6 +18,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
@@ -33,15 +37,19 @@ public final class CheckingReplicas implements AutoCloseable {
 
 	private static final int HALF = 16;
 
+	private static final int RETRY_SECONDS = 5;
+
 	private final Mirror replicas;
 
 	/** The names of this process, also of a session that has not expired yet. */
 	private final Set<String> own = ConcurrentHashMap.newKeySet();
 
-	/** The last name, and its session. Confined to ZooKeeper's event thread. */
-	private String name = "";
+	/** The last name, and its session. */
+	private volatile String name = "";
 
-	private long session;
+	private final AtomicLong session = new AtomicLong();
+
+	private final AtomicBoolean waitsForRoom = new AtomicBoolean();
 
 	CheckingReplicas(Coordination coordination) {
 		this.replicas = coordination.mirror(ROOT, MirrorOptions.namesOnly());
@@ -52,28 +60,48 @@ public final class CheckingReplicas implements AutoCloseable {
 		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted
 				&& this.own.remove(deleted.node().name()) && deleted.node().name().equals(this.name)) {
 			// Somebody has deleted it by hand.
-			this.session = 0;
+			this.session.set(0);
 		}
+		joinIfAbsent();
+	}
+
+	private void joinIfAbsent() {
 		Znodes znodes = Znodes.inStepWith(this.replicas);
-		if (znodes.session() != 0 && this.session != znodes.session()) {
+		long current = znodes.session();
+		if (current != 0 && this.session.getAndSet(current) != current) {
 			join(znodes);
 		}
 	}
 
 	private void join(Znodes znodes) {
-		this.name = UUID.randomUUID().toString();
-		this.own.add(this.name);
-		this.session = znodes.session();
+		String chosen = UUID.randomUUID().toString();
+		this.name = chosen;
+		this.own.add(chosen);
 		CompletableFuture<Void> unused = znodes
-			.commit(List.of(znodes.creation(this.replicas.child(this.name), new byte[0], ZnodeGrant.PRIVATE,
+			.commit(List.of(znodes.creation(this.replicas.child(chosen), new byte[0], ZnodeGrant.PRIVATE,
 					CreateMode.EPHEMERAL)), Map.of(ROOT, ZnodeGrant.PRIVATE))
-			.thenAccept((reply) -> {
-				if (!reply.isDone()) {
-					// The next connection tries again.
-					this.session = 0;
-					log.debug("{} was not created", this.name, reply.failure());
-				}
-			});
+			.thenAccept((reply) -> afterJoin(chosen, reply));
+	}
+
+	private void afterJoin(String chosen, Reply reply) {
+		if (reply.isDone()) {
+			if (this.waitsForRoom.getAndSet(false)) {
+				log.info("This replica checks and imports instances again");
+			}
+			return;
+		}
+		// The next connection tries again.
+		this.session.set(0);
+		log.debug("{} was not created", chosen, reply.failure());
+		if (reply.isOverQuota()) {
+			this.own.remove(chosen);
+			if (!this.waitsForRoom.getAndSet(true)) {
+				log.warn("This replica neither checks nor imports instances: the ZooKeeper quota is full. "
+						+ "Trying again until there is room. An operator of the ensemble can raise the quota");
+			}
+			// No event tells that there is room.
+			CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS).execute(this::joinIfAbsent);
+		}
 	}
 
 	/**

@@ -15,6 +15,7 @@ import io.roster.registry.instance.RegistrationProperties;
 import io.swagger.v3.oas.annotations.Hidden;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.KeeperException.QuotaExceededException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -107,6 +108,9 @@ class EurekaPeerController {
 	 * instance is missing here, or has changed.
 	 */
 	private static int status(Throwable failure) {
+		if (failure instanceof QuotaExceededException || failure.getCause() instanceof QuotaExceededException) {
+			return HttpStatus.TOO_MANY_REQUESTS.value();
+		}
 		boolean missing = failure instanceof ProblemException problem
 				&& !problem.getStatusCode().isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS);
 		return (missing ? HttpStatus.NOT_FOUND : HttpStatus.SERVICE_UNAVAILABLE).value();

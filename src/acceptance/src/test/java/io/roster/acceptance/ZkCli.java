@@ -8,6 +8,7 @@ import java.util.List;
 import io.roster.coordination.Coordination;
 import org.apache.zookeeper.cli.AddAuthCommand;
 import org.apache.zookeeper.cli.CliCommand;
+import org.apache.zookeeper.cli.CreateCommand;
 import org.apache.zookeeper.cli.DelQuotaCommand;
 import org.apache.zookeeper.cli.DeleteAllCommand;
 import org.apache.zookeeper.cli.SetQuotaCommand;
@@ -55,6 +56,7 @@ final class ZkCli {
 	private static CliCommand command(String name) {
 		return switch (name) {
 			case "addauth" -> new AddAuthCommand();
+			case "create" -> new CreateCommand();
 			case "setquota" -> new SetQuotaCommand();
 			case "delquota" -> new DelQuotaCommand();
 			case "deleteall" -> new DeleteAllCommand();
