@@ -42,6 +42,7 @@ final class TeamRemoval {
 	void run(boolean force, Supplier<Op> change) throws KeeperException, TimeoutException, InterruptedException {
 		try (SubtreeRemoval removal = SubtreeRemoval.open(this.coordination, users())) {
 			long czxid = check(removal, force);
+			requireUnchanged();
 			delete(removal, (this.team.record().removing() != null) ? this.team : mark(czxid, change.get()),
 					czxid != 0);
 		}
@@ -73,6 +74,7 @@ final class TeamRemoval {
 				return 0;
 			}
 			if (!top.users().contains(record.ownerId()) && !Long.valueOf(top.czxid()).equals(record.removing())) {
+				requireUnchanged();
 				throw Problem.TEAM_REFUSED
 					.exception(("The ACL of '%s' does not name the user of the team, so the znode "
 							+ "may be another program's. Delete the znode yourself, and repeat the removal.")
@@ -91,9 +93,26 @@ final class TeamRemoval {
 		}
 	}
 
+	/**
+	 * The check can take long. The version of the record does not tell whether the team
+	 * was removed and added again meanwhile.
+	 */
+	private void requireUnchanged() throws KeeperException, TimeoutException, InterruptedException {
+		TeamStore.done(this.store.znodes().sync());
+		if (!this.team.equals(this.store.find(this.team.name()))) {
+			throw Problem.TEAM_REFUSED.exception(("Another call has just changed or removed the team '%s'. "
+					+ "Read the list of the teams before you repeat the removal.")
+				.formatted(this.team.name().text()));
+		}
+	}
+
 	private Stored mark(long czxid, Op change) throws KeeperException, TimeoutException, InterruptedException {
 		TeamRecord marked = new TeamRecord(this.team.record().owner(), this.team.record().passwords(), czxid);
-		TeamStore.done(commit(this.team.replaceWith(marked), change));
+		KeeperException failure = TeamStore.decided(commit(this.team.replaceWith(marked), change)).failure();
+		if (failure != null) {
+			requireUnchanged();
+			throw failure;
+		}
 		return new Stored(this.team.name(), marked, this.team.version() + 1);
 	}
 

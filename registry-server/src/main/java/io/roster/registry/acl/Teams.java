@@ -101,9 +101,12 @@ class Teams {
 		List<DigestCredentials> keys = TeamUsers.keys(this.coordination.access().own());
 		requirePossible(keys);
 		requireNotReserved(name);
+		requireNotLikeZookeeper(name);
 		TeamStore store = TeamStore.of(this.coordination);
-		if (store.find(name) != null) {
-			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text()));
+		Stored existing = store.find(name);
+		if (existing != null) {
+			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text())
+					+ ((existing.record().removing() != null) ? " Its removal has not ended: repeat it first." : ""));
 		}
 		TeamUsers users = TeamUsers.random(name);
 		TeamRecord record = new TeamRecord(users.servers().id().getId(), users.encrypt(keys), null);
@@ -141,6 +144,18 @@ class Teams {
 					? "'%s' belongs to a team in roster.zookeeper.teams.".formatted(root)
 					: "'%s' belongs to Roster or to ZooKeeper, and cannot be the znode of a team.".formatted(root));
 		});
+	}
+
+	/**
+	 * ZooKeeper's {@code DataTree.deleteNode} takes all paths that begin like its own for
+	 * those of quotas. A delete below such a team could end the quota of another team.
+	 */
+	private static void requireNotLikeZookeeper(TeamName name) {
+		if (name.path().startsWith(Quotas.procZookeeper)) {
+			throw Problem.TEAM_REFUSED.exception(
+					"ZooKeeper takes '%s' for a znode of its own. Choose a name that does not begin with 'zookeeper'."
+						.formatted(name.path()));
+		}
 	}
 
 	private String connectString() {

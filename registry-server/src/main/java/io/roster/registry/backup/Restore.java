@@ -25,6 +25,7 @@ import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.data.StatPersisted;
@@ -257,7 +258,13 @@ final class Restore {
 		if (this.scope.isOfTeamRecords(znode.path())) {
 			return this.znodes.access().acl(ZnodeGrant.PRIVATE);
 		}
-		if (this.scope.isConfiguration(znode.path())) {
+		if (this.scope.isTeam(znode.path())) {
+			// The rounds over the teams remove a former user of Roster.
+			List<ACL> acl = new ArrayList<>(znode.acl());
+			this.znodes.access().own().forEach((user) -> acl.add(new ACL(Perms.ALL, user.id())));
+			return acl;
+		}
+		if (this.scope.isConfiguration(znode.path()) || this.scope.isQuotaOfTeam(znode.path())) {
 			return this.znodes.access().acl(ZnodeGrant.READABLE);
 		}
 		return this.scope.isShared(znode.path()) ? this.znodes.access().acl(ZnodeGrant.SHARED) : znode.acl();

@@ -74,7 +74,7 @@ final class RestoreScope {
 		if (path.equals("/") || !znode.stays() || (isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path))) {
 			return false;
 		}
-		if (!this.addedTeams.contains(path) && this.teams.stream().anyMatch((team) -> isIn(path, team))) {
+		if (!isTeam(path) && this.teams.stream().anyMatch((team) -> isIn(path, team))) {
 			return false;
 		}
 		if (isIn(path, "/zookeeper") && !isBelow(path, QUOTAS)) {
@@ -110,6 +110,16 @@ final class RestoreScope {
 	/** Whether only Roster may read what is created at a path. */
 	boolean isOfTeamRecords(String path) {
 		return isIn(path, ZnodeRoots.TEAMS);
+	}
+
+	/** Whether a path is the znode of a team that has a record. */
+	boolean isTeam(String path) {
+		return this.addedTeams.contains(path);
+	}
+
+	/** Whether a path belongs to the quota of a team that has a record. */
+	boolean isQuotaOfTeam(String path) {
+		return isBelow(path, QUOTAS) && this.addedTeams.stream().anyMatch((team) -> isIn(path, QUOTAS + team));
 	}
 
 	/** Whether applications can only read what is created at a path. */

@@ -215,7 +215,7 @@ class TeamsCommandIT {
 			.forPath("/half/theirs");
 		assertRefused(this.roster.run("teams", "remove", "half", "--yes"), "'/half/theirs/child'", "REMOVING");
 		assertThat(this.roster.output("teams")).containsPattern("half .* REMOVING");
-		assertRefused(this.roster.run("teams", "add", "half"), "exists already");
+		assertRefused(this.roster.run("teams", "add", "half"), "exists already", "repeat it first");
 		client.delete().forPath("/half/theirs/child");
 		this.roster.output("teams", "remove", "half", "--yes", "--url", this.second.uri("").toString());
 		assertNothingIsLeftOf("half");
@@ -260,6 +260,43 @@ class TeamsCommandIT {
 		CuratorFramework client = connect(other, next);
 		assertThat(client.getChildren().forPath("/")).doesNotContain("moved");
 		assertThat(client.getChildren().forPath("/zookeeper/quota")).doesNotContain("moved");
+	}
+
+	@Test
+	void aTeamKeepsItsQuotaInANewEnsembleWhereRosterHasAnotherPassword() throws Exception {
+		JsonNode team = add("rebuilt", "--max-znodes", "500");
+		String backup = this.folder.resolve("rebuilt.snapshot").toString();
+		this.roster.run("backup", backup);
+		this.roster.output("teams", "remove", "rebuilt", "--yes");
+		LocalEnsemble other = LocalEnsemble.start(1);
+		this.ofTest.add(other);
+		try (RunningApplication after = launch(other, user("roster"), "roster.zookeeper.own-ensemble=true")
+			.awaitReady()) {
+			String url = after.uri("").toString();
+			String restored = this.roster.run("restore", backup, "--yes", "--url", url).output();
+			assertThat(this.roster.output("teams", "--url", url)).as(restored)
+				.containsPattern("rebuilt +1 +500 .* ADDED");
+			assertThat(connect(other, servers(team)).getChildren().forPath("/rebuilt")).isEmpty();
+			this.roster.output("teams", "remove", "rebuilt", "--yes", "--url", url);
+		}
+	}
+
+	@Test
+	void ofTwoRemovalsAtOnceTheSlowerOneSaysWhatHasHappened() throws Exception {
+		for (int i = 0; i < 10; i++) {
+			assertThat(Http.post(this.first.uri("/api/v1/teams"), "{\"name\":\"twice\"}").status()).isEqualTo(201);
+			CompletableFuture<Http.Answer> other = CompletableFuture
+				.supplyAsync(() -> Http.delete(this.second.uri("/api/v1/teams/twice")));
+			assertThat(List.of(Http.delete(this.first.uri("/api/v1/teams/twice")), other.get()))
+				.filteredOn((answer) -> answer.status() != 204)
+				.allSatisfy((answer) -> assertThat(answer.body()).containsAnyOf("Another call", "There is no team"));
+			assertNothingIsLeftOf("twice");
+		}
+	}
+
+	@Test
+	void noTeamHasANameThatZooKeeperTakesForItsOwn() throws Exception {
+		assertRefused(this.roster.run("teams", "add", "zookeeper-ops"), "does not begin with 'zookeeper'");
 	}
 
 	@Test
