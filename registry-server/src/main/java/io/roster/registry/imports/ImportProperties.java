@@ -1,12 +1,15 @@
 package io.roster.registry.imports;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 
+import io.roster.registry.BundleHttpClient;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.ssl.SslBundles;
 
 /**
  * Services of other registries.
@@ -39,6 +42,11 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 						"roster.imports.ssl-bundle is set, so roster.imports.url must begin with https, but is " + url);
 			}
 			url = URI.create(url.toString().replaceFirst("/+$", ""));
+		}
+
+		BundleHttpClient client(SslBundles bundles) {
+			return new BundleHttpClient("roster.imports.ssl-bundle of " + this.url, this.sslBundle, bundles,
+					Duration.ofSeconds(5));
 		}
 
 		/** Without the token. */

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.BundleHttpClient;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.ClientStates.ClientState;
@@ -38,7 +39,7 @@ class ImportedRegistry implements AutoCloseable {
 
 	private final List<RemoteService> services;
 
-	private final RegistryClient http;
+	private final BundleHttpClient http;
 
 	private final Registrations registrations;
 
@@ -58,7 +59,7 @@ class ImportedRegistry implements AutoCloseable {
 
 	private long renewed = System.nanoTime();
 
-	ImportedRegistry(ImportProperties.Registry registry, RegistryClient http, Registrations registrations,
+	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Registrations registrations,
 			CheckingReplicas replicas, Collection<ClientState> imported) {
 		this.services = registry.services().stream().map((name) -> new RemoteService(registry, name)).toList();
 		this.http = http;

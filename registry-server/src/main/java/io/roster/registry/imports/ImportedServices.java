@@ -38,8 +38,8 @@ class ImportedServices implements ClientStates.Listener, AutoCloseable {
 			ClientStates states, SslBundles bundles) {
 		this.registries = properties.imports()
 			.stream()
-			.map((registry) -> new ImportedRegistry(registry, new RegistryClient(registry, bundles), registrations,
-					replicas, this.imported.values()))
+			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), registrations, replicas,
+					this.imported.values()))
 			.toList();
 		this.subscription = this.registries.isEmpty() ? () -> {
 		} : states.subscribe(this);

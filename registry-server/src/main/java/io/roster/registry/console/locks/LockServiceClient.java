@@ -2,7 +2,6 @@ package io.roster.registry.console.locks;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -15,19 +14,15 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import javax.net.ssl.SSLParameters;
-
 import io.roster.registry.BoundedBody;
+import io.roster.registry.BundleHttpClient;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.ssl.SslOptions;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
@@ -46,36 +41,13 @@ class LockServiceClient {
 
 	private final JsonMapper json;
 
-	/** Another one when the certificates have changed. */
-	private volatile HttpClient http;
+	private final BundleHttpClient http;
 
-	LockServiceClient(ConsoleProperties properties, JsonMapper json, ObjectProvider<SslBundles> bundles) {
+	LockServiceClient(ConsoleProperties properties, JsonMapper json, SslBundles bundles) {
 		this.properties = properties;
 		this.json = json;
-		String bundle = properties.lockServiceSslBundle();
-		if (bundle == null || bundle.isBlank()) {
-			this.http = client().build();
-			return;
-		}
-		SslBundles all = bundles.getObject();
-		this.http = client(all.getBundle(bundle));
-		all.addBundleUpdateHandler(bundle, (updated) -> this.http = client(updated));
-	}
-
-	private static HttpClient client(SslBundle bundle) {
-		SslOptions options = bundle.getOptions();
-		HttpClient.Builder client = client().sslContext(bundle.createSslContext());
-		return options.isSpecified()
-				? client.sslParameters(new SSLParameters(options.getCiphers(), options.getEnabledProtocols())).build()
-				: client.build();
-	}
-
-	/** Follows no redirect: credentials go where the property says. */
-	private static HttpClient.Builder client() {
-		return HttpClient.newBuilder()
-			.version(HttpClient.Version.HTTP_1_1)
-			.connectTimeout(CONNECT)
-			.followRedirects(HttpClient.Redirect.NEVER);
+		this.http = new BundleHttpClient("roster.console.lock-service-ssl-bundle", properties.lockServiceSslBundle(),
+				bundles, CONNECT);
 	}
 
 	/**
@@ -95,7 +67,7 @@ class LockServiceClient {
 		request.method(method,
 				(body != null) ? HttpRequest.BodyPublishers.ofByteArray(body) : HttpRequest.BodyPublishers.noBody());
 		long most = this.properties.lockServiceMaxAnswer().toBytes();
-		return await(this.http.sendAsync(request.build(), (info) -> new BoundedBody(most)));
+		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(most)));
 	}
 
 	/**
@@ -127,7 +99,7 @@ class LockServiceClient {
 		// The parameter is for a process that has both services.
 		HttpRequest request = request("/stream?locks", authorization).header(HttpHeaders.ACCEPT, "text/event-stream")
 			.build();
-		return this.http.sendAsync(request, BodyHandlers.fromSubscriber(parts));
+		return this.http.get().sendAsync(request, BodyHandlers.fromSubscriber(parts));
 	}
 
 	private HttpRequest.Builder request(String path, @Nullable String authorization) {

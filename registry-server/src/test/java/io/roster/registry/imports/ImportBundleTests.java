@@ -12,12 +12,12 @@ import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-class RegistryClientTests {
+class ImportBundleTests {
 
 	@Test
 	void aBundleThatDoesNotExistIsRefused() {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
-			.isThrownBy(() -> new RegistryClient(registry("https://127.0.0.1"), new DefaultSslBundleRegistry()))
+			.isThrownBy(() -> registry("https://127.0.0.1").client(new DefaultSslBundleRegistry()))
 			.withMessageContaining("roster.imports.ssl-bundle of https://127.0.0.1 is 'team-b'");
 	}
 
