@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * answered the others, or after a short pause if that takes longer. Confined to the
  * serial executor.
  * <p>
+ * Under load, those who were just answered soon write again. So after the answer to more
+ * than a few writes, the next batch waits for as many more, but no longer than that
+ * answer has taken. This halves the number of transactions.
+ * <p>
  * A {@link WriteBatch} is one transaction and what must not be in it, right behind it:
  * all nodes of a transaction share one czxid, which is the fencing token, so two creates
  * of one lock never travel in the same one. Requests behind each other cost one sync
@@ -50,7 +54,10 @@ final class WriteBatches implements AutoCloseable {
 	/** Further ones wait for answers, so that reads do not have to wait for long. */
 	private static final int TOO_MANY = 250;
 
-	private static final long PAUSE = Duration.ofMillis(3).toNanos();
+	/** A larger batch saves little, and the ensemble is idle while it is collected. */
+	private static final int ENOUGH = 32;
+
+	private static final long PAUSE = Duration.ofMillis(6).toNanos();
 
 	private final Mirror mirror;
 
@@ -66,9 +73,14 @@ final class WriteBatches implements AutoCloseable {
 	/** How many writes have no answer yet. */
 	private int onTheirWay;
 
-	private long lastSentAt;
+	/** How many writes the next batch waits for; 0 if it waits for answers. */
+	private int awaited;
 
-	private boolean isTimerSet;
+	/** When the next batch goes at the latest. */
+	private long dueAt = System.nanoTime();
+
+	/** When the timer looks at that next; {@code null} if it is not set. */
+	private @Nullable Long timerAt;
 
 	/**
 	 * For one replica.
@@ -96,28 +108,41 @@ final class WriteBatches implements AutoCloseable {
 	}
 
 	private void sendCollected() {
-		boolean few = this.onTheirWay + this.collected.size() <= FEW;
-		if ((few || this.onTheirWay == 0) && !this.collected.isEmpty()) {
+		if (!this.collected.isEmpty() && isComplete()) {
 			sendBatch();
 		}
-		if (this.timer != null && !this.collected.isEmpty() && this.onTheirWay < TOO_MANY && !this.isTimerSet) {
-			this.isTimerSet = true;
-			this.timer.runAfter(Duration.ofNanos(this.lastSentAt + PAUSE - System.nanoTime()),
-					() -> this.executor.execute(this::endPause));
+		long at = this.dueAt;
+		if (this.timer != null && !this.collected.isEmpty() && this.onTheirWay < TOO_MANY
+				&& (this.timerAt == null || at - this.timerAt < 0)) {
+			this.timerAt = at;
+			this.timer.runAfter(Duration.ofNanos(at - System.nanoTime()),
+					() -> this.executor.execute(() -> endPause(at)));
 		}
 	}
 
-	private void endPause() {
-		this.isTimerSet = false;
+	/** Whether the batch has nothing to wait for. */
+	private boolean isComplete() {
+		if (this.awaited > 0) {
+			return this.collected.size() >= this.awaited || System.nanoTime() - this.dueAt >= 0;
+		}
+		return this.onTheirWay == 0 || this.onTheirWay + this.collected.size() <= FEW;
+	}
+
+	private void endPause(long at) {
+		if (this.timerAt == null || this.timerAt != at) {
+			return;
+		}
+		this.timerAt = null;
 		// Another batch may have gone since the timer was set.
-		if (System.nanoTime() - this.lastSentAt >= PAUSE && !this.collected.isEmpty()) {
+		if (System.nanoTime() - this.dueAt >= 0 && !this.collected.isEmpty()) {
 			sendBatch();
 		}
 		sendCollected();
 	}
 
 	private void sendBatch() {
-		this.lastSentAt = System.nanoTime();
+		this.awaited = 0;
+		this.dueAt = System.nanoTime() + PAUSE;
 		Snapshot known = this.mirror.snapshot();
 		List<List<NodeWrite>> batch = WriteBatch.of(this.collected, (lock) -> known.node(lock).isPresent());
 		Znodes present = this.znodes.get();
@@ -126,17 +151,23 @@ final class WriteBatches implements AutoCloseable {
 
 	private void send(Znodes present, List<NodeWrite> writes) {
 		this.onTheirWay += writes.size();
+		long sentAt = System.nanoTime();
 		CompletableFuture<Void> unused = present.commit(writes.stream().map(NodeWrite::op).toList())
-			.thenAccept((reply) -> this.executor.execute(() -> answered(reply, writes)));
+			.thenAccept((reply) -> this.executor.execute(() -> answered(reply, writes, sentAt)));
 	}
 
 	/** The next go before the answers are taken, so that the ensemble has work. */
-	private void answered(Reply reply, List<NodeWrite> writes) {
+	private void answered(Reply reply, List<NodeWrite> writes, long sentAt) {
 		this.onTheirWay -= writes.size();
 		if (writes.size() > 1 && !reply.isDone() && reply.outcome() != Outcome.LOST) {
 			Znodes present = this.znodes.get();
 			writes.forEach((write) -> send(present, List.of(write)));
 			return;
+		}
+		if (writes.size() > FEW && this.awaited == 0) {
+			long now = System.nanoTime();
+			this.awaited = Math.min(this.collected.size() + writes.size(), ENOUGH);
+			this.dueAt = now + Math.min(now - sentAt, PAUSE);
 		}
 		sendCollected();
 		for (int i = 0; i < writes.size(); i++) {

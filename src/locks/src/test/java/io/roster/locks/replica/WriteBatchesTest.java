@@ -214,6 +214,17 @@ class WriteBatchesTest extends ReplicasTest {
 	}
 
 	@Test
+	void aWriteGoesAlsoIfThoseWhoWereAnsweredDoNotWriteAgain() throws Exception {
+		occupy();
+		together(this::acquireAll);
+		CompletableFuture<AcquireResult> next = this.acquired.get(0)
+			.thenCompose((answered) -> this.a.acquire(this.lock, this.lease, TestReplica.LONG));
+		pass();
+		Results.held(TestReplica.get(next));
+		assertThat(this.a.link.takeRequests()).endsWith(Link.MULTI, Link.CREATE);
+	}
+
+	@Test
 	void switchedOffEachWriteGoesAlone() throws Exception {
 		LockOptions alone = new LockOptions("/locks", 0, Duration.ofSeconds(20), LockLimits.defaults(), true, false);
 		try (TestReplica off = TestReplica.start(this.ensemble, alone)) {
