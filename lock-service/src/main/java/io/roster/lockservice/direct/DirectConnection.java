@@ -302,11 +302,10 @@ final class DirectConnection {
 			if (this.isLast) {
 				socket.close();
 			}
-			else if (DirectConnection.this.unread.length > 0 || !socket.getSocketBufferHandler().isReadBufferEmpty()) {
-				execute(() -> on(SocketEvent.OPEN_READ));
-			}
 			else {
-				awaitBytes(DirectConnection.this.protocol.getKeepAliveTimeout());
+				// Behind the other answers. By then the next request is often there,
+				// and the poller need not be woken.
+				execute(() -> on(SocketEvent.OPEN_READ));
 			}
 		}
 
