@@ -11,6 +11,7 @@ import io.roster.lockservice.problem.Problem;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -22,6 +23,11 @@ class LockServiceConfiguration {
 
 	/** A call that waits takes some 54 KB, its connection included. */
 	private static final int WAITING_CALL = 64 * 1024;
+
+	@Bean
+	CuratorFrameworkCustomizer quickReconnects() {
+		return (builder) -> builder.zookeeperFactory(new QuickReconnects.Clients(System::nanoTime));
+	}
 
 	@Bean
 	Coordination coordination(CuratorFramework client, ZnodeAccess access, ObjectProvider<ClientTls> tls) {

@@ -102,21 +102,23 @@ final class LeaseDriver {
 	}
 
 	private <R> CompletableFuture<R> add(UUID lease, PendingRequest<R> request) {
-		this.executor.execute(() -> {
-			RuntimeException reason = this.replica.whyUnavailable();
-			if (reason == null) {
-				this.state.add(lease, request);
-			}
-			else {
-				this.executor.afterUnlock(() -> request.future().completeExceptionally(reason));
-			}
-		});
+		this.executor.execute(() -> this.replica.held().take(() -> takeUp(lease, request)));
 		CompletableFuture<R> unused = request.future().whenComplete((answer, failure) -> {
 			if (request.future().isCancelled()) {
 				this.executor.execute(() -> abandon(lease, request));
 			}
 		});
 		return request.future();
+	}
+
+	private void takeUp(UUID lease, PendingRequest<?> request) {
+		RuntimeException reason = this.replica.whyUnavailable();
+		if (reason != null) {
+			this.executor.afterUnlock(() -> request.future().completeExceptionally(reason));
+		}
+		else if (!request.future().isCancelled()) {
+			this.state.add(lease, request);
+		}
 	}
 
 	/**

@@ -47,6 +47,8 @@ final class Replica {
 
 	private final Start start = new Start();
 
+	private final HeldRequests held = new HeldRequests(this);
+
 	private final ReplicaState state;
 
 	private final StateUpdates updates;
@@ -121,6 +123,9 @@ final class Replica {
 		StoreEvent event = ofLocks(found);
 		this.updates.takeEvent(event);
 		if (event instanceof StoreEvent.Disconnected) {
+			if (this.isInSync) {
+				this.held.begin();
+			}
 			this.isInSync = false;
 		}
 		else if (event instanceof StoreEvent.Resynced) {
@@ -131,6 +136,7 @@ final class Replica {
 			this.declarations.resynced();
 			this.watches.resynced();
 			this.leaseEnds.resynced(queues(), this.executor);
+			this.held.end();
 		}
 		else if (event instanceof StoreEvent.Deleted deleted && deleted.znode().node() == null) {
 			this.declarations.deleted(deleted.znode().lock());
@@ -224,6 +230,7 @@ final class Replica {
 			this.isInSync = false;
 			this.start.done().completeExceptionally(LocksUnavailableException.because("the lock queues are closed"));
 			this.driver.failAll(LocksUnavailableException.because("this replica of the lock service stops"));
+			this.held.end();
 			this.watches.close();
 		});
 	}
@@ -272,6 +279,10 @@ final class Replica {
 	/** Who is told what this replica does for leases. May be called on any thread. */
 	List<Consumer<LockEvent>> listeners() {
 		return this.listeners;
+	}
+
+	HeldRequests held() {
+		return this.held;
 	}
 
 	LeaseEnds leaseEnds() {

@@ -5,15 +5,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that runs, and can be moved on.
+ * A monotonic clock that runs until it is stopped, and can be moved on.
  */
 final class MovedTime implements LongSupplier {
 
 	private final AtomicLong moved = new AtomicLong();
 
+	private volatile LongSupplier base = System::nanoTime;
+
 	@Override
 	public long getAsLong() {
-		return System.nanoTime() + this.moved.get();
+		return this.base.getAsLong() + this.moved.get();
+	}
+
+	void stop() {
+		long now = System.nanoTime();
+		this.base = () -> now;
 	}
 
 	void advance(Duration by) {
