@@ -28,9 +28,12 @@ final class HeldRequests {
 		this.replica = replica;
 	}
 
-	/** The replica was in sync until now. */
-	void begin() {
-		this.end = this.replica.after(LONGEST, this::end);
+	/**
+	 * The replica was in sync until now.
+	 * @param answerWithin no request is held for longer
+	 */
+	void begin(Duration answerWithin) {
+		this.end = this.replica.after((answerWithin.compareTo(LONGEST) < 0) ? answerWithin : LONGEST, this::end);
 	}
 
 	/** Takes up or refuses a request, now or at the {@link #end()}. */

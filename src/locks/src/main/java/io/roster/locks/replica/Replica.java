@@ -124,7 +124,7 @@ final class Replica {
 		this.updates.takeEvent(event);
 		if (event instanceof StoreEvent.Disconnected) {
 			if (this.isInSync) {
-				this.held.begin();
+				this.held.begin(this.options.answerWithin());
 			}
 			this.isInSync = false;
 		}

@@ -140,7 +140,8 @@ public final class ZooKeeperLocks implements Locks {
 
 	/**
 	 * Whether this replica is in sync with the ensemble, and its timers run. While it is
-	 * not in sync, every new call that writes is answered as unavailable at once.
+	 * not in sync, every new call that writes is answered as unavailable. In the first 2
+	 * seconds after a loss of the connection, calls about leases wait for the next one.
 	 * @return {@code true} if it can grant, renew and expire
 	 */
 	public boolean available() {

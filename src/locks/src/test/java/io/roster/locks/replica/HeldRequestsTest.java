@@ -58,6 +58,24 @@ class HeldRequestsTest extends ReplicasTest {
 	}
 
 	@Test
+	void theyAreRefusedSoonerIfAnswersAreDueSooner() throws Exception {
+		Duration due = HeldRequests.LONGEST.dividedBy(4);
+		try (TestReplica hasty = TestReplica.start(this.ensemble, TestReplica.options(due, LockLimits.defaults()))) {
+			hasty.time.stop();
+			hasty.link.refuse();
+			hasty.awaitUnavailable();
+			CompletableFuture<ReleaseResult> released = hasty.locks.release(this.lock, this.before);
+			hasty.time.advance(due);
+			assertRefused(released);
+		}
+	}
+
+	@Test
+	void aLookAtTheLockShowsTheLastKnownStateAtOnce() {
+		assertThat(this.a.locks.view(this.lock)).isCompletedWithValueMatching((view) -> view.holders().size() == 1);
+	}
+
+	@Test
 	void oneThatIsCancelledLeavesNothingBehind() throws Exception {
 		assertThat(this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG).cancel(false)).isTrue();
 		assertOnlyTheFirstLeaseIsThere();
