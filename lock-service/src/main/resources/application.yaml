@@ -104,6 +104,7 @@ logging:
     # They log each attempt to connect; the loss and the return of the ensemble are logged once, elsewhere.
     org.apache.zookeeper: error
     org.apache.zookeeper.ClientCnxnSocketNetty: off
+    org.apache.zookeeper.client.HostConnectionManager: off
     org.apache.curator: error
     org.apache.curator.ConnectionState: off
     org.apache.curator.framework.imps.CuratorFrameworkImpl: off

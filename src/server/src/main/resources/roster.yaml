@@ -24,3 +24,9 @@ springdoc:
       packages-to-scan: io.roster.registry
     - group: locks
       packages-to-scan: io.roster.lockservice
+logging:
+  level:
+    # A stack trace for each attempt to connect, and the lock service makes up to 50 in a second.
+    # The loss and the return of the ensemble are logged once, elsewhere.
+    org.apache.zookeeper.ClientCnxn: error
+    org.apache.zookeeper.client.HostConnectionManager: off

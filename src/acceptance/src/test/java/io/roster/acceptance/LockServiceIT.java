@@ -93,6 +93,18 @@ class LockServiceIT {
 		leases.forEach((lease) -> awaitStatus(lease, 200, 60));
 	}
 
+	@Test
+	void aMemberWhoseNameIsUnknownIsNotLoggedAtEachTry() {
+		// No name server is asked for this name.
+		RunningApplication service = RunningApplication.launch("lock-service", FreePorts.next(), this.folder,
+				"spring.cloud.zookeeper.connect-string=[::unknown]:2181");
+		this.running.add(service);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(90))
+			.until(() -> service.output().contains("No ensemble answers at"));
+		assertThat(service.output()).doesNotContain("Unable to resolve address");
+	}
+
 	private static void awaitStatus(URI lease, int status, long seconds) {
 		Awaitility.await(lease + " answers " + status)
 			.atMost(Duration.ofSeconds(seconds))
