@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * answered the others, or after a short pause if that takes longer. Confined to the
  * serial executor.
  * <p>
- * Under load, those who were just answered soon write again. So after the answer to more
- * than a few writes, the next batch waits for as many more, but no longer than that
- * answer has taken. This halves the number of transactions.
+ * After a large batch, transactions are what limits the replica, and many who are
+ * answered write again at once. So the next batch waits longer for the answer, and then
+ * for half of these writers: the others have got a lock, and use it. It waits for them at
+ * most twice as long as the answer has taken. Smaller loads would be slowed by all that.
  * <p>
  * A {@link WriteBatch} is one transaction and what must not be in it, right behind it:
  * all nodes of a transaction share one czxid, which is the fencing token, so two creates
@@ -54,10 +55,14 @@ final class WriteBatches implements AutoCloseable {
 	/** Further ones wait for answers, so that reads do not have to wait for long. */
 	private static final int TOO_MANY = 250;
 
-	/** A larger batch saves little, and the ensemble is idle while it is collected. */
-	private static final int ENOUGH = 32;
+	private static final int LARGE = 16;
 
-	private static final long PAUSE = Duration.ofMillis(6).toNanos();
+	/** A larger batch saves little, and the ensemble is idle while it is collected. */
+	private static final int ENOUGH = 24;
+
+	private static final long PAUSE = Duration.ofMillis(3).toNanos();
+
+	private static final long PAUSE_AFTER_LARGE = Duration.ofMillis(10).toNanos();
 
 	private final Mirror mirror;
 
@@ -142,7 +147,7 @@ final class WriteBatches implements AutoCloseable {
 
 	private void sendBatch() {
 		this.awaited = 0;
-		this.dueAt = System.nanoTime() + PAUSE;
+		this.dueAt = System.nanoTime() + ((this.collected.size() > LARGE) ? PAUSE_AFTER_LARGE : PAUSE);
 		Snapshot known = this.mirror.snapshot();
 		List<List<NodeWrite>> batch = WriteBatch.of(this.collected, (lock) -> known.node(lock).isPresent());
 		Znodes present = this.znodes.get();
@@ -164,10 +169,10 @@ final class WriteBatches implements AutoCloseable {
 			writes.forEach((write) -> send(present, List.of(write)));
 			return;
 		}
-		if (writes.size() > FEW && this.awaited == 0) {
+		if (writes.size() > LARGE && this.awaited == 0) {
 			long now = System.nanoTime();
-			this.awaited = Math.min(this.collected.size() + writes.size(), ENOUGH);
-			this.dueAt = now + Math.min(now - sentAt, PAUSE);
+			this.awaited = Math.min(this.collected.size() + writes.size() / 2, ENOUGH);
+			this.dueAt = now + Math.min(2 * (now - sentAt), PAUSE_AFTER_LARGE);
 		}
 		sendCollected();
 		for (int i = 0; i < writes.size(); i++) {

@@ -25,7 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class WriteBatchesTest extends ReplicasTest {
 
-	private static final int LOCKS = 10;
+	/** Enough for a batch after which the next one waits. */
+	private static final int LOCKS = 20;
 
 	/** Writes that come while fewer are on their way go alone. */
 	private static final int FEW = 4;
