@@ -26,7 +26,7 @@ class LockServiceConfiguration {
 
 	@Bean
 	CuratorFrameworkCustomizer quickReconnects() {
-		return (builder) -> builder.zookeeperFactory(new QuickReconnects.Clients(System::nanoTime));
+		return (builder) -> builder.zookeeperFactory(QuickReconnects.clients(System::nanoTime));
 	}
 
 	@Bean

@@ -1,6 +1,5 @@
 package io.roster.lockservice;
 
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -8,14 +7,11 @@ import java.util.Collection;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
+import io.roster.coordination.ClientFactory;
 import lombok.extern.slf4j.Slf4j;
-import org.apache.curator.utils.ZookeeperFactory;
-import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.HostProviderFactory;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +43,15 @@ final class QuickReconnects implements HostProvider {
 	private QuickReconnects(HostProvider hosts, LongSupplier ticker) {
 		this.hosts = hosts;
 		this.ticker = ticker;
+	}
+
+	/**
+	 * For Curator.
+	 * @param ticker nanoseconds of a monotonic clock
+	 */
+	static ClientFactory clients(LongSupplier ticker) {
+		return new ClientFactory((connectString, config) -> new QuickReconnects(
+				HostProviderFactory.create(new ConnectStringParser(connectString), config), ticker));
 	}
 
 	@Override
@@ -103,30 +108,6 @@ final class QuickReconnects implements HostProvider {
 	@Override
 	public void close() {
 		this.hosts.close();
-	}
-
-	/**
-	 * Makes Curator's clients so.
-	 *
-	 * @param ticker nanoseconds of a monotonic clock
-	 */
-	record Clients(LongSupplier ticker) implements ZookeeperFactory {
-
-		@Override
-		public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
-				throws IOException {
-			return newZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, null);
-		}
-
-		@Override
-		public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly,
-				@Nullable ZKClientConfig given) throws IOException {
-			ZKClientConfig config = (given != null) ? given : new ZKClientConfig();
-			HostProvider hosts = HostProviderFactory.create(new ConnectStringParser(connectString), config);
-			return new ZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly,
-					new QuickReconnects(hosts, this.ticker), config);
-		}
-
 	}
 
 }

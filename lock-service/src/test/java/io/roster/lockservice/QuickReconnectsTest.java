@@ -44,7 +44,7 @@ class QuickReconnectsTest {
 		this.closing = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 		new Thread(this::closeEachConnection).start();
 		String servers = this.ensemble.connectString() + ",127.0.0.1:" + this.closing.getLocalPort();
-		this.client = new QuickReconnects.Clients(() -> {
+		this.client = QuickReconnects.clients(() -> {
 			this.sender = Thread.currentThread();
 			return this.time.get();
 		}).newZooKeeper(servers, 60_000, (event) -> {
