@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-import io.roster.coordination.ClientFactory;
+import io.roster.coordination.handle.HandleFactory;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
@@ -49,8 +49,8 @@ final class QuickReconnects implements HostProvider {
 	 * For Curator.
 	 * @param ticker nanoseconds of a monotonic clock
 	 */
-	static ClientFactory clients(LongSupplier ticker) {
-		return new ClientFactory((connectString, config) -> new QuickReconnects(
+	static HandleFactory clients(LongSupplier ticker) {
+		return new HandleFactory((connectString, config) -> new QuickReconnects(
 				HostProviderFactory.create(new ConnectStringParser(connectString), config), ticker));
 	}
 

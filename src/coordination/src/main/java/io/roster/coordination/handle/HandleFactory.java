@@ -1,4 +1,4 @@
-package io.roster.coordination;
+package io.roster.coordination.handle;
 
 import java.io.IOException;
 import java.util.function.BiFunction;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param hosts makes what chooses the servers of one handle, from the connect string and
  * the settings of the client
  */
-public record ClientFactory(BiFunction<String, ZKClientConfig, HostProvider> hosts) implements ZookeeperFactory {
+public record HandleFactory(BiFunction<String, ZKClientConfig, HostProvider> hosts) implements ZookeeperFactory {
 
 	@Override
 	public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
