@@ -102,7 +102,7 @@ final class LeaseDriver {
 	}
 
 	private <R> CompletableFuture<R> add(UUID lease, PendingRequest<R> request) {
-		this.executor.execute(() -> this.replica.held().take(() -> takeUp(lease, request)));
+		this.executor.execute(() -> this.replica.delayed().take(() -> takeUp(lease, request)));
 		CompletableFuture<R> unused = request.future().whenComplete((answer, failure) -> {
 			if (request.future().isCancelled()) {
 				this.executor.execute(() -> abandon(lease, request));

@@ -47,7 +47,7 @@ final class Replica {
 
 	private final Start start = new Start();
 
-	private final HeldRequests held = new HeldRequests(this);
+	private final DelayedRequests delayed = new DelayedRequests(this);
 
 	private final ReplicaState state;
 
@@ -124,7 +124,7 @@ final class Replica {
 		this.updates.takeEvent(event);
 		if (event instanceof StoreEvent.Disconnected) {
 			if (this.isInSync) {
-				this.held.begin(this.options.answerWithin());
+				this.delayed.begin(this.options.answerWithin());
 			}
 			this.isInSync = false;
 		}
@@ -136,7 +136,7 @@ final class Replica {
 			this.declarations.resynced();
 			this.watches.resynced();
 			this.leaseEnds.resynced(queues(), this.executor);
-			this.held.end();
+			this.delayed.end();
 		}
 		else if (event instanceof StoreEvent.Deleted deleted && deleted.znode().node() == null) {
 			this.declarations.deleted(deleted.znode().lock());
@@ -230,7 +230,7 @@ final class Replica {
 			this.isInSync = false;
 			this.start.done().completeExceptionally(LocksUnavailableException.because("the lock queues are closed"));
 			this.driver.failAll(LocksUnavailableException.because("this replica of the lock service stops"));
-			this.held.end();
+			this.delayed.end();
 			this.watches.close();
 		});
 	}
@@ -281,8 +281,8 @@ final class Replica {
 		return this.listeners;
 	}
 
-	HeldRequests held() {
-		return this.held;
+	DelayedRequests delayed() {
+		return this.delayed;
 	}
 
 	LeaseEnds leaseEnds() {

@@ -7,30 +7,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the requests that come right after the loss of the connection. Mostly the
+ * Delays the requests that come right after the loss of the connection. Mostly the
  * ensemble elects a leader then: no other replica could serve them, and this one can in a
  * moment. If it takes longer, they are refused, so that their clients try another
- * replica. Nothing is done for a request while it is held. Confined to the serial
+ * replica. Nothing is done for a request while it is delayed. Confined to the serial
  * executor.
  */
-final class HeldRequests {
+final class DelayedRequests {
 
 	static final Duration LONGEST = Duration.ofSeconds(2);
 
 	private final Replica replica;
 
-	private final List<Runnable> held = new ArrayList<>();
+	private final List<Runnable> delayed = new ArrayList<>();
 
-	/** {@code null} while nothing is held back. */
+	/** {@code null} while nothing is delayed. */
 	private SerialExecutor.@Nullable Timer end;
 
-	HeldRequests(Replica replica) {
+	DelayedRequests(Replica replica) {
 		this.replica = replica;
 	}
 
 	/**
 	 * The replica was in sync until now.
-	 * @param answerWithin no request is held for longer
+	 * @param answerWithin no request is delayed for longer
 	 */
 	void begin(Duration answerWithin) {
 		this.end = this.replica.after((answerWithin.compareTo(LONGEST) < 0) ? answerWithin : LONGEST, this::end);
@@ -39,7 +39,7 @@ final class HeldRequests {
 	/** Takes up or refuses a request, now or at the {@link #end()}. */
 	void take(Runnable request) {
 		if (this.end != null) {
-			this.held.add(request);
+			this.delayed.add(request);
 		}
 		else {
 			request.run();
@@ -51,8 +51,8 @@ final class HeldRequests {
 		if (this.end != null) {
 			this.end.cancel();
 			this.end = null;
-			this.held.forEach(SerialExecutor::isolated);
-			this.held.clear();
+			this.delayed.forEach(SerialExecutor::isolated);
+			this.delayed.clear();
 		}
 	}
 

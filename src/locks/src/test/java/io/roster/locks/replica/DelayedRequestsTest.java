@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Requests that come right after a replica has lost its connection. Its clock stands
  * still.
  */
-class HeldRequestsTest extends ReplicasTest {
+class DelayedRequestsTest extends ReplicasTest {
 
 	private final UUID before = UUID.randomUUID();
 
@@ -50,7 +50,7 @@ class HeldRequestsTest extends ReplicasTest {
 		CompletableFuture<ReleaseResult> released = this.a.locks.release(this.lock, this.before);
 		CompletableFuture<AcquireResult> acquired = this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG);
 		assertThat(acquired).isNotDone();
-		this.a.time.advance(HeldRequests.LONGEST);
+		this.a.time.advance(DelayedRequests.LONGEST);
 		assertRefused(released);
 		assertRefused(acquired);
 		assertRefused(this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG));
@@ -59,7 +59,7 @@ class HeldRequestsTest extends ReplicasTest {
 
 	@Test
 	void theyAreRefusedSoonerIfAnswersAreDueSooner() throws Exception {
-		Duration due = HeldRequests.LONGEST.dividedBy(4);
+		Duration due = DelayedRequests.LONGEST.dividedBy(4);
 		try (TestReplica hasty = TestReplica.start(this.ensemble, TestReplica.options(due, LockLimits.defaults()))) {
 			hasty.time.stop();
 			hasty.link.refuse();
