@@ -55,6 +55,7 @@ final class WriteBatches implements AutoCloseable {
 	/** Further ones wait for answers, so that reads do not have to wait for long. */
 	private static final int TOO_MANY = 250;
 
+	/** A batch with more writes is large. */
 	private static final int LARGE = 16;
 
 	/** A larger batch saves little, and the ensemble is idle while it is collected. */
@@ -161,7 +162,7 @@ final class WriteBatches implements AutoCloseable {
 			.thenAccept((reply) -> this.executor.execute(() -> answered(reply, writes, sentAt)));
 	}
 
-	/** The next go before the answers are taken, so that the ensemble has work. */
+	/** A complete batch goes before the answers are taken, so the ensemble has work. */
 	private void answered(Reply reply, List<NodeWrite> writes, long sentAt) {
 		this.onTheirWay -= writes.size();
 		if (writes.size() > 1 && !reply.isDone() && reply.outcome() != Outcome.LOST) {
