@@ -48,6 +48,12 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	 */
 	public static final String WEIGHT_KEY = "weight";
 
+	/**
+	 * The metadata key of the time after its registration in which the share of an
+	 * instance grows, for example {@code PT1M} or {@code 60s}.
+	 */
+	public static final String WARM_UP_KEY = "warm-up";
+
 	private static final int USUAL_WEIGHT = 1;
 
 	/**

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.apache.curator.x.discovery.ServiceType;
 import org.apache.curator.x.discovery.UriSpec;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperServiceInstance;
@@ -29,6 +31,10 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 
 	private final Candidate candidate;
 
+	private final Duration warmUp;
+
+	private final @Nullable Instant startedAt;
+
 	/**
 	 * Converts an instance.
 	 * @param instance an instance with a host
@@ -37,6 +43,19 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		super(instance.name(), toCurator(instance));
 		this.candidate = new Candidate(new Identity(instance.path(), instance.czxid()), instance.zone(),
 				instance.weight(), instance.suspect());
+		this.warmUp = warmUp(instance.metadata().get(Instance.WARM_UP_KEY));
+		// The znode is new after a lost session, and the registration is not.
+		this.startedAt = (instance.registrationTime() != null) ? instance.registrationTime() : instance.registeredAt();
+	}
+
+	private static Duration warmUp(@Nullable String text) {
+		try {
+			return (text != null) ? DurationStyle.detectAndParse(text.strip()) : Duration.ZERO;
+		}
+		catch (IllegalArgumentException ex) {
+			// Any program may have written it.
+			return Duration.ZERO;
+		}
 	}
 
 	/**
@@ -79,11 +98,15 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 
 	/**
 	 * Returns what the load balancer needs to know about this instance.
-	 * @return the identity, the zone and the weight, and whether the instance is a
-	 * suspect
+	 * @return the identity, the zone, the weight and the warm-up, and whether the
+	 * instance is a suspect
 	 */
 	public Candidate candidate() {
-		return this.candidate;
+		if (this.warmUp.isZero() || this.startedAt == null) {
+			return this.candidate;
+		}
+		return new Candidate(this.candidate.identity(), this.candidate.zone(), this.candidate.weight(),
+				this.candidate.suspect(), this.warmUp, Duration.between(this.startedAt, Instant.now()));
 	}
 
 	/**

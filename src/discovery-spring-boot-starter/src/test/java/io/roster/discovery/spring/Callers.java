@@ -327,7 +327,7 @@ final class Callers implements AutoCloseable {
 	Set<String> passedOver(String service) {
 		return this.all.stream()
 			.flatMap((caller) -> caller.getBean(ServiceBalancers.class)
-				.passedOver(caller.getBean(Directory.class).instances(service))
+				.ejections(caller.getBean(Directory.class).instances(service))
 				.keySet()
 				.stream())
 			.collect(Collectors.toSet());

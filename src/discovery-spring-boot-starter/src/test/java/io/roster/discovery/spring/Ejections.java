@@ -1,10 +1,10 @@
 package io.roster.discovery.spring;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -18,7 +18,7 @@ final class Ejections implements EjectionListener<ServiceInstance> {
 	private final Map<String, Set<String>> instances = new ConcurrentHashMap<>();
 
 	@Override
-	public void ejected(ServiceInstance instance, int refusals, Duration passedOver) {
+	public void ejected(ServiceInstance instance, Ejection ejection) {
 		this.instances.computeIfAbsent(instance.getServiceId(), (service) -> ConcurrentHashMap.newKeySet())
 			.add(instance.getInstanceId());
 	}

@@ -94,7 +94,7 @@ class ServiceNamesTests {
 			for (String name : List.of("cars", "DEAD")) {
 				assertThatThrownBy(() -> client.get().uri("http://" + name).retrieve().toBodilessEntity()).isNotNull();
 			}
-			assertThat(caller.getBean(ServiceBalancers.class).of("dead").passedOver(instance)).isPositive();
+			assertThat(caller.getBean(ServiceBalancers.class).of("dead").ejection(instance)).isPresent();
 		});
 	}
 

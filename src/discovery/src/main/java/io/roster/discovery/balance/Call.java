@@ -16,23 +16,32 @@ public final class Call implements AutoCloseable {
 	}
 
 	/**
-	 * The instance has answered, with whatever status.
+	 * The instance has answered, and the answer is no server error. A wrong request is
+	 * the fault of the caller.
 	 */
 	public void answered() {
 		this.end.accept(Outcome.ANSWERED);
 	}
 
 	/**
+	 * The instance has answered with a server error, or not in time. It is ejected if it
+	 * fails clearly more requests than the others.
+	 */
+	public void failed() {
+		this.end.accept(Outcome.FAILED);
+	}
+
+	/**
 	 * The instance could not be connected to, or closed the connection before a byte of
-	 * an answer: it is passed over for a while.
+	 * an answer: it is ejected at once.
 	 */
 	public void refused() {
 		this.end.accept(Outcome.REFUSED);
 	}
 
 	/**
-	 * The request has ended in a way that says nothing about the instance: it was
-	 * cancelled, or took too long.
+	 * The request has ended in a way that says nothing about the instance. For example,
+	 * the caller has cancelled it.
 	 */
 	@Override
 	public void close() {
@@ -41,7 +50,7 @@ public final class Call implements AutoCloseable {
 
 	enum Outcome {
 
-		ANSWERED, REFUSED, UNKNOWN
+		ANSWERED, FAILED, REFUSED, UNKNOWN
 
 	}
 

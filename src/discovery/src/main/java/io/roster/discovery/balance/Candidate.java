@@ -1,5 +1,7 @@
 package io.roster.discovery.balance;
 
+import java.time.Duration;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,13 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param suspect whether it may be gone already: one that refuses a connection is not
  * tried again while it is a suspect, unless all others refuse too, or one of them has
  * come back
+ * @param warmUp the age at which the instance gets its full share; zero for at once
+ * @param age for how long the instance has been registered
  */
-public record Candidate(Object identity, @Nullable String zone, int weight, boolean suspect) {
+public record Candidate(Object identity, @Nullable String zone, int weight, boolean suspect, Duration warmUp,
+		Duration age) {
 
 	public Candidate {
 		if (weight < 0) {
 			throw new IllegalArgumentException("The weight of an instance is 0 or more, not " + weight);
 		}
+	}
+
+	/** An instance without a warm-up. */
+	public Candidate(Object identity, @Nullable String zone, int weight, boolean suspect) {
+		this(identity, zone, weight, suspect, Duration.ZERO, Duration.ZERO);
 	}
 
 	/**

@@ -1,10 +1,8 @@
 package io.roster.discovery.balance;
 
-import java.time.Duration;
-
 /**
- * Is told when an instance is passed over, and when it takes part again. Called on the
- * thread that ended the request, outside of all locks; it must neither block nor throw.
+ * Is told when an instance is ejected, and when it takes part again. Called on a thread
+ * that began or ended a request, outside of all locks; it must neither block nor throw.
  *
  * @param <T> what stands for an instance
  */
@@ -12,19 +10,19 @@ import java.time.Duration;
 public interface EjectionListener<T> {
 
 	/**
-	 * An instance refused a connection, or closed it without an answer. Told once for
-	 * each time that it is passed over, not for each request that is refused meanwhile.
+	 * An instance begins a pause. Told once for each pause, not for each request that
+	 * fails meanwhile.
 	 * @param instance the instance
-	 * @param refusals how often in a row, 1 or more
-	 * @param passedOver how long it gets no request, unless all are passed over
+	 * @param ejection why, and for how long
 	 */
-	void ejected(T instance, int refusals, Duration passedOver);
+	void ejected(T instance, Ejection ejection);
 
 	/**
-	 * An instance that was passed over has answered a request.
+	 * An ejected instance takes part again.
 	 * @param instance the instance
+	 * @param reason why, for people
 	 */
-	default void readmitted(T instance) {
+	default void readmitted(T instance, String reason) {
 	}
 
 }

@@ -2,19 +2,25 @@ package io.roster.discovery.balance;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
+import io.roster.discovery.balance.InstanceLoad.Standing;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Chooses from the instances of one list, which are grouped once and not for each
- * request. Usable instances of the own zone with a weight above 0 come first, then those
- * of all zones, then all.
+ * The instances of one list, which are grouped once and not for each request. Instances
+ * of the own zone with a weight above 0 come first, then those of all zones, then all.
  *
  * @param <T> what stands for an instance
  */
 final class InstanceGroups<T> {
 
 	static final int EXACT_UP_TO = 32;
+
+	/** How often two are drawn before all are compared. */
+	private static final int DRAWS = 4;
 
 	private final List<T> instances;
 
@@ -23,151 +29,156 @@ final class InstanceGroups<T> {
 	/** Each contains the one before it, and more. */
 	private final List<Group<T>> groups = new ArrayList<>();
 
+	private final boolean hasZoneGroup;
+
+	private final LongUnaryOperator random;
+
 	InstanceGroups(List<T> instances, List<Entry<T>> entries, LongUnaryOperator random) {
 		this.instances = instances;
-		this.entries = entries;
-		List<Entry<T>> weighted = entries.stream().filter((entry) -> entry.load().weight() > 0).toList();
+		this.random = random;
+		// The comparison of unlike weights is coarse, so the heavy are compared first.
+		this.entries = entries.stream().sorted(Comparator.comparingInt((entry) -> -entry.load().weight())).toList();
+		List<Entry<T>> weighted = this.entries.stream().filter((entry) -> entry.load().weight() > 0).toList();
+		List<Entry<T>> near = weighted.stream().filter(Entry::inOwnZone).toList();
+		this.hasZoneGroup = !near.isEmpty() && near.size() < weighted.size();
 		int size = 0;
-		for (List<Entry<T>> group : List.of(weighted.stream().filter(Entry::inOwnZone).toList(), weighted, entries)) {
+		for (List<Entry<T>> group : List.of(near, weighted, this.entries)) {
 			if (group.size() > size) {
-				this.groups.add(new Group<>(group, random));
+				this.groups.add(new Group<>(group));
 				size = group.size();
 			}
 		}
 	}
 
+	/** Whether a list has the very same objects. */
 	boolean areOf(List<T> others) {
-		return this.instances == others;
+		if (this.instances == others) {
+			return true;
+		}
+		boolean same = this.instances.size() == others.size();
+		for (int i = 0; same && i < others.size(); i++) {
+			same = this.instances.get(i) == others.get(i);
+		}
+		return same;
 	}
 
 	List<Entry<T>> entries() {
 		return this.entries;
 	}
 
-	/** Whether more than half of all instances refuse. */
-	boolean mostRefuse() {
-		long refusing = this.entries.stream().filter((entry) -> entry.load().refusals() > 0).count();
-		return 2 * refusing > this.entries.size();
-	}
-
 	/**
-	 * The instance for the next request, of a list that is not empty.
-	 * @param time those that refused are passed over if their pause ends later
+	 * Offers the groups to a choice, until it has a good instance.
+	 * @param anyZone whether the own zone has no preference
 	 */
-	Entry<T> choose(long time) {
-		int group = 0;
-		Entry<T> least = this.groups.get(group).least(time);
-		while (least.load().isPassedOver(time) && ++group < this.groups.size()) {
-			least = this.groups.get(group).least(time);
+	void offerTo(Choice<T> choice, boolean anyZone) {
+		for (int i = (anyZone && this.hasZoneGroup) ? 1 : 0; i < this.groups.size()
+				&& choice.standing.isLastResort(); i++) {
+			Group<T> group = this.groups.get(i);
+			boolean large = group.entries().size() > EXACT_UP_TO;
+			for (int draw = 0; large && draw < DRAWS && choice.standing != Standing.READY; draw++) {
+				int first = group.draw(-1, this.random);
+				choice.consider(group, first);
+				choice.consider(group, group.draw(first, this.random));
+			}
+			if (!large || choice.standing.isLastResort()) {
+				for (int each = 0; each < group.entries().size(); each++) {
+					choice.consider(group, each);
+				}
+			}
 		}
-		return least;
 	}
 
-	/**
-	 * Instances that compete for a request. Of up to {@value #EXACT_UP_TO} all are
-	 * compared, of more two that are drawn at random, each as likely as its weight says.
-	 */
+	/** The best instance for one request so far. */
+	static final class Choice<T> {
+
+		private final long now;
+
+		private final boolean probes;
+
+		private final @Nullable InstanceLoad skipped;
+
+		private @Nullable Entry<T> best;
+
+		private Standing standing = Standing.PAUSED;
+
+		private long allWeights;
+
+		/**
+		 * Begins a choice.
+		 * @param probes whether the request may be the probe of an ejected instance
+		 * @param skipped an instance that rests for this request
+		 */
+		Choice(long now, boolean probes, @Nullable InstanceLoad skipped) {
+			this.now = now;
+			this.probes = probes;
+			this.skipped = skipped;
+		}
+
+		private void consider(Group<T> group, int index) {
+			Entry<T> entry = group.entries().get(index);
+			Standing its = entry.load().standing(this.now, this.probes);
+			if (entry.load() == this.skipped && !its.isLastResort()) {
+				its = Standing.RESTING;
+			}
+			if (this.best == null || its.compareTo(this.standing) < 0
+					|| (its == this.standing && entry.load().isPreferredTo(this.best.load(), its, this.now))) {
+				this.best = entry;
+				this.standing = its;
+				this.allWeights = group.allWeights();
+			}
+		}
+
+		/** Counts the request at the best instance, and returns this instance. */
+		@Nullable T take() {
+			if (this.best == null) {
+				return null;
+			}
+			this.best.load().chosen((double) this.allWeights, this.now);
+			return this.best.instance();
+		}
+
+	}
+
+	/** Instances that compete for a request. */
 	private static final class Group<T> {
 
 		private final List<Entry<T>> entries;
 
-		private final LongUnaryOperator random;
-
 		/** The weights of the first n + 1 entries together. */
 		private final long[] cumulated;
 
-		Group(List<Entry<T>> entries, LongUnaryOperator random) {
+		Group(List<Entry<T>> entries) {
 			this.entries = entries;
-			this.random = random;
-			this.cumulated = new long[entries.size()];
-			long sum = 0;
-			for (int i = 0; i < this.cumulated.length; i++) {
-				sum += entries.get(i).load().divisor();
-				this.cumulated[i] = sum;
+			this.cumulated = entries.stream().mapToLong((entry) -> entry.load().divisor()).toArray();
+			for (int i = 1; i < this.cumulated.length; i++) {
+				this.cumulated[i] += this.cumulated[i - 1];
 			}
+		}
+
+		List<Entry<T>> entries() {
+			return this.entries;
+		}
+
+		long allWeights() {
+			return this.cumulated[this.cumulated.length - 1];
 		}
 
 		/**
-		 * The one with the fewest requests; one that is passed over only if all are.
+		 * Draws an entry, each as likely as its weight says.
+		 * @param other an entry that is left out, or -1
 		 */
-		Entry<T> least(long now) {
-			if (this.entries.size() > EXACT_UP_TO) {
-				Entry<T> least = leastOfTwo(now);
-				if (!least.load().isPassedOver(now)) {
-					return least;
-				}
-			}
-			return leastOfAll(now);
-		}
-
-		/**
-		 * Starts at random, so that consumers which start together do not all begin with
-		 * the same instance.
-		 */
-		private Entry<T> leastOfAll(long now) {
-			int start = (int) this.random.applyAsLong(this.entries.size());
-			Entry<T> least = this.entries.get(start);
-			catchUpIfBehind(least);
-			for (int i = 1; i < this.entries.size(); i++) {
-				Entry<T> entry = this.entries.get((start + i) % this.entries.size());
-				catchUpIfBehind(entry);
-				if (entry.load().isPreferredTo(least.load(), now)) {
-					least = entry;
-				}
-			}
-			return least;
-		}
-
-		private Entry<T> leastOfTwo(long now) {
-			long all = this.cumulated[this.cumulated.length - 1];
-			int first = at(this.random.applyAsLong(all));
-			int weight = this.entries.get(first).load().divisor();
-			long drawn = this.random.applyAsLong(all - weight);
-			int second = at((drawn < this.cumulated[first] - weight) ? drawn : drawn + weight);
-			Entry<T> one = this.entries.get(first);
-			Entry<T> other = this.entries.get(second);
-			catchUpIfBehind(one);
-			catchUpIfBehind(other);
-			return other.load().isPreferredTo(one.load(), now) ? other : one;
-		}
-
-		/** The entry into whose part of the weights a number falls. */
-		private int at(long drawn) {
-			int found = Arrays.binarySearch(this.cumulated, drawn + 1);
+		int draw(int other, LongUnaryOperator random) {
+			long from = (other > 0) ? this.cumulated[other - 1] : 0;
+			long leftOut = (other >= 0) ? this.cumulated[other] - from : 0;
+			long drawn = random.applyAsLong(allWeights() - leftOut);
+			int found = Arrays.binarySearch(this.cumulated, ((drawn < from) ? drawn : drawn + leftOut) + 1);
 			return (found >= 0) ? found : -found - 1;
-		}
-
-		private void catchUpIfBehind(Entry<T> entry) {
-			if (entry.load().isBehind() && entry.load().refusals() == 0) {
-				entry.load().catchUp(lowestTotal(entry));
-			}
-		}
-
-		/**
-		 * The lowest total of the newcomer's peers. Instances of another zone, or of
-		 * weight 0, may have had fewer requests, and do not count.
-		 */
-		private double lowestTotal(Entry<T> newcomer) {
-			double lowest = Double.POSITIVE_INFINITY;
-			for (Entry<T> entry : this.entries) {
-				if (newcomer.isPeerOf(entry) && !entry.load().isBehind()) {
-					lowest = Math.min(lowest, entry.load().total());
-				}
-			}
-			return (lowest != Double.POSITIVE_INFINITY) ? lowest : 0;
 		}
 
 	}
 
-	/**
-	 * An instance of the list.
-	 */
+	/** An instance of the list. */
 	record Entry<T>(T instance, InstanceLoad load, boolean inOwnZone) {
-
-		boolean isPeerOf(Entry<T> other) {
-			return this.inOwnZone == other.inOwnZone && (this.load.weight() == 0) == (other.load.weight() == 0);
-		}
-
 	}
 
 }

@@ -2,192 +2,183 @@ package io.roster.discovery.balance;
 
 import java.time.Duration;
 
+import io.roster.discovery.balance.Ejection.Cause;
+
 /**
- * What one consumer has asked of one instance. Guarded by the lock of the
- * {@link LeastRequests} that it belongs to.
+ * What one caller knows of one instance: its requests in progress, its recent failures,
+ * its weight and its age. Guarded by the lock of the {@link LeastRequests} that it
+ * belongs to. All times are nanoseconds.
  */
 final class InstanceLoad {
 
-	static final long SHORTEST_PAUSE = Duration.ofSeconds(1).toNanos();
+	/** The part of its weight with which an instance begins its warm-up, as in Envoy. */
+	private static final double COLDEST = 0.1;
 
-	private static final long LONGEST_PAUSE = Duration.ofSeconds(30).toNanos();
+	private static final Duration LONGEST_WARM_UP = Duration.ofDays(1);
 
-	private static final long NOTICEABLE = Duration.ofSeconds(1).toNanos();
+	private final Turns.Turn turn;
 
-	private int weight;
+	private final RecentFailures failures;
+
+	private final Pause pause;
+
+	private final long registeredAt;
+
+	private int weight = -1;
+
+	private long warmUp;
 
 	private boolean suspect;
 
 	private int inFlight;
 
-	/**
-	 * The total that it is taken to have had when the counting of {@link #timesChosen}
-	 * began.
-	 */
-	private double startingTotal;
-
-	/** Requests since then. */
-	private long timesChosen;
-
 	private long chosenAt;
 
-	private long leftListAt;
-
-	private int refusals;
+	private long restEndsAt;
 
 	/** Whether it answered until its last refusal. */
 	private boolean refusedOnce;
 
-	/** Of the last refusal that made it passed over. */
-	private long ejectedAt;
-
-	private long pause;
-
-	private long passedOverUntil;
-
-	private long nextProbeAt;
-
-	/**
-	 * Whether its total does not compare: it is new, or the others were served while it
-	 * was not.
-	 */
-	private boolean behind = true;
-
-	InstanceLoad(int weight, long now) {
-		this.weight = weight;
+	InstanceLoad(Duration age, Turns.Turn turn, RecentFailures failures, long now) {
+		this.turn = turn;
+		this.failures = failures;
+		this.pause = new Pause(now);
+		this.registeredAt = now - nanos(age);
 		this.chosenAt = now;
 	}
 
-	void listed(Candidate candidate) {
+	private static long nanos(Duration time) {
+		return time.isNegative() ? 0 : ((time.compareTo(LONGEST_WARM_UP) < 0) ? time : LONGEST_WARM_UP).toNanos();
+	}
+
+	void listed(Candidate candidate, int listedWeight, long now) {
 		this.suspect = candidate.suspect();
-		if (candidate.weight() != this.weight) {
-			this.behind |= this.weight == 0;
-			this.startingTotal = total();
-			this.timesChosen = 0;
-			this.weight = candidate.weight();
+		this.warmUp = nanos(candidate.warmUp());
+		if (listedWeight != this.weight) {
+			this.weight = listedWeight;
+			this.turn.join(weightAt(now));
 		}
 	}
 
-	void leftList(long now) {
-		this.leftListAt = now;
+	/** The weight that counts now. It grows evenly during the warm-up. */
+	private double weightAt(long now) {
+		long age = now - this.registeredAt;
+		return (age >= this.warmUp) ? divisor() : divisor() * Math.max(COLDEST, age / (double) this.warmUp);
 	}
 
-	void enteredList(long now) {
-		this.behind |= now - this.leftListAt > NOTICEABLE;
-	}
-
-	void chosen(long now) {
-		this.timesChosen++;
+	void chosen(double allWeights, long now) {
+		this.turn.take(weightAt(now), allWeights);
 		this.chosenAt = now;
-		this.nextProbeAt = now + SHORTEST_PAUSE;
+		this.pause.requestChosen(now);
 	}
 
 	void begun(long now) {
 		this.inFlight++;
-		this.nextProbeAt = now + LONGEST_PAUSE;
-	}
-
-	void ended(long begunAt, long now) {
-		this.inFlight--;
-		if (!isOlderThanRefusal(begunAt)) {
-			this.nextProbeAt = now;
-		}
+		this.pause.requestBegun(now);
 	}
 
 	/**
-	 * The pause must bridge the time until a dead instance's session has run out (10 s by
-	 * default), and soon give requests again to one that restarts in place: it doubles at
-	 * each further refusal in a row. A burst of requests that are refused together counts
-	 * once.
-	 * @return whether it is passed over from now on, and was not before
+	 * Ends a request.
+	 * @return whether its outcome says something new about the instance
 	 */
-	boolean refused(long begunAt, long now) {
-		this.refusedOnce = this.refusals == 0;
-		if (isOlderThanRefusal(begunAt) || isPassedOver(now)) {
+	boolean ended(long begunAt, long now) {
+		this.inFlight--;
+		if (this.pause.beganAfter(begunAt)) {
 			return false;
 		}
-		this.ejectedAt = now;
-		this.behind = true;
-		this.refusals++;
-		this.pause = this.refusedOnce ? SHORTEST_PAUSE : Math.min(2 * this.pause, LONGEST_PAUSE);
-		this.passedOverUntil = now + this.pause;
+		this.pause.requestEnded(now);
 		return true;
 	}
 
-	/** The next pause is short again. */
-	void limitPause(long end) {
-		this.pause = SHORTEST_PAUSE;
-		if (this.passedOverUntil - end > 0) {
-			this.passedOverUntil = end;
+	/**
+	 * Counts a refused connection. A burst of requests that are refused together counts
+	 * once.
+	 * @return whether a pause begins
+	 */
+	boolean refused(long now) {
+		this.refusedOnce = !refuses();
+		if (refuses() && isPaused(now)) {
+			return false;
 		}
+		this.pause.begin(Cause.CONNECTION, "it refused a connection, or dropped it without an answer", now);
+		return true;
+	}
+
+	void ejectForFailures(long now) {
+		this.pause.begin(Cause.FAILURES, this.failures.describe(), now);
+		this.failures.restart();
+	}
+
+	/** Leaves the next requests to the others, for some seconds at most. */
+	void rest(long now) {
+		this.turn.rest(this.failures.turnsToRest(this.turn.wasAlone()));
+		this.restEndsAt = now + Pause.AFTER_FAILURES;
+	}
+
+	void readmit(long now) {
+		this.pause.end(now);
+		this.turn.rest(0);
+		this.turn.join(weightAt(now));
 	}
 
 	/** Another instance has come back. So may this one have, even if it is a suspect. */
-	void endPause(long now) {
+	void probeAtOnce(long now) {
 		this.suspect = false;
-		limitPause(now);
+		this.pause.limit(Cause.CONNECTION, now);
+	}
+
+	private boolean isPaused(long now) {
+		return this.pause.lasts(now) || (this.suspect && refuses());
 	}
 
 	/**
-	 * An answer lifts the passing over.
-	 * @return whether it was passed over
+	 * Whether the instance should get the next request. An instance that fails at once
+	 * has the fewest requests in progress. So a doubted one gets no more than its share.
+	 * @param probes whether an ejected instance may get a probe now
 	 */
-	boolean answered(long begunAt) {
-		if (this.refusals == 0 || isOlderThanRefusal(begunAt)) {
-			return false;
+	Standing standing(long now, boolean probes) {
+		if (isEjected() && (!probes || isPaused(now))) {
+			return Standing.PAUSED;
 		}
-		this.refusals = 0;
-		return true;
-	}
-
-	/**
-	 * Such a request says nothing new: a server that shuts down answers what it has
-	 * accepted, and refuses the rest.
-	 */
-	private boolean isOlderThanRefusal(long begunAt) {
-		return this.refusals > 0 && begunAt - this.ejectedAt < 0;
-	}
-
-	/**
-	 * When its time is over, one that refused gets a single request at first. It gets no
-	 * other while that one waits for a connection, but for half a minute at most, or for
-	 * a second if nobody tells that it has begun.
-	 */
-	boolean isPassedOver(long now) {
-		return this.refusals > 0 && (this.suspect || this.passedOverUntil - now > 0 || this.nextProbeAt - now > 0);
-	}
-
-	/** A suspect may have to wait longer: until its loss is no longer doubted. */
-	Duration passedOverFor(long now) {
-		return isPassedOver(now)
-				? Duration.ofNanos(Math.max(1, Math.max(this.passedOverUntil - now, this.nextProbeAt - now)))
-				: Duration.ZERO;
-	}
-
-	boolean isIdleSince(long time) {
-		return this.inFlight == 0 && this.chosenAt - time < 0;
-	}
-
-	/**
-	 * Whether a request goes to this instance rather than to another one. Compares
-	 * whether they are passed over, whether they have the weight 0, the requests in
-	 * flight, and then the total.
-	 */
-	boolean isPreferredTo(InstanceLoad other, long now) {
-		boolean passedOver = isPassedOver(now);
-		if (passedOver != other.isPassedOver(now)) {
-			return !passedOver;
+		if (!this.failures.isDoubted() || refuses()) {
+			return Standing.READY;
 		}
-		if (this.refusals > 0 && other.refusals > 0) {
+		if (this.turn.rests() && this.restEndsAt - now > 0) {
+			return Standing.RESTING;
+		}
+		return this.turn.hasHadItsShare() ? Standing.SERVED : Standing.READY;
+	}
+
+	/**
+	 * Whether a request goes to this instance rather than to another one of the same
+	 * standing.
+	 */
+	boolean isPreferredTo(InstanceLoad other, Standing standing, long now) {
+		if (standing == Standing.PAUSED || (refuses() && other.refuses())) {
 			return isLikelierAliveThan(other);
 		}
 		if ((this.weight == 0) != (other.weight == 0)) {
 			return this.weight != 0;
 		}
-		if (occupation() != other.occupation()) {
-			return occupation() < other.occupation();
+		int busier = (standing == Standing.READY) ? compareRequests(other, now) : 0;
+		if (busier != 0) {
+			return busier < 0;
 		}
-		return this.refusals > 0 || (other.refusals == 0 && total() < other.total());
+		return (refuses() != other.refuses()) ? refuses() : this.turn.isBefore(other.turn);
+	}
+
+	/**
+	 * Compares the requests in progress, in whole requests of the lighter instance. With
+	 * fractions, an idle light instance would always win, and get far more than its
+	 * share.
+	 */
+	private int compareRequests(InstanceLoad other, long now) {
+		if (this.weight == other.weight && (this.warmUp | other.warmUp) == 0) {
+			return Integer.compare(this.inFlight, other.inFlight);
+		}
+		double ratio = weightAt(now) / other.weightAt(now);
+		return (ratio >= 1) ? Integer.compare((int) (this.inFlight / ratio), other.inFlight)
+				: Integer.compare(this.inFlight, (int) (other.inFlight * ratio));
 	}
 
 	/**
@@ -196,47 +187,66 @@ final class InstanceLoad {
 	 * them all does not try one twice.
 	 */
 	private boolean isLikelierAliveThan(InstanceLoad other) {
-		return (this.refusedOnce != other.refusedOnce) ? this.refusedOnce : this.chosenAt - other.chosenAt < 0;
+		if (refuses() != other.refuses()) {
+			return !refuses();
+		}
+		return (refuses() && this.refusedOnce != other.refusedOnce) ? this.refusedOnce
+				: this.chosenAt - other.chosenAt < 0;
 	}
 
-	private double occupation() {
-		return this.inFlight / (double) divisor();
+	boolean isEjected() {
+		return this.pause.cause() != null;
 	}
 
-	/** All requests, as an instance of weight 1 would have had them. */
-	double total() {
-		return this.startingTotal + this.timesChosen / (double) divisor();
+	boolean refuses() {
+		return this.pause.cause() == Cause.CONNECTION;
 	}
 
-	/** The weight that its requests are divided by. */
-	int divisor() {
-		return Math.max(this.weight, 1);
-	}
-
-	boolean isBehind() {
-		return this.behind;
-	}
-
-	/**
-	 * It starts at the lowest total of the others, so that neither it nor they are
-	 * flooded.
-	 */
-	void catchUp(double lowestTotal) {
-		this.behind = false;
-		this.startingTotal = lowestTotal;
-		this.timesChosen = 0;
+	boolean isIdleSince(long time) {
+		return this.inFlight == 0 && this.chosenAt - time < 0;
 	}
 
 	int weight() {
 		return this.weight;
 	}
 
+	/** The weight among instances that all have the weight 0, too. */
+	int divisor() {
+		return Math.max(this.weight, 1);
+	}
+
 	int inFlight() {
 		return this.inFlight;
 	}
 
-	int refusals() {
-		return this.refusals;
+	RecentFailures failures() {
+		return this.failures;
+	}
+
+	Pause pause() {
+		return this.pause;
+	}
+
+	/** An instance gets a request only if none of an earlier standing is there. */
+	enum Standing {
+
+		/** It competes for the request. */
+		READY,
+
+		/** It is doubted, and has had its share. */
+		SERVED,
+
+		/** It has just failed, and the others get some requests for comparison. */
+		RESTING,
+
+		/** It is ejected, and no probe is due. */
+		PAUSED;
+
+		/** Whether another zone, or an instance of the weight 0, is asked first. */
+		boolean isLastResort() {
+			return compareTo(RESTING) >= 0;
+		}
+
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,40 +15,22 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
+import io.roster.discovery.balance.InstanceGroups.Choice;
 import io.roster.discovery.balance.InstanceGroups.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server with the fewest requests gets the newest one. Compared are the requests in
- * flight, then the total of requests; both as this consumer has seen them, and both
- * divided by the instance's weight. Of up to 32 instances all are compared; of more, two
- * that are drawn at random, which loads the fullest hardly more than the comparison of
- * all would (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001),
- * at a cost that does not grow.
+ * Chooses the instance for each request to one service. The description of the package
+ * has the rules.
  * <p>
- * Instances of the own zone get all requests as long as one of them is usable. An
- * instance that refuses a connection is passed over for a short, growing time. Then it
- * gets a single request, and more when it has answered. One of weight 0 gets requests
- * only when no other is usable. When all are passed over, all are tried: a request that
- * may fail is better than one that does for certain.
- * <p>
- * What strikes many instances often has one cause, and ends for all of them. So the time
- * does not grow while most instances refuse, and it ends for all when the first of them
- * comes back.
- * <p>
- * A newcomer, and one that comes back, starts at the lowest total of the others, so that
- * it is not flooded. Counts belong to an instance's identity and are forgotten when it is
- * gone.
- * <p>
- * One object balances one service, for as long as the consumer runs. Safe for use by many
- * threads: a choice and its count are one step, so that requests which arrive together
- * are spread too. Nothing blocks.
+ * One object balances one service, for as long as the caller runs. What it knows of an
+ * instance belongs to the instance's identity, and is forgotten when the instance is
+ * gone. Safe for use by many threads: a choice and its count are one step, so that
+ * requests which arrive together are spread too. Nothing blocks.
  *
  * @param <T> what stands for an instance
  */
 public final class LeastRequests<T> {
-
-	private static final long BEFORE_ANY_PAUSE = Long.MAX_VALUE / 2;
 
 	private static final long FORGET_AFTER = Duration.ofMinutes(1).toNanos();
 
@@ -58,13 +41,19 @@ public final class LeastRequests<T> {
 
 	private final @Nullable String zone;
 
-	private final EjectionListener<? super T> listener;
-
 	private final LongSupplier ticker;
 
 	private final LongUnaryOperator random;
 
 	private final Map<Object, InstanceLoad> loads = new HashMap<>();
+
+	private final RecentFailures.Totals totals = new RecentFailures.Totals();
+
+	private final Routes routes = new Routes();
+
+	private final Turns turns;
+
+	private final Ejector<T> ejector;
 
 	private InstanceGroups<T> groups;
 
@@ -76,11 +65,13 @@ public final class LeastRequests<T> {
 	 */
 	private int untilProbe;
 
+	private volatile boolean ejectsForFailures = true;
+
 	/**
 	 * Balances by the system's monotonic clock.
 	 * @param candidate what is to be known about an instance
-	 * @param zone the consumer's own zone; {@code null} if it has none, and prefers none
-	 * @param listener is told who is passed over
+	 * @param zone the caller's own zone; {@code null} if it has none, and prefers none
+	 * @param listener is told who is ejected
 	 */
 	public LeastRequests(Function<? super T, Candidate> candidate, @Nullable String zone,
 			EjectionListener<? super T> listener) {
@@ -90,8 +81,8 @@ public final class LeastRequests<T> {
 	/**
 	 * Balances by a clock and a chance that are given.
 	 * @param candidate what is to be known about an instance
-	 * @param zone the consumer's own zone, or {@code null}
-	 * @param listener is told who is passed over
+	 * @param zone the caller's own zone, or {@code null}
+	 * @param listener is told who is ejected
 	 * @param ticker monotonic nanoseconds
 	 * @param random gives a number from 0 up to, and without, its argument
 	 */
@@ -99,51 +90,91 @@ public final class LeastRequests<T> {
 			EjectionListener<? super T> listener, LongSupplier ticker, LongUnaryOperator random) {
 		this.candidate = candidate;
 		this.zone = zone;
-		this.listener = listener;
 		this.ticker = ticker;
 		this.random = random;
+		this.turns = new Turns(random);
+		this.ejector = new Ejector<>(listener, this.routes);
 		this.sweptAt = ticker.getAsLong();
 		this.groups = new InstanceGroups<>(List.of(), List.of(), random);
 	}
 
+	/** From now on, {@link Call#failed} counts as an answer. */
+	public void ignoreFailures() {
+		this.ejectsForFailures = false;
+	}
+
 	/**
-	 * Chooses the instance for one request, and counts it as served by it. An immutable
-	 * list, of {@link List#of} or {@link List#copyOf}, is sorted out at its first use
-	 * only: the cost of further calls does not grow with it.
-	 * @param instances the instances that are there now, in any order
+	 * Chooses the instance for one request. An immutable list, of {@link List#of} or
+	 * {@link List#copyOf}, is sorted out at its first use only: the cost of further calls
+	 * does not grow with it.
+	 * @param instances the instances that are there now, in any order. If one stands in
+	 * the list several times, these numbers are the weights
 	 * @return one of them; empty only when there are none
 	 */
-	public synchronized Optional<T> choose(List<T> instances) {
-		if (instances.isEmpty()) {
-			return Optional.empty();
+	public Optional<T> choose(List<T> instances) {
+		return choose(instances, instances, 0);
+	}
+
+	/**
+	 * Chooses the instance for a request that prefers some instances.
+	 * @param instances as for {@link #choose(List)}
+	 * @param preferred some of them, which get the request if one of them is usable
+	 * @param route a hash of the method and the path, or 0 if they are unknown
+	 * @return one of the instances; empty only when there are none
+	 */
+	public Optional<T> choose(List<T> instances, List<T> preferred, int route) {
+		T chosen;
+		List<Runnable> news;
+		synchronized (this) {
+			long now = this.ticker.getAsLong();
+			if (!this.groups.areOf(instances)) {
+				this.groups = group(List.copyOf(instances), now);
+				this.ejector.listed(this.groups.entries(), now);
+			}
+			forgetTheGone(now);
+			Choice<T> choice = new Choice<>(now, this.untilProbe == 0, this.routes.onlyTriedAt(route));
+			this.untilProbe = Math.max(this.untilProbe - 1, 0);
+			boolean trial = this.totals.takeTrial();
+			// A single preferred instance has a session, which no trial may leave.
+			if (preferred.size() < instances.size() && (!trial || preferred.size() == 1)) {
+				known(preferred).offerTo(choice, false);
+			}
+			this.groups.offerTo(choice, trial);
+			chosen = choice.take();
+			news = this.ejector.takeNews();
 		}
-		long now = this.ticker.getAsLong();
-		List<T> there = List.copyOf(instances);
-		if (!this.groups.areOf(there)) {
-			this.groups = group(there, now);
-		}
-		forgetTheGone(now);
-		Entry<T> chosen = this.groups.choose((this.untilProbe > 0) ? now - BEFORE_ANY_PAUSE : now);
-		this.untilProbe = Math.max(this.untilProbe - 1, 0);
-		chosen.load().chosen(now);
-		return Optional.of(chosen.instance());
+		news.forEach(Runnable::run);
+		return Optional.ofNullable(chosen);
 	}
 
 	private InstanceGroups<T> group(List<T> instances, long now) {
-		Set<InstanceLoad> before = new HashSet<>();
-		this.groups.entries().forEach((entry) -> before.add(entry.load()));
+		Map<Object, Listed<T>> distinct = new LinkedHashMap<>();
+		for (T instance : instances) {
+			Candidate known = this.candidate.apply(instance);
+			distinct.merge(known.identity(), new Listed<>(instance, known, 1), (first, next) -> first.onceMore());
+		}
+		List<Entry<T>> entries = new ArrayList<>(distinct.size());
+		for (Listed<T> listed : distinct.values()) {
+			Candidate known = listed.candidate();
+			InstanceLoad load = this.loads.computeIfAbsent(known.identity(), (identity) -> new InstanceLoad(known.age(),
+					this.turns.new Turn(), new RecentFailures(this.totals), now));
+			boolean byRepetition = distinct.size() < instances.size() && known.weight() > 0;
+			load.listed(known, byRepetition ? listed.times() : known.weight(), now);
+			entries.add(new Entry<>(listed.instance(), load, known.isIn(this.zone)));
+		}
+		return new InstanceGroups<>(instances, entries, this.random);
+	}
+
+	/** Groups a part of the current list. */
+	private InstanceGroups<T> known(List<T> instances) {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
 		for (T instance : instances) {
 			Candidate known = this.candidate.apply(instance);
-			InstanceLoad load = this.loads.computeIfAbsent(known.identity(),
-					(identity) -> new InstanceLoad(known.weight(), now));
-			load.listed(known);
-			if (!before.remove(load)) {
-				load.enteredList(now);
+			InstanceLoad load = this.loads.get(known.identity());
+			if (load != null) {
+				entries.add(new Entry<>(instance, load, known.isIn(this.zone)));
 			}
-			entries.add(new Entry<>(instance, load, known.isIn(this.zone)));
 		}
-		before.forEach((load) -> load.leftList(now));
 		return new InstanceGroups<>(instances, entries, this.random);
 	}
 
@@ -162,12 +193,22 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Counts a request as in flight.
-	 * @param instance an instance that was chosen here; for any other nothing is counted
+	 * Counts a request of an unknown route as in flight.
+	 * @param instance an instance that was chosen here
 	 * @return ends the count
 	 */
-	public synchronized Call begin(T instance) {
-		InstanceLoad load = this.loads.get(identityOf(instance));
+	public Call begin(T instance) {
+		return begin(instance, 0);
+	}
+
+	/**
+	 * Counts a request as in flight.
+	 * @param instance an instance that was chosen here; for any other nothing is counted
+	 * @param route a hash of the method and the path, or 0 if they are unknown
+	 * @return ends the count
+	 */
+	public synchronized Call begin(T instance, int route) {
+		InstanceLoad load = loadOf(instance);
 		if (load == null) {
 			return new Call((outcome) -> {
 			});
@@ -177,7 +218,7 @@ public final class LeastRequests<T> {
 		AtomicBoolean ended = new AtomicBoolean();
 		return new Call((outcome) -> {
 			if (ended.compareAndSet(false, true)) {
-				end(instance, load, begunAt, outcome).run();
+				end(instance, load, route, begunAt, outcome).forEach(Runnable::run);
 			}
 		});
 	}
@@ -186,30 +227,25 @@ public final class LeastRequests<T> {
 	 * Ends a request.
 	 * @return what the listener is to be told, outside of the lock
 	 */
-	private synchronized Runnable end(T instance, InstanceLoad load, long begunAt, Call.Outcome outcome) {
+	private synchronized List<Runnable> end(T instance, InstanceLoad load, int route, long begunAt,
+			Call.Outcome outcome) {
 		long now = this.ticker.getAsLong();
-		load.ended(begunAt, now);
-		boolean mostRefuse = load.refusals() > 0 && this.groups.mostRefuse();
-		if (outcome == Call.Outcome.ANSWERED && load.answered(begunAt)) {
-			if (mostRefuse) {
-				this.groups.entries().forEach((entry) -> entry.load().endPause(now));
-			}
-			return () -> this.listener.readmitted(instance);
-		}
 		if (outcome == Call.Outcome.REFUSED) {
 			this.untilProbe = BETWEEN_PROBES;
-			if (load.refused(begunAt, now)) {
-				int refusals = load.refusals();
-				if (refusals > 1 && this.groups.mostRefuse()) {
-					long end = now + InstanceLoad.SHORTEST_PAUSE;
-					this.groups.entries().forEach((entry) -> entry.load().limitPause(end));
-				}
-				Duration passedOver = load.passedOverFor(now);
-				return () -> this.listener.ejected(instance, refusals, passedOver);
-			}
 		}
-		return () -> {
-		};
+		if (!load.ended(begunAt, now) || outcome == Call.Outcome.UNKNOWN) {
+			return List.of();
+		}
+		if (outcome == Call.Outcome.REFUSED) {
+			this.ejector.refused(instance, load, now);
+		}
+		else if (outcome == Call.Outcome.FAILED && this.ejectsForFailures) {
+			this.ejector.failed(instance, load, route, now);
+		}
+		else {
+			this.ejector.answered(instance, load, route, now);
+		}
+		return this.ejector.takeNews();
 	}
 
 	/**
@@ -218,27 +254,35 @@ public final class LeastRequests<T> {
 	 * @return the requests that have begun and not ended
 	 */
 	public synchronized int inFlight(T instance) {
-		InstanceLoad load = this.loads.get(identityOf(instance));
+		InstanceLoad load = loadOf(instance);
 		return (load != null) ? load.inFlight() : 0;
 	}
 
 	/**
-	 * How long an instance is still passed over.
+	 * Whether an instance is ejected, and why.
 	 * @param instance an instance
-	 * @return the rest of the time, zero for one that is not passed over; a suspect may
-	 * be for longer
+	 * @return empty for an instance that takes part
 	 */
-	public synchronized Duration passedOver(T instance) {
-		InstanceLoad load = this.loads.get(identityOf(instance));
-		return (load != null) ? load.passedOverFor(this.ticker.getAsLong()) : Duration.ZERO;
+	public synchronized Optional<Ejection> ejection(T instance) {
+		InstanceLoad load = loadOf(instance);
+		return Optional.ofNullable((load != null) ? load.pause().describe(this.ticker.getAsLong()) : null);
 	}
 
-	private Object identityOf(T instance) {
-		return this.candidate.apply(instance).identity();
+	private @Nullable InstanceLoad loadOf(T instance) {
+		return this.loads.get(this.candidate.apply(instance).identity());
 	}
 
 	synchronized int size() {
 		return this.loads.size();
+	}
+
+	/** An instance, and how often it stands in a list. */
+	private record Listed<T>(T instance, Candidate candidate, int times) {
+
+		Listed<T> onceMore() {
+			return new Listed<>(this.instance, this.candidate, this.times + 1);
+		}
+
 	}
 
 }

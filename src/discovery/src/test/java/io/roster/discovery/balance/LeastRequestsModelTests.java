@@ -36,9 +36,8 @@ class LeastRequestsModelTests {
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
 	void theFewestRequestsForItsWeightInFlightIsChosenWhateverHappens(long seed) {
 		Random random = new Random(seed);
-		LeastRequests<String> balancer = new LeastRequests<>(this::candidate, null,
-				(instance, refusals, passedOver) -> {
-				}, this.nanos::get, random::nextLong);
+		LeastRequests<String> balancer = new LeastRequests<>(this::candidate, null, (instance, ejection) -> {
+		}, this.nanos::get, random::nextLong);
 		for (int step = 0; step < STEPS; step++) {
 			this.nanos.addAndGet(random.nextLong(Duration.ofMillis(10).toNanos()));
 			switch (random.nextInt(20)) {
@@ -97,8 +96,11 @@ class LeastRequestsModelTests {
 			return;
 		}
 		String chosen = balancer.choose(this.instances).orElseThrow();
-		double least = this.instances.stream().mapToDouble(this::occupation).min().orElseThrow();
-		assertThat(occupation(chosen)).isEqualTo(least);
+		for (String other : this.instances) {
+			// unlike weights are compared in whole requests of the lighter instance
+			double coarse = (weight(other) == weight(chosen)) ? 0 : 1;
+			assertThat(occupation(chosen)).isLessThanOrEqualTo(occupation(other) + coarse);
+		}
 		this.begun.add(new Begun(chosen, balancer.begin(chosen)));
 		this.inFlight.merge(chosen, 1, Integer::sum);
 		assertThat(this.instances).allSatisfy((instance) -> assertThat(balancer.inFlight(instance))
@@ -118,9 +120,8 @@ class LeastRequestsModelTests {
 	@ValueSource(longs = { 11, 12, 13, 14 })
 	void fromTheNewestArrivalOnAllAreServedTheirShare(long seed) {
 		Random random = new Random(seed);
-		LeastRequests<String> balancer = new LeastRequests<>(this::candidate, null,
-				(instance, refusals, passedOver) -> {
-				}, this.nanos::get, random::nextLong);
+		LeastRequests<String> balancer = new LeastRequests<>(this::candidate, null, (instance, ejection) -> {
+		}, this.nanos::get, random::nextLong);
 		for (int round = 0; round < 50; round++) {
 			join(random);
 			if (this.instances.size() > 1 && random.nextInt(3) == 0) {

@@ -25,9 +25,8 @@ class LeastRequestsTests {
 
 	private final Random random = new Random(7);
 
-	private final LeastRequests<String> balancer = new LeastRequests<>(Candidate::of, null,
-			(instance, refusals, passedOver) -> {
-			}, this.nanos::get, this.random::nextLong);
+	private final LeastRequests<String> balancer = new LeastRequests<>(Candidate::of, null, (instance, ejection) -> {
+	}, this.nanos::get, this.random::nextLong);
 
 	@Test
 	void noInstancesIsNoChoice() {
@@ -48,7 +47,7 @@ class LeastRequestsTests {
 		assertThat(counts(50, instances)).isEqualTo(Map.of("idle", 50));
 		first.answered();
 		second.answered();
-		assertThat(counts(50, instances)).isEqualTo(Map.of("busy", 50));
+		assertThat(counts(50, instances).get("busy")).as("it is not flooded").isBetween(25, 28);
 	}
 
 	@Test
@@ -107,7 +106,7 @@ class LeastRequestsTests {
 		accepted.answered();
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
 		this.balancer.begin("a").answered();
-		assertThat(counts(10, instances)).as("and it is not flooded").isEqualTo(Map.of("a", 5, "b", 5));
+		assertThat(counts(100, instances).get("a")).as("and it is not flooded").isBetween(49, 51);
 	}
 
 	@Test
@@ -129,7 +128,8 @@ class LeastRequestsTests {
 		counts(4, instances);
 		refuseFor(Duration.ofSeconds(33), instances, instances);
 		assertThat(answers(8, instances)).containsOnlyKeys(instances);
-		assertThat(answers(40, instances)).isEqualTo(Map.of("a", 10, "b", 10, "c", 10, "d", 10));
+		assertThat(answers(40, instances)).containsOnlyKeys(instances)
+			.allSatisfy((instance, answers) -> assertThat(answers).isBetween(9, 11));
 	}
 
 	@Test

@@ -58,7 +58,7 @@ class OutageTests {
 
 		Service(Random random) {
 			this.random = random;
-			this.balancer = new LeastRequests<>(Candidate::of, null, (instance, refusals, passedOver) -> {
+			this.balancer = new LeastRequests<>(Candidate::of, null, (instance, ejection) -> {
 			}, () -> this.now, random::nextLong);
 			this.instances = List.copyOf(Stream.generate(Instance::new).limit((int) between(2, 200)).toList());
 			this.gap = (long) (SECOND / between(1, 1_000));

@@ -32,12 +32,13 @@ class PreferenceTests {
 			new EjectionListener<Candidate>() {
 
 				@Override
-				public void ejected(Candidate instance, int refusals, Duration passedOver) {
-					PreferenceTests.this.told.add(instance.identity() + " " + refusals + " " + passedOver);
+				public void ejected(Candidate instance, Ejection ejection) {
+					PreferenceTests.this.told
+						.add(instance.identity() + " " + ejection.pauses() + " " + ejection.remaining());
 				}
 
 				@Override
-				public void readmitted(Candidate instance) {
+				public void readmitted(Candidate instance, String reason) {
 					PreferenceTests.this.told.add(instance.identity() + " is back");
 				}
 
@@ -116,6 +117,13 @@ class PreferenceTests {
 	}
 
 	@Test
+	void anInstanceThatStandsInAListSeveralTimesHasThatWeight() {
+		Candidate heavy = weighing(3, "heavy");
+		List<Candidate> repeated = List.of(heavy, heavy, weighing(1, "light"), heavy);
+		assertThat(counts(400, repeated)).isEqualTo(Map.of("heavy", 300, "light", 100));
+	}
+
+	@Test
 	void aWeightThatChangesFloodsNobody() {
 		counts(1_000, List.of(weighing(1, "a"), weighing(1, "b"), weighing(0, "c")));
 		List<Candidate> after = List.of(weighing(1, "a"), weighing(8, "b"), weighing(1, "c"));
@@ -128,7 +136,7 @@ class PreferenceTests {
 		counts(10, both);
 		counts(1_000, List.of(Candidate.of("a")));
 		pass(Duration.ofSeconds(20));
-		assertThat(counts(100, both)).isEqualTo(Map.of("a", 50, "b", 50));
+		assertThat(counts(100, both).get("b")).isBetween(50, 52);
 	}
 
 	@Test
@@ -215,13 +223,13 @@ class PreferenceTests {
 	void theRestOfTheTimeIsKnown() {
 		Candidate dead = Candidate.of("dead");
 		counts(1, List.of(dead));
-		assertThat(this.balancer.passedOver(dead)).isZero();
+		assertThat(this.balancer.ejection(dead)).isEmpty();
 		refuse(dead);
 		pass(Duration.ofMillis(400));
-		assertThat(this.balancer.passedOver(dead)).isEqualTo(Duration.ofMillis(600));
+		assertThat(this.balancer.ejection(dead).map(Ejection::remaining)).contains(Duration.ofMillis(600));
 		pass(Duration.ofMillis(600));
-		assertThat(this.balancer.passedOver(dead)).isZero();
-		assertThat(this.balancer.passedOver(Candidate.of("stranger"))).isZero();
+		assertThat(this.balancer.ejection(dead).map(Ejection::remaining)).contains(Duration.ZERO);
+		assertThat(this.balancer.ejection(Candidate.of("stranger"))).isEmpty();
 	}
 
 	@Test

@@ -1,32 +1,111 @@
 package io.roster.discovery.spring.actuate;
 
-import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.roster.coordination.Subscription;
+import io.roster.discovery.Instance;
+import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.spring.RosterServiceInstance;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The counters {@code roster.discovery.ejections}, by service.
+ * The counters {@code roster.discovery.ejections}, by service, and a gauge
+ * {@code roster.discovery.ejected} for each ejected instance. A gauge goes when its
+ * instance takes part again, or leaves the list.
  */
-final class EjectionMeters implements EjectionListener<ServiceInstance> {
+final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoCloseable {
 
 	private final ObjectProvider<MeterRegistry> registries;
 
-	EjectionMeters(ObjectProvider<MeterRegistry> registries) {
+	private final Directory directory;
+
+	private final Subscription subscription;
+
+	/** By service, and by the id of the instance. */
+	private final Map<String, Map<String, Registered>> gauges = new HashMap<>();
+
+	EjectionMeters(ObjectProvider<MeterRegistry> registries, Directory directory) {
 		this.registries = registries;
+		this.directory = directory;
+		this.subscription = directory.subscribe((event) -> removeUnlisted(event.service()));
 	}
 
 	@Override
-	public void ejected(ServiceInstance instance, int refusals, Duration passedOver) {
-		this.registries.ifAvailable((registry) -> Counter.builder("roster.discovery.ejections")
-			.description("Instances that got no requests for a time after a failed connection")
+	public void ejected(ServiceInstance instance, Ejection ejection) {
+		this.registries.ifAvailable((registry) -> {
+			Counter.builder("roster.discovery.ejections")
+				.description("Pauses of instances after a failed connection or after failed requests")
+				.tag("service", instance.getServiceId())
+				.register(registry)
+				.increment();
+			if (instance instanceof RosterServiceInstance && ejection.pauses() == 1) {
+				add(registry, instance, ejection);
+			}
+		});
+	}
+
+	private synchronized void add(MeterRegistry registry, ServiceInstance instance, Ejection ejection) {
+		readmitted(instance, "");
+		String id = String.valueOf(instance.getInstanceId());
+		Gauge gauge = Gauge.builder("roster.discovery.ejected", () -> 1)
+			.description("1 for each instance that this application has ejected")
 			.tag("service", instance.getServiceId())
-			.register(registry)
-			.increment());
+			// Prometheus sets the label "instance" itself
+			.tag("id", id)
+			.tag("cause", ejection.cause().name().toLowerCase(Locale.ROOT))
+			.register(registry);
+		this.gauges.computeIfAbsent(instance.getServiceId(), (service) -> new HashMap<>())
+			.put(id, new Registered(registry, gauge));
+		removeUnlisted(instance.getServiceId());
+	}
+
+	@Override
+	public synchronized void readmitted(ServiceInstance instance, String reason) {
+		Map<String, Registered> ofService = this.gauges.get(instance.getServiceId());
+		if (ofService != null) {
+			remove(ofService.remove(instance.getInstanceId()));
+		}
+	}
+
+	private synchronized void removeUnlisted(String service) {
+		Map<String, Registered> ofService = this.gauges.get(service);
+		if (ofService != null && !ofService.isEmpty()) {
+			Set<String> listed = this.directory.instances(service)
+				.instances()
+				.stream()
+				.map(Instance::id)
+				.collect(Collectors.toSet());
+			Set.copyOf(ofService.keySet())
+				.stream()
+				.filter((id) -> !listed.contains(id))
+				.forEach((id) -> remove(ofService.remove(id)));
+		}
+	}
+
+	private static void remove(@Nullable Registered registered) {
+		if (registered != null) {
+			registered.registry().remove(registered.gauge());
+		}
+	}
+
+	@Override
+	public void close() {
+		this.subscription.close();
+	}
+
+	private record Registered(MeterRegistry registry, Gauge gauge) {
 	}
 
 }

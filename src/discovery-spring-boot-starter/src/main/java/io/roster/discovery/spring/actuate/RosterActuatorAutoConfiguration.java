@@ -69,7 +69,7 @@ public final class RosterActuatorAutoConfiguration {
 				ObjectProvider<Registrar> registrar, ObjectProvider<ServiceBalancers> balancers) {
 			ServiceBalancers ofThisProcess = balancers.getIfAvailable();
 			return new RosterEndpoint(state(directory, coordination, registrar), directory, lookup,
-					(ofThisProcess != null) ? ofThisProcess::passedOver : (list) -> Map.of());
+					(ofThisProcess != null) ? ofThisProcess::ejections : (list) -> Map.of());
 		}
 
 	}
@@ -90,8 +90,8 @@ public final class RosterActuatorAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		EjectionMeters rosterEjectionMeters(ObjectProvider<MeterRegistry> registries) {
-			return new EjectionMeters(registries);
+		EjectionMeters rosterEjectionMeters(ObjectProvider<MeterRegistry> registries, Directory directory) {
+			return new EjectionMeters(registries, directory);
 		}
 
 	}

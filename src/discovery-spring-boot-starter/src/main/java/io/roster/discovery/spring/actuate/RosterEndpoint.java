@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.roster.coordination.Coordination;
 import io.roster.discovery.Instance;
+import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
@@ -35,13 +36,13 @@ final class RosterEndpoint {
 
 	private final ServiceLookup lookup;
 
-	private final PassedOver passedOver;
+	private final Ejections ejections;
 
-	RosterEndpoint(Supplier<DiscoveryState> state, Directory directory, ServiceLookup lookup, PassedOver passedOver) {
+	RosterEndpoint(Supplier<DiscoveryState> state, Directory directory, ServiceLookup lookup, Ejections ejections) {
 		this.state = state;
 		this.directory = directory;
 		this.lookup = lookup;
-		this.passedOver = passedOver;
+		this.ejections = ejections;
 	}
 
 	@ReadOperation
@@ -70,23 +71,22 @@ final class RosterEndpoint {
 		if (list.instances().isEmpty()) {
 			return null;
 		}
-		Map<String, Long> passed = this.passedOver.millis(list);
+		Map<String, Ejection> ejected = this.ejections.of(list);
 		return new ServiceDescription(list.name(), list.revision(), list.stale(), list.age().toMillis(),
 				list.instances()
 					.stream()
-					.map((each) -> InstanceDescription.of(each, passed.get(each.path())))
+					.map((each) -> InstanceDescription.of(each, ejected.get(each.path())))
 					.toList());
 	}
 
 	/**
-	 * What this process's load balancer does not send requests to for a while, because a
-	 * connection failed.
+	 * The instances that this process's load balancer has ejected.
 	 */
 	@FunctionalInterface
-	interface PassedOver {
+	interface Ejections {
 
-		/** The rest of the time in milliseconds, by the path of the instance. */
-		Map<String, Long> millis(ServiceList list);
+		/** By the path of the instance. */
+		Map<String, Ejection> of(ServiceList list);
 
 	}
 
@@ -112,13 +112,16 @@ final class RosterEndpoint {
 	/** Transactions are 64-bit numbers, which JavaScript does not keep: they are text. */
 	record InstanceDescription(String id, String path, @Nullable String address, @Nullable Integer port, boolean secure,
 			String status, @Nullable String zone, int weight, boolean suspect, boolean routable, String czxid,
-			@Nullable Instant registeredAt, String layout, @Nullable Long passedOverForMs) {
+			@Nullable Instant registeredAt, String layout, @Nullable Long passedOverForMs,
+			@Nullable String ejectedBecause) {
 
-		static InstanceDescription of(Instance instance, @Nullable Long passedOverForMs) {
+		static InstanceDescription of(Instance instance, @Nullable Ejection ejection) {
+			Long passedOverForMs = (ejection != null && !ejection.remaining().isZero())
+					? Long.valueOf(Math.max(ejection.remaining().toMillis(), 1)) : null;
 			return new InstanceDescription(instance.id(), instance.path(), instance.address(), instance.port(),
 					instance.secure(), instance.status().name(), instance.zone(), instance.weight(), instance.suspect(),
 					instance.routable(), Long.toString(instance.czxid()), instance.registeredAt(),
-					instance.layout().name(), passedOverForMs);
+					instance.layout().name(), passedOverForMs, (ejection != null) ? ejection.reason() : null);
 		}
 
 	}

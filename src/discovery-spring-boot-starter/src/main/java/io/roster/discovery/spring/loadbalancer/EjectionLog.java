@@ -1,17 +1,18 @@
 package io.roster.discovery.spring.loadbalancer;
 
-import java.time.Duration;
 import java.util.function.Consumer;
 
+import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Logs when an instance is passed over and when it takes part again, once each, and tells
+ * Logs when an instance is ejected and when it takes part again, once each, and tells
  * every {@link EjectionListener} of the application.
  */
 final class EjectionLog implements EjectionListener<ServiceInstance> {
@@ -25,18 +26,20 @@ final class EjectionLog implements EjectionListener<ServiceInstance> {
 	}
 
 	@Override
-	public void ejected(ServiceInstance instance, int refusals, Duration passedOver) {
-		if (refusals == 1) {
-			log.info("{} of {} refused or dropped a connection, and gets no requests until it answers again",
-					name(instance), instance.getServiceId());
+	public void ejected(ServiceInstance instance, Ejection ejection) {
+		if (ejection.pauses() == 1) {
+			// A dead instance costs no request, and soon leaves the list.
+			log.atLevel((ejection.cause() == Ejection.Cause.FAILURES) ? Level.WARN : Level.INFO)
+				.log("{} of {} is ejected, and gets no requests until it answers again: {}", name(instance),
+						instance.getServiceId(), ejection.reason());
 		}
-		each((listener) -> listener.ejected(instance, refusals, passedOver));
+		each((listener) -> listener.ejected(instance, ejection));
 	}
 
 	@Override
-	public void readmitted(ServiceInstance instance) {
-		log.info("{} of {} answers again", name(instance), instance.getServiceId());
-		each((listener) -> listener.readmitted(instance));
+	public void readmitted(ServiceInstance instance, String reason) {
+		log.info("{} of {} gets requests again: {}", name(instance), instance.getServiceId(), reason);
+		each((listener) -> listener.readmitted(instance, reason));
 	}
 
 	/** One that throws must not fail the request that ended here. */

@@ -15,10 +15,17 @@ import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SubsetServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -52,10 +59,36 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	@SuppressWarnings("rawtypes") // the interface has it so
 	public Mono<Response<ServiceInstance>> choose(Request request) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
-		return supplier.get(request).next().map((instances) -> choose(supplier, instances));
+		ServiceInstanceListSupplier whole = withoutPreferences(supplier);
+		int route = ServiceBalancers.route(request);
+		Mono<List<ServiceInstance>> preferred = supplier.get(request).next();
+		return (whole == supplier) ? preferred.map((instances) -> choose(supplier, instances, instances, route))
+				: whole.get(request).next().zipWith(preferred, (all, some) -> choose(supplier, all, some, route));
 	}
 
-	private Response<ServiceInstance> choose(ServiceInstanceListSupplier supplier, List<ServiceInstance> instances) {
+	/**
+	 * Some of Spring Cloud's suppliers leave only the instances that a request prefers.
+	 * If those are ejected, the request goes to another one. What any other supplier
+	 * leaves out, for example for its API version, never gets the request.
+	 */
+	private static ServiceInstanceListSupplier withoutPreferences(ServiceInstanceListSupplier supplier) {
+		if (supplier instanceof RequestBasedStickySessionServiceInstanceListSupplier
+				|| supplier instanceof SameInstancePreferenceServiceInstanceListSupplier
+				|| supplier instanceof ZonePreferenceServiceInstanceListSupplier
+				|| supplier instanceof SubsetServiceInstanceListSupplier) {
+			return withoutPreferences(((DelegatingServiceInstanceListSupplier) supplier).getDelegate());
+		}
+		if (supplier instanceof RetryAwareServiceInstanceListSupplier
+				|| supplier instanceof CachingServiceInstanceListSupplier) {
+			ServiceInstanceListSupplier behind = ((DelegatingServiceInstanceListSupplier) supplier).getDelegate();
+			ServiceInstanceListSupplier whole = withoutPreferences(behind);
+			return (whole != behind) ? whole : supplier;
+		}
+		return supplier;
+	}
+
+	private Response<ServiceInstance> choose(ServiceInstanceListSupplier supplier, List<ServiceInstance> instances,
+			List<ServiceInstance> preferred, int route) {
 		boolean before = this.missing.getAndSet(instances.isEmpty());
 		if (instances.isEmpty()) {
 			if (!before) {
@@ -64,7 +97,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 			return new EmptyResponse();
 		}
 		LeastRequests<ServiceInstance> balancer = this.balancers.of(instances.get(0).getServiceId());
-		ServiceInstance chosen = balancer.choose(instances).orElseThrow();
+		ServiceInstance chosen = balancer.choose(instances, preferred, route).orElseThrow();
 		if (supplier instanceof SelectedInstanceCallback callback) {
 			callback.selectedServiceInstance(chosen);
 		}

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
@@ -44,7 +45,8 @@ public final class RosterLoadBalancerAutoConfiguration {
 	@Bean
 	ServiceBalancers rosterServiceBalancers(ServiceLookup lookup, Environment environment,
 			ObjectProvider<EjectionListener<ServiceInstance>> listeners) {
-		return new ServiceBalancers(lookup::unwrap, new OwnZone(environment).zone(), new EjectionLog(listeners));
+		return new ServiceBalancers(lookup::unwrap, new OwnZone(environment).zone(), new EjectionLog(listeners),
+				Binder.get(environment).bind("roster.discovery.outlier-detection.enabled", Boolean.class).orElse(true));
 	}
 
 	@Bean

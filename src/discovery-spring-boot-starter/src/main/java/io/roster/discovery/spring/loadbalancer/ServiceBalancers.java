@@ -1,13 +1,14 @@
 package io.roster.discovery.spring.loadbalancer;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.balance.Candidate;
+import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.directory.ServiceList;
@@ -15,6 +16,9 @@ import io.roster.discovery.spring.RosterServiceInstance;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 
 /**
  * The load balancers of this application: one {@link LeastRequests} for each service that
@@ -28,6 +32,8 @@ public final class ServiceBalancers {
 
 	private final EjectionListener<ServiceInstance> listener;
 
+	private final boolean detectsOutliers;
+
 	/** Eureka's client writes the names of services in capitals. */
 	private final Map<String, LeastRequests<ServiceInstance>> balancers = new ConcurrentSkipListMap<>(
 			String.CASE_INSENSITIVE_ORDER);
@@ -36,13 +42,15 @@ public final class ServiceBalancers {
 	 * Makes the balancers of one application.
 	 * @param unwrapping finds the instance that counts for one that a client has wrapped
 	 * @param zone the application's own zone, if it has one
-	 * @param listener is told who is passed over
+	 * @param listener is told who is ejected
+	 * @param detectsOutliers whether failed requests count against an instance
 	 */
 	ServiceBalancers(UnaryOperator<ServiceInstance> unwrapping, @Nullable String zone,
-			EjectionListener<ServiceInstance> listener) {
+			EjectionListener<ServiceInstance> listener, boolean detectsOutliers) {
 		this.unwrapping = unwrapping;
 		this.zone = zone;
 		this.listener = listener;
+		this.detectsOutliers = detectsOutliers;
 	}
 
 	/**
@@ -52,8 +60,16 @@ public final class ServiceBalancers {
 	 * @return the load balancer
 	 */
 	public LeastRequests<ServiceInstance> of(String service) {
-		return this.balancers.computeIfAbsent(service,
-				(name) -> new LeastRequests<>((instance) -> candidate(unwrap(instance)), this.zone, this.listener));
+		return this.balancers.computeIfAbsent(service, (name) -> create());
+	}
+
+	private LeastRequests<ServiceInstance> create() {
+		LeastRequests<ServiceInstance> balancer = new LeastRequests<>((instance) -> candidate(unwrap(instance)),
+				this.zone, this.listener);
+		if (!this.detectsOutliers) {
+			balancer.ignoreFailures();
+		}
+		return balancer;
 	}
 
 	/** Another {@code DiscoveryClient} of the application may have found the instance. */
@@ -85,21 +101,27 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Returns the instances that get no requests at the moment, because connections to
-	 * them failed.
+	 * Returns the instances that are ejected.
 	 * @param list the instances of a service
-	 * @return the remaining time in milliseconds, by the path of the instance's znode
+	 * @return why and for how long, by the path of the instance's znode
 	 */
-	public Map<String, Long> passedOver(ServiceList list) {
+	public Map<String, Ejection> ejections(ServiceList list) {
 		LeastRequests<ServiceInstance> balancer = of(list.name());
-		Map<String, Long> passedOver = new HashMap<>();
-		list.instances().stream().filter(Instance::routable).forEach((instance) -> {
-			Duration rest = balancer.passedOver(new RosterServiceInstance(instance));
-			if (!rest.isZero()) {
-				passedOver.put(instance.path(), Math.max(rest.toMillis(), 1));
-			}
-		});
-		return passedOver;
+		Map<String, Ejection> ejections = new HashMap<>();
+		list.instances()
+			.stream()
+			.filter(Instance::routable)
+			.forEach((instance) -> balancer.ejection(new RosterServiceInstance(instance))
+				.ifPresent((ejection) -> ejections.put(instance.path(), ejection)));
+		return ejections;
+	}
+
+	/** The hash of the method and the path of a request; 0 if the client does not say. */
+	static int route(Request<?> request) {
+		RequestData data = (request.getContext() instanceof RequestDataContext context) ? context.getClientRequest()
+				: null;
+		return (data != null && data.getUrl() != null)
+				? 31 * Objects.hashCode(data.getUrl().getRawPath()) + Objects.hashCode(data.getHttpMethod()) : 0;
 	}
 
 }

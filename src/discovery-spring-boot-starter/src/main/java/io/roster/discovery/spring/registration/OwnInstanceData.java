@@ -1,11 +1,13 @@
 package io.roster.discovery.spring.registration;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import org.apache.curator.x.discovery.ServiceInstance;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.core.env.Environment;
@@ -26,6 +29,8 @@ final class OwnInstanceData {
 
 	private static final String METADATA = "spring.cloud.zookeeper.discovery.metadata";
 
+	private static final String WARM_UP = "roster.discovery.warm-up";
+
 	/** These keys are those that Spring Boot Admin reads. */
 	private static final String MANAGEMENT_PORT = "management.port";
 
@@ -37,11 +42,18 @@ final class OwnInstanceData {
 
 	private final Map<String, String> configuredAtStart;
 
+	private final Duration warmUp;
+
 	private final Set<String> changed = new HashSet<>();
 
 	OwnInstanceData(Environment environment) {
 		this.environment = environment;
 		this.configuredAtStart = configured();
+		this.warmUp = Binder.get(environment).bind(WARM_UP, Duration.class).orElse(Duration.ZERO);
+		if (this.warmUp.isNegative()) {
+			throw new InvalidConfigurationPropertyValueException(WARM_UP, environment.getProperty(WARM_UP),
+					"The time must be 0s or more, for example 1m.");
+		}
 	}
 
 	/**
@@ -85,6 +97,9 @@ final class OwnInstanceData {
 			}
 		}
 		management().forEach(metadata::putIfAbsent);
+		if (!this.warmUp.isZero()) {
+			metadata.put(Instance.WARM_UP_KEY, this.warmUp.toString());
+		}
 		return metadata;
 	}
 

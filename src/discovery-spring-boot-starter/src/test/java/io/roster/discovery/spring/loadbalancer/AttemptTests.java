@@ -20,9 +20,8 @@ class AttemptTests {
 	@Test
 	void anInstanceWithoutAPortIsCalledAtThatOfItsScheme() {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", -1, false);
-		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null,
-				(ejected, refusals, passedOver) -> {
-				});
+		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
+		});
 		try (Attempt attempt = new Attempt(null)) {
 			attempt.begin(instance, balancer.begin(instance), ObservationRegistry.NOOP);
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1:80/"))).isTrue();

@@ -24,8 +24,8 @@ import static org.awaitility.Awaitility.await;
 class InFlightRequestsTests {
 
 	private final ServiceBalancers balancers = new ServiceBalancers(UnaryOperator.identity(), null,
-			(instance, refusals, passedOver) -> {
-			});
+			(instance, ejection) -> {
+			}, true);
 
 	private final InFlightRequests requests = new InFlightRequests(this.balancers, ObservationRegistry.NOOP);
 

@@ -68,9 +68,8 @@ class InstanceRequestFactoryTests {
 	private ClientHttpResponse get(InstanceRequestFactory client, String path) throws IOException {
 		int port = this.server.getAddress().getPort();
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", port, false);
-		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null,
-				(ejected, refusals, passedOver) -> {
-				});
+		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
+		});
 		try (Attempt attempt = new Attempt(null)) {
 			attempt.begin(instance, balancer.begin(instance), ObservationRegistry.NOOP);
 			URI uri = URI.create("http://127.0.0.1:" + port + path);

@@ -1,0 +1,93 @@
+package io.roster.discovery.balance;
+
+import java.util.function.LongUnaryOperator;
+
+/**
+ * The weighted round robin of one service, on a clock that only requests move. An
+ * instance of the weight w has w turns in each round. Each turn lies at a random place in
+ * its part of the round. So a pattern in the requests cannot hit one instance again and
+ * again, and callers that start together do not begin with the same instance.
+ */
+final class Turns {
+
+	/** A skipped instance makes up for so many turns at most, so it is not flooded. */
+	private static final int MADE_UP = 3;
+
+	private static final int PLACES = 1 << 20;
+
+	private final LongUnaryOperator random;
+
+	private double round;
+
+	private long requests;
+
+	Turns(LongUnaryOperator random) {
+		this.random = random;
+	}
+
+	/** The turns of one instance. */
+	final class Turn {
+
+		/** Where its part of the round begins. */
+		private double start;
+
+		private double due;
+
+		/** The number of the service's request from which on it is within its share. */
+		private double withinShareFrom;
+
+		/** The number of the service's requests in which its share is one request. */
+		private double gap = 1;
+
+		private double restsUntil;
+
+		/** Takes part from now on, with no turns to make up for. */
+		void join(double weight) {
+			place(Math.floor(Turns.this.round * weight) / weight, weight);
+			if (this.due < Turns.this.round) {
+				place(this.start + 1 / weight, weight);
+			}
+		}
+
+		/**
+		 * Counts a request.
+		 * @param allWeights those of all instances that competed for it
+		 */
+		void take(double weight, double allWeights) {
+			Turns.this.round = Math.max(Turns.this.round, this.due);
+			place(Math.max(this.start, Turns.this.round - MADE_UP / weight) + 1 / weight, weight);
+			long number = Turns.this.requests++;
+			this.gap = allWeights / weight;
+			this.withinShareFrom = Math.min(Math.max(this.withinShareFrom, number - this.gap), (double) number)
+					+ this.gap;
+		}
+
+		private void place(double from, double weight) {
+			this.start = from;
+			this.due = from + Turns.this.random.applyAsLong(PLACES) / (weight * PLACES);
+		}
+
+		boolean isBefore(Turn other) {
+			return this.due < other.due;
+		}
+
+		boolean hasHadItsShare() {
+			return Turns.this.requests < this.withinShareFrom;
+		}
+
+		/** Whether no other instance competed for its last request. */
+		boolean wasAlone() {
+			return this.gap <= 1;
+		}
+
+		void rest(double turns) {
+			this.restsUntil = Turns.this.requests + turns * this.gap;
+		}
+
+		boolean rests() {
+			return Turns.this.requests < this.restsUntil;
+		}
+
+	}
+
+}

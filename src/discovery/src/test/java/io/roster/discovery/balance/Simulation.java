@@ -1,0 +1,209 @@
+package io.roster.discovery.balance;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.LongToIntFunction;
+import java.util.function.UnaryOperator;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Callers and the instances of one service, on a clock that the events move. Requests
+ * arrive at random times, whatever the answers do. All times are seconds.
+ */
+final class Simulation {
+
+	/** Fails at every instance, at once. */
+	static final int BROKEN_ROUTE = -1;
+
+	private static final int ATTEMPTS = 5;
+
+	private static final double AT_ONCE = 0.001;
+
+	final SplittableRandom random;
+
+	final List<Server> servers = new ArrayList<>();
+
+	private final List<Caller> callers = new ArrayList<>();
+
+	private final PriorityQueue<Answer> answers = new PriorityQueue<>(Comparator.comparingDouble(Answer::at));
+
+	/** The route of the request with this number. */
+	LongToIntFunction routes = (number) -> 1;
+
+	/** The instances that a request prefers. */
+	UnaryOperator<List<Server>> preferred = UnaryOperator.identity();
+
+	double now;
+
+	long requests;
+
+	long failed;
+
+	/** What weighted round robin would fail on the average, in the caller's zone. */
+	double failedByRoundRobin;
+
+	int ejectionsForFailures;
+
+	private List<Server> listed = List.of();
+
+	Simulation(long seed) {
+		this.random = new SplittableRandom(seed);
+	}
+
+	Server server(int weight, double latency) {
+		Server server = new Server(weight, latency);
+		this.servers.add(server);
+		this.listed = List.copyOf(this.servers);
+		return server;
+	}
+
+	void caller(@Nullable String zone) {
+		this.callers.add(new Caller(zone, new LeastRequests<>((server) -> server.candidate(this.now), zone,
+				this::ejected, () -> (long) (this.now * 1e9), this.random::nextLong)));
+	}
+
+	private void ejected(Server server, Ejection ejection) {
+		this.ejectionsForFailures += (ejection.cause() == Ejection.Cause.FAILURES) ? 1 : 0;
+	}
+
+	/** How many instances the first caller has ejected. */
+	long ejected() {
+		return this.servers.stream().flatMap((each) -> this.callers.get(0).balancer().ejection(each).stream()).count();
+	}
+
+	/** As often between 1 and 10 as between 10 and 100. */
+	double between(double least, double most) {
+		return least * Math.pow(most / least, this.random.nextDouble());
+	}
+
+	/** Sends requests for a time, and counts only these. */
+	Simulation run(double time, double perSecond) {
+		this.requests = 0;
+		this.failed = 0;
+		this.failedByRoundRobin = 0;
+		this.servers.forEach((server) -> server.requests = 0);
+		double end = this.now + time;
+		for (double next = this.now + gap(perSecond); next < end; next += gap(perSecond)) {
+			passUntil(next);
+			request(this.callers.get(this.random.nextInt(this.callers.size())));
+		}
+		passUntil(end);
+		return this;
+	}
+
+	private double gap(double perSecond) {
+		return this.random.nextExponential() / perSecond;
+	}
+
+	private void passUntil(double time) {
+		while (!this.answers.isEmpty() && this.answers.peek().at() <= time) {
+			Answer answer = this.answers.remove();
+			this.now = answer.at();
+			if (answer.failed()) {
+				answer.call().failed();
+			}
+			else {
+				answer.call().answered();
+			}
+		}
+		this.now = time;
+	}
+
+	private void request(Caller caller) {
+		int route = this.routes.applyAsInt(this.requests++);
+		this.failedByRoundRobin += (route == BROKEN_ROUTE) ? 1 : meanFailure(caller.zone());
+		List<Server> first = this.preferred.apply(this.listed);
+		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+			Server server = caller.balancer().choose(this.listed, first, route).orElseThrow();
+			Call call = caller.balancer().begin(server, route);
+			if (!server.dead) {
+				server.requests++;
+				boolean fails = route == BROKEN_ROUTE
+						|| this.random.nextDouble() < server.failure.applyAsDouble(this.now);
+				double time = fails ? server.timeToFail : server.latency * (0.5 + this.random.nextDouble());
+				this.failed += fails ? 1 : 0;
+				this.answers.add(new Answer(this.now + time, call, fails));
+				return;
+			}
+			call.refused();
+		}
+		this.failed++;
+	}
+
+	/** Round robin, too, repeats a request that is refused. */
+	private double meanFailure(@Nullable String zone) {
+		double weights = 0;
+		double failures = 0;
+		for (Server server : this.servers) {
+			if (!server.dead && (zone == null || zone.equals(server.zone))) {
+				weights += server.weight;
+				failures += server.weight * server.failure.applyAsDouble(this.now);
+			}
+		}
+		return (weights > 0) ? failures / weights : meanFailure(null);
+	}
+
+	double failedPart() {
+		return this.failed / (double) this.requests;
+	}
+
+	double share(Server server) {
+		return server.requests / (double) this.requests;
+	}
+
+	@Override
+	public String toString() {
+		return this.servers.size() + " instances, " + this.callers.size() + " callers, " + this.requests + " requests";
+	}
+
+	/** An instance. */
+	static final class Server {
+
+		final int weight;
+
+		double latency;
+
+		double timeToFail = AT_ONCE;
+
+		@Nullable String zone;
+
+		boolean dead;
+
+		/** The part of the requests that fail at a time. */
+		DoubleUnaryOperator failure = (time) -> 0;
+
+		Duration warmUp = Duration.ZERO;
+
+		double registeredAt;
+
+		long requests;
+
+		Server(int weight, double latency) {
+			this.weight = weight;
+			this.latency = latency;
+		}
+
+		void fails(double part) {
+			this.failure = (time) -> part;
+		}
+
+		Candidate candidate(double now) {
+			return new Candidate(this, this.zone, this.weight, false, this.warmUp,
+					this.warmUp.isZero() ? Duration.ZERO : Duration.ofMillis((long) (1e3 * (now - this.registeredAt))));
+		}
+
+	}
+
+	private record Caller(@Nullable String zone, LeastRequests<Server> balancer) {
+	}
+
+	private record Answer(double at, Call call, boolean failed) {
+	}
+
+}
