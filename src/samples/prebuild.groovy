@@ -32,6 +32,11 @@ basedir.eachDirMatch(~/boot-.*/) { boot ->
         }
     }
 }
+if (otherVersions) {
+    // Resilience4j ends each call of an HTTP interface after 1 s. On a busy machine, the first call takes longer.
+    def settings = new File(basedir, 'target/boot-4.1/first-caller/src/main/resources/application.properties')
+    settings.text = 'spring.cloud.circuitbreaker.resilience4j.disable-time-limiter=true\n'
+}
 
 // With roster-bom before the application's own Spring Cloud. config-client has most modules of Spring Cloud.
 def newest = new File(basedir, 'first-caller/pom.xml').text

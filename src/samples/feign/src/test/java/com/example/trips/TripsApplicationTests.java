@@ -15,6 +15,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +41,15 @@ class TripsApplicationTests {
 	}
 
 	@Test
-	void asksTheBikesServiceWithoutFeign(@Autowired TestServices services,
+	void asksTheBikesServiceWithRestClient(@Autowired TestServices services,
+			@Autowired @LoadBalanced RestClient.Builder clients, @LocalServerPort int port) {
+		services.register("bikes", port);
+		assertThat(clients.build().get().uri("http://bikes/bikes").retrieve().body(String.class))
+			.isEqualTo("City, Cargo");
+	}
+
+	@Test
+	void asksTheBikesServiceWithWebClient(@Autowired TestServices services,
 			@Autowired @LoadBalanced WebClient.Builder clients, @LocalServerPort int port) {
 		services.register("bikes", port);
 		assertThat(clients.build().get().uri("http://bikes/bikes").retrieve().bodyToMono(String.class).block())

@@ -2,22 +2,14 @@ package com.example.trips;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.context.annotation.Bean;
-import org.springframework.web.client.RestClient;
+import org.springframework.web.service.registry.ImportHttpServices;
 
 @SpringBootApplication
+@ImportHttpServices(group = "bikes", types = BikesClient.class)
 public class TripsApplication {
 
 	public static void main(String[] args) {
 		SpringApplication.run(TripsApplication.class, args);
-	}
-
-	@Bean(defaultCandidate = false)
-	@LoadBalanced
-	RestClient.Builder clients(RestClientBuilderConfigurer boot) {
-		return boot.configure(RestClient.builder());
 	}
 
 }

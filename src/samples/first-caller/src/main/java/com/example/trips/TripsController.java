@@ -1,23 +1,20 @@
 package com.example.trips;
 
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.RestClient;
 
 @RestController
 class TripsController {
 
-	private final RestClient client;
+	private final BikesClient bikes;
 
-	TripsController(@LoadBalanced RestClient.Builder clients) {
-		this.client = clients.build();
+	TripsController(BikesClient bikes) {
+		this.bikes = bikes;
 	}
 
 	@GetMapping("/trips/new")
 	String start() {
-		String bikes = this.client.get().uri("http://bikes/bikes").retrieve().body(String.class);
-		return "Choose a bike: " + bikes;
+		return "Choose a bike: " + this.bikes.bikes();
 	}
 
 }
