@@ -4,11 +4,12 @@
 const WINDOW_MS = 10_000;
 const NEW_MS = 10_000;
 const GONE_MS = 30_000;
+const SICKNESS_POLL_MS = 2_000;
 const MAX_EVENTS = 100;
 
 const $ = (id) => document.getElementById(id);
 const rows = new Map();      // instance id -> what is known of it and its row
-const history = [];          // [time, served by instance] of the window
+const history = [];          // [time, state] of the window
 let last = null;             // the state before
 let stale = null;
 let connected = false;
@@ -35,22 +36,62 @@ function cell(className, content) {
 	return td;
 }
 
+function div(className, ...content) {
+	const element = document.createElement("div");
+	element.className = className;
+	element.append(...content);
+	return element;
+}
+
 function newRow(id) {
-	const row = { id, since: performance.now(), leftAt: null, badge: document.createElement("span") };
+	const row = { id, since: performance.now(), leftAt: null, sick: false, badge: document.createElement("span") };
 	row.tr = document.createElement("tr");
 	row.address = cell("address", []);
-	row.bar = document.createElement("div");
-	row.bar.className = "bar";
-	const track = document.createElement("div");
-	track.className = "track";
-	track.append(row.bar);
+	row.bar = div("bar");
+	row.failedBar = div("bar failed");
+	row.percent = div("percent");
+	const share = div("share", div("track", row.bar, row.failedBar), row.percent);
 	row.rate = cell("number", ["0"]);
 	row.served = cell("number", ["0"]);
-	row.tr.append(cell("name", [id, row.badge]), row.address, cell("", [track]), row.rate, row.served);
+	row.failed = cell("number", ["0"]);
+	row.button = document.createElement("button");
+	row.button.className = "quiet";
+	row.button.textContent = "Make sick";
+	row.button.addEventListener("click", () => changeSickness(row));
+	row.tr.append(cell("name", [id, row.badge]), row.address, cell("", [share]), row.rate, row.served, row.failed,
+		cell("number", [row.button]));
+	followSickness(row);
 	rows.set(id, row);
 	const after = [...rows.keys()].sort().find((other) => other > id);
 	$("instances").insertBefore(row.tr, after === undefined ? null : rows.get(after).tr);
 	return row;
+}
+
+async function callSickness(row, request) {
+	const answer = await fetch(`servers/${encodeURIComponent(row.id)}/sickness`, request);
+	const { sick, detail } = await answer.json();
+	if (!answer.ok) {
+		throw new Error(detail);
+	}
+	if (sick !== row.sick) {
+		row.sick = sick;
+		row.button.textContent = sick ? "Make well" : "Make sick";
+		event(`${row.id} ${sick ? "is sick: it stays UP and answers 500, for two minutes at most" : "is well again"}`);
+	}
+}
+
+function changeSickness(row) {
+	callSickness(row, put({ sick: !row.sick })).catch((error) => event(`${row.id} was not changed: ${error.message}`));
+}
+
+// Only the instance knows: its sickness ends by itself, and another page may change it.
+async function followSickness(row) {
+	do {
+		if (row.leftAt === null) {
+			await callSickness(row).catch(() => {}); // A dead instance keeps its last state until it leaves.
+		}
+		await new Promise((resolve) => setTimeout(resolve, SICKNESS_POLL_MS));
+	} while (row.tr.isConnected);
 }
 
 function follow(state) {
@@ -96,19 +137,24 @@ function badge(row) {
 	if (row.instance.status !== "UP") {
 		return ["status", row.instance.status.toLowerCase().replaceAll("_", " ")];
 	}
+	if (row.sick) {
+		return ["sick", "sick"];
+	}
 	return performance.now() - row.since < NEW_MS ? ["new", "new"] : ["", ""];
 }
 
 function draw(state) {
 	const now = performance.now();
-	history.push([now, state.served]);
+	history.push([now, state]);
 	while (history.length > 2 && now - history[0][0] > WINDOW_MS) {
 		history.shift();
 	}
 	const [start, before] = history[0];
 	const seconds = Math.max((now - start) / 1000, 0.25);
-	const recent = (id) => (state.served[id] ?? 0) - (before[id] ?? 0);
-	const sum = Object.keys(state.served).reduce((total, id) => total + recent(id), 0);
+	const recent = (outcome, id) => (state[outcome][id] ?? 0) - (before[outcome][id] ?? 0);
+	const requests = (id) => recent("served", id) + recent("failed", id);
+	const sum = Object.keys({ ...state.served, ...state.failed }).reduce((total, id) => total + requests(id), 0);
+	const percent = (count) => sum === 0 ? 0 : 100 * count / sum;
 	for (const row of rows.values()) {
 		const [kind, text] = badge(row);
 		row.badge.className = kind === "" ? "" : `badge ${kind}`;
@@ -116,9 +162,14 @@ function draw(state) {
 		row.tr.className = row.leftAt === null ? "" : "gone";
 		const { address, port } = row.instance;
 		row.address.textContent = address === null ? "no endpoint" : `${address}:${port}`;
-		row.bar.style.width = `${sum === 0 ? 0 : 100 * recent(row.id) / sum}%`;
-		row.rate.textContent = (recent(row.id) / seconds).toFixed(1);
+		row.bar.style.width = `${percent(recent("served", row.id))}%`;
+		row.failedBar.style.width = `${percent(recent("failed", row.id))}%`;
+		row.percent.textContent = `${Math.round(percent(requests(row.id)))}%`;
+		row.rate.textContent = (requests(row.id) / seconds).toFixed(1);
 		row.served.textContent = (state.served[row.id] ?? 0).toLocaleString();
+		row.failed.textContent = (state.failed[row.id] ?? 0).toLocaleString();
+		row.failed.classList.toggle("bad", recent("failed", row.id) > 0);
+		row.button.disabled = row.leftAt !== null || address === null;
 	}
 	$("up").textContent = state.servers.instances.filter((instance) => instance.status === "UP" && !instance.suspect).length;
 	$("rate").textContent = (sum / seconds).toFixed(1);
@@ -171,12 +222,12 @@ function showLoad(perSecond) {
 	shownLoad = perSecond;
 }
 
+function put(body) {
+	return { method: "PUT", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
+}
+
 async function changeLoad(perSecond) {
-	await fetch("load", {
-		method: "PUT",
-		headers: { "Content-Type": "application/json" },
-		body: JSON.stringify({ perSecond }),
-	});
+	await fetch("load", put({ perSecond }));
 }
 
 $("speed").addEventListener("input", () => { $("speed-shown").textContent = $("speed").value; });

@@ -13,6 +13,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -35,6 +36,16 @@ class BikesController {
 	private final BikesvcProperties properties;
 
 	private final Clock clock;
+
+	private final Sickness sickness;
+
+	/** Spring MVC calls this method before each handler of this controller. */
+	@ModelAttribute
+	void failIfSick() {
+		if (this.sickness.sick()) {
+			throw new SickInstanceException(servedBy());
+		}
+	}
 
 	@GetMapping
 	@Operation(summary = "Shows the bikes, and which instance has answered")

@@ -37,6 +37,11 @@ public class BikesvcApplication {
 	}
 
 	@Bean
+	Sickness sickness() {
+		return new Sickness(System::nanoTime);
+	}
+
+	@Bean
 	Clock clock() {
 		return Clock.systemUTC();
 	}

@@ -46,6 +46,14 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	}
 
 	@ExceptionHandler
+	ResponseEntity<Object> onSickInstance(SickInstanceException ex) {
+		ProblemDetail problem = problem(HttpStatus.INTERNAL_SERVER_ERROR, "sick-instance", "This instance is sick",
+				ex.getMessage());
+		problem.setProperty("servedBy", ex.servedBy());
+		return answer(problem);
+	}
+
+	@ExceptionHandler
 	ResponseEntity<Object> onStaleToken(StaleTokenException ex) {
 		log.warn("A write under a lock that was lost has been refused: {}", ex.getMessage());
 		ProblemDetail problem = problem(HttpStatus.CONFLICT, "stale-fencing-token", "stale fencing token",

@@ -74,6 +74,25 @@ class BikesvcTests {
 	}
 
 	@Test
+	void aSickInstanceStaysReadyAndAnswersWith500UntilItIsWell() {
+		String id = bikes().path("servedBy").asString();
+		try {
+			assertThat(send("PUT", "/sickness", "{\"sick\":true}").body()).isEqualTo("{\"sick\":true}");
+			assertProblem(send("GET", "/bikes", ""), 500, "sick-instance");
+			assertThat(json("/bikes").path("servedBy").asString()).isEqualTo(id);
+			assertProblem(rent("8", "{\"rider\":\"ann\"}"), 500, "sick-instance");
+			assertThat(lock.calls()).isEmpty();
+			assertThat(json("/actuator/health/readiness").path("status").asString()).isEqualTo("UP");
+			assertProblem(send("PUT", "/sickness", "{}"), 400, "invalid-request");
+			assertThat(json("/sickness").path("sick").asBoolean()).isTrue();
+		}
+		finally {
+			send("PUT", "/sickness", "{\"sick\":false}");
+		}
+		assertThat(send("GET", "/bikes", "").statusCode()).isEqualTo(200);
+	}
+
+	@Test
 	void aBikeIsRentedUnderItsLockOnceAndGivenBack() {
 		HttpResponse<String> rented = rent("1", "{\"rider\":\"ann\"}");
 		assertThat(rented.statusCode()).isEqualTo(201);

@@ -1,17 +1,22 @@
 package io.roster.demo.consumer;
 
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestClientResponseException;
 
 /** Calls whichever instance of bikesvc the load balancer chooses, and counts. */
 @Component
 class BikesvcClient {
 
 	static final String SERVICE = "bikesvc";
+
+	private static final String UNKNOWN = "unknown";
 
 	private final RestClient client;
 
@@ -30,12 +35,29 @@ class BikesvcClient {
 		try {
 			JsonNode bikes = this.client.get().uri("/bikes").retrieve().body(JsonNode.class);
 			JsonNode answer = (bikes != null) ? bikes : MissingNode.getInstance();
-			this.tally.served(answer.path("servedBy").asString("unknown"));
+			this.tally.served(servedBy(answer));
 			return answer;
 		}
-		catch (RestClientException | IllegalStateException ex) {
-			this.tally.failed();
+		catch (RestClientResponseException ex) {
+			this.tally.failed(servedBy(problemOf(ex)));
 			throw new NoRideException(ex);
+		}
+		catch (RestClientException | IllegalStateException ex) {
+			this.tally.failed(UNKNOWN);
+			throw new NoRideException(ex);
+		}
+	}
+
+	private static String servedBy(JsonNode answer) {
+		return answer.path("servedBy").asString(UNKNOWN);
+	}
+
+	private static JsonNode problemOf(RestClientResponseException failure) {
+		try {
+			return JsonMapper.shared().readTree(failure.getResponseBodyAsByteArray());
+		}
+		catch (JacksonException ex) {
+			return MissingNode.getInstance();
 		}
 	}
 

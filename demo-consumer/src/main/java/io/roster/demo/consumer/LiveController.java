@@ -2,6 +2,7 @@ package io.roster.demo.consumer;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -79,8 +80,10 @@ class LiveController implements SmartLifecycle {
 
 	private LiveState state() {
 		Coordination.Status connection = this.coordination.status();
-		return new LiveState(ServersView.of(this.directory.instances(BikesvcClient.SERVICE)), this.tally.counts(),
-				this.tally.failures(), this.load.perSecond(), connection.elections(), connection.epoch());
+		Map<String, Long> failed = this.tally.failed();
+		long failures = failed.values().stream().mapToLong(Long::longValue).sum();
+		return new LiveState(ServersView.of(this.directory.instances(BikesvcClient.SERVICE)), this.tally.served(),
+				failed, failures, this.load.perSecond(), connection.elections(), connection.epoch());
 	}
 
 	@Override

@@ -35,6 +35,17 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	}
 
 	@ExceptionHandler
+	ResponseEntity<Object> onUnknownInstance(UnknownInstanceException ex) {
+		return answer(problem(HttpStatus.NOT_FOUND, "unknown-instance", "There is no such instance", ex.getMessage()));
+	}
+
+	@ExceptionHandler
+	ResponseEntity<Object> onInstanceFailed(InstanceFailedException ex) {
+		return answer(
+				problem(HttpStatus.BAD_GATEWAY, "instance-failed", "The instance did not answer", ex.getMessage()));
+	}
+
+	@ExceptionHandler
 	ResponseEntity<Object> onTooManyPages(TooManyPagesException ex) {
 		return answer(
 				problem(HttpStatus.SERVICE_UNAVAILABLE, "too-many-pages", "Too many pages are open", ex.getMessage()));

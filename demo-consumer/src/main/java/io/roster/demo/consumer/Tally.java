@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import org.springframework.stereotype.Component;
 
-/** How many requests each instance has served, since this application started. */
+/** How many requests each instance has served and failed since the start. */
 @Component
 class Tally {
 
@@ -17,26 +17,35 @@ class Tally {
 
 	private final ConcurrentMap<String, LongAdder> served = new ConcurrentHashMap<>();
 
-	private final LongAdder failed = new LongAdder();
+	private final ConcurrentMap<String, LongAdder> failed = new ConcurrentHashMap<>();
 
 	void served(String instance) {
-		String name = (this.served.size() < MAX_NAMES) ? instance : "others";
-		this.served.computeIfAbsent(name, (key) -> new LongAdder()).increment();
+		count(this.served, instance);
 	}
 
-	void failed() {
-		this.failed.increment();
+	void failed(String instance) {
+		count(this.failed, instance);
 	}
 
 	/** Served requests by instance, those that have left included. */
-	Map<String, Long> counts() {
-		Map<String, Long> counts = new TreeMap<>();
-		this.served.forEach((instance, count) -> counts.put(instance, count.sum()));
-		return counts;
+	Map<String, Long> served() {
+		return sums(this.served);
 	}
 
-	long failures() {
-		return this.failed.sum();
+	/** Failed requests by instance, those that have left included. */
+	Map<String, Long> failed() {
+		return sums(this.failed);
+	}
+
+	private static void count(ConcurrentMap<String, LongAdder> counts, String instance) {
+		String name = (counts.size() < MAX_NAMES) ? instance : "others";
+		counts.computeIfAbsent(name, (key) -> new LongAdder()).increment();
+	}
+
+	private static Map<String, Long> sums(Map<String, LongAdder> counts) {
+		Map<String, Long> sums = new TreeMap<>();
+		counts.forEach((instance, count) -> sums.put(instance, count.sum()));
+		return sums;
 	}
 
 }

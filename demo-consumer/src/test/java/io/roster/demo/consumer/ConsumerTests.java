@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 import io.roster.discovery.Instance;
@@ -168,6 +169,56 @@ class ConsumerTests {
 		assertThat(refused.statusCode()).isEqualTo(400);
 		assertThat(JSON.readTree(refused.body()).path("field").asString()).isEqualTo("perSecond");
 		assertThat(json("/load").path("perSecond").asInt()).isZero();
+	}
+
+	@Test
+	void aFailureCountsForTheInstanceThatTheAnswerNames() throws Exception {
+		try (TestBikesvc only = new TestBikesvc(registrar)) {
+			awaitInstances(1);
+			JsonNode before = awaitState((each) -> true);
+			only.failWith("{\"servedBy\":\"" + only.id() + "\"}");
+			assertThat(send("GET", "/rides", "").statusCode()).isEqualTo(503);
+			only.failWith("no JSON");
+			assertThat(send("GET", "/rides", "").statusCode()).isEqualTo(503);
+			JsonNode after = awaitState(
+					(each) -> each.path("failures").asLong() >= before.path("failures").asLong() + 2);
+			assertThat(after.path("failed").path(only.id()).asLong()).isEqualTo(1);
+		}
+	}
+
+	@Test
+	void onlyTheSicknessIsPassedOnAndOnlyToTheNamedInstance() throws IOException {
+		try (TestBikesvc first = new TestBikesvc(registrar); TestBikesvc second = new TestBikesvc(registrar)) {
+			List<String> calls = new CopyOnWriteArrayList<>();
+			second.on("/sickness", (exchange) -> {
+				calls.add(exchange.getRequestMethod() + " "
+						+ new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+				TestBikesvc.send(exchange, 200, "{\"sick\":true,\"more\":1}");
+			});
+			awaitInstances(2);
+			String path = "/servers/" + second.id() + "/sickness";
+			assertThat(send("PUT", path, "{\"sick\":true,\"more\":1}").body()).isEqualTo("{\"sick\":true}");
+			assertThat(send("GET", path, "").body()).isEqualTo("{\"sick\":true}");
+			assertThat(send("PUT", path, "{}").statusCode()).isEqualTo(400);
+			assertThat(send("PUT", "/servers/nobody/sickness", "{\"sick\":true}").statusCode()).isEqualTo(404);
+			assertThat(send("PUT", "/servers/" + first.id() + "/sickness", "{\"sick\":true}").statusCode())
+				.isEqualTo(502);
+			assertThat(calls).containsExactly("PUT {\"sick\":true}", "GET ");
+		}
+	}
+
+	@Test
+	void theSicknessFollowsNoRedirect() throws IOException {
+		try (TestBikesvc only = new TestBikesvc(registrar)) {
+			only.on("/elsewhere", (exchange) -> TestBikesvc.send(exchange, 200, "{\"sick\":true}"));
+			only.on("/sickness", (exchange) -> {
+				exchange.getResponseHeaders().set("Location", "/elsewhere");
+				exchange.sendResponseHeaders(307, -1);
+				exchange.close();
+			});
+			awaitInstances(1);
+			assertThat(send("GET", "/servers/" + only.id() + "/sickness", "").statusCode()).isEqualTo(502);
+		}
 	}
 
 	@Test

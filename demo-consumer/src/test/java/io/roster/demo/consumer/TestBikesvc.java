@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.registration.Registrar;
@@ -33,11 +34,25 @@ final class TestBikesvc implements AutoCloseable {
 		return this.registration.registeredAs().orElseThrow();
 	}
 
+	/** Lets the test answer a path. */
+	void on(String path, HttpHandler handler) {
+		this.server.createContext(path, handler);
+	}
+
+	/** Answers all further rides with 500 and this body. */
+	void failWith(String body) {
+		this.server.removeContext("/bikes");
+		on("/bikes", (exchange) -> send(exchange, 500, body));
+	}
+
 	private void answer(HttpExchange exchange) throws IOException {
-		byte[] body = ("{\"servedBy\":\"" + id() + "\",\"price\":\"2.50\",\"bikes\":[]}")
-			.getBytes(StandardCharsets.UTF_8);
+		send(exchange, 200, "{\"servedBy\":\"" + id() + "\",\"price\":\"2.50\",\"bikes\":[]}");
+	}
+
+	static void send(HttpExchange exchange, int status, String json) throws IOException {
+		byte[] body = json.getBytes(StandardCharsets.UTF_8);
 		exchange.getResponseHeaders().set("Content-Type", "application/json");
-		exchange.sendResponseHeaders(200, body.length);
+		exchange.sendResponseHeaders(status, body.length);
 		exchange.getResponseBody().write(body);
 		exchange.close();
 	}

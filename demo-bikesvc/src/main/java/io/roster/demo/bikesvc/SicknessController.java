@@ -1,0 +1,33 @@
+package io.roster.demo.bikesvc;
+
+import io.swagger.v3.oas.annotations.Operation;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Makes this instance sick, and well again. */
+@RestController
+@RequestMapping("/sickness")
+@RequiredArgsConstructor
+class SicknessController {
+
+	private final Sickness sickness;
+
+	@GetMapping
+	@Operation(summary = "Shows whether this instance is sick")
+	SicknessView sickness() {
+		return new SicknessView(this.sickness.sick());
+	}
+
+	@PutMapping
+	@Operation(summary = "Makes this instance well, or sick for two minutes: it stays UP, and /bikes answers 500")
+	SicknessView change(@RequestBody SicknessView wanted) {
+		this.sickness.sick(wanted.checkedSick());
+		return sickness();
+	}
+
+}

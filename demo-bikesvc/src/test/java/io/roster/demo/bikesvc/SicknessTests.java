@@ -1,0 +1,24 @@
+package io.roster.demo.bikesvc;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** With a ticker that the test moves. */
+class SicknessTests {
+
+	@Test
+	void aSicknessEndsByItself() {
+		AtomicLong nanos = new AtomicLong(-1);
+		Sickness sickness = new Sickness(nanos::get);
+		assertThat(sickness.sick()).isFalse();
+		sickness.sick(true);
+		nanos.addAndGet(Sickness.MAX_DURATION.toNanos() - 1);
+		assertThat(sickness.sick()).isTrue();
+		nanos.incrementAndGet();
+		assertThat(sickness.sick()).isFalse();
+	}
+
+}

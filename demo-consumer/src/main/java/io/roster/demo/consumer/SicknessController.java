@@ -1,0 +1,78 @@
+package io.roster.demo.consumer;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.function.Function;
+
+import io.roster.discovery.Instance;
+import io.roster.discovery.directory.Directory;
+import io.swagger.v3.oas.annotations.Operation;
+
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.http.client.HttpClientSettings;
+import org.springframework.boot.http.client.HttpRedirects;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+
+/**
+ * Makes one instance of bikesvc sick, and well again. The browser may have no route to
+ * the instance, so this application passes the call on, without the load balancer. It is
+ * no proxy: it calls one path of registered instances, follows no redirect, and passes on
+ * one boolean.
+ */
+@RestController
+@RequestMapping("/servers/{id}/sickness")
+class SicknessController {
+
+	private final Directory directory;
+
+	private final RestClient client;
+
+	SicknessController(Directory directory, HttpClientSettings settings) {
+		this.directory = directory;
+		this.client = RestClient.builder()
+			.requestFactory(
+					ClientHttpRequestFactoryBuilder.jdk().build(settings.withRedirects(HttpRedirects.DONT_FOLLOW)))
+			.build();
+	}
+
+	@GetMapping
+	@Operation(summary = "Asks an instance of bikesvc whether it is sick")
+	SicknessView sickness(@PathVariable String id) {
+		return call(id, (uri) -> this.client.get().uri(uri));
+	}
+
+	@PutMapping
+	@Operation(summary = "Makes an instance of bikesvc well, or sick for two minutes: it stays UP, and answers 500")
+	SicknessView change(@PathVariable String id, @RequestBody SicknessView wanted) {
+		SicknessView checked = new SicknessView(wanted.checkedSick());
+		return call(id, (uri) -> this.client.put().uri(uri).contentType(MediaType.APPLICATION_JSON).body(checked));
+	}
+
+	private SicknessView call(String id, Function<URI, RestClient.RequestHeadersSpec<?>> request) {
+		try {
+			return request.apply(uriOf(id)).retrieve().requiredBody(SicknessView.class);
+		}
+		catch (RestClientException | IllegalStateException | URISyntaxException ex) {
+			throw new InstanceFailedException(id, ex);
+		}
+	}
+
+	private URI uriOf(String id) throws URISyntaxException {
+		for (Instance instance : this.directory.instances(BikesvcClient.SERVICE).instances()) {
+			if (instance.id().equals(id) && instance.port() != null) {
+				return new URI(instance.secure() ? "https" : "http", null, instance.address(), instance.port(),
+						"/sickness", null, null);
+			}
+		}
+		throw new UnknownInstanceException(id);
+	}
+
+}
