@@ -1,9 +1,11 @@
 package io.roster.acceptance;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
 import org.awaitility.Awaitility;
@@ -19,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An instance is killed, and the ensemble stops, each a process of its own: the
+ * An instance is killed or sick, and the ensemble stops, each a process of its own: the
  * consumer's clients do not notice.
  */
 @Tag("faults")
@@ -72,6 +74,28 @@ class DiscoveryIT {
 	}
 
 	@Test
+	void aSickInstanceLosesItsShareAndGetsItBack() {
+		String id = servers().path("instances").get(0).path("id").asString();
+		URI sickness = this.consumer.uri("/servers/" + id + "/sickness");
+		try {
+			assertThat(Http.put(sickness, "{\"sick\":true}").json().path("sick").asBoolean()).isTrue();
+			assertThat(rides()).anyMatch((ride) -> ride.status() == 503 && ride.body().contains(id));
+			Awaitility.await("the fall of its share")
+				.atMost(Duration.ofSeconds(30))
+				.untilAsserted(() -> assertThat(rides().filter((ride) -> ride.status() != 200).count()).isLessThan(3));
+			assertThat(servers().path("instances").findValuesAsString("status")).containsExactly("UP", "UP");
+		}
+		finally {
+			Http.put(sickness, "{\"sick\":false}");
+		}
+		Awaitility.await("the return of its share")
+			.atMost(Duration.ofSeconds(60))
+			.untilAsserted(
+					() -> assertThat(rides().filter((ride) -> ride.status() == 200 && ride.body().contains(id)).count())
+						.isBetween(40L, 60L));
+	}
+
+	@Test
 	void anOutageOfTheEnsembleEmptiesNothing() {
 		this.ensemble.stop(1);
 		Awaitility.await("staleness").atMost(Duration.ofSeconds(30)).until(() -> servers().path("stale").asBoolean());
@@ -93,6 +117,10 @@ class DiscoveryIT {
 		Awaitility.await(expected + " instances")
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> servers().path("instances").size() == expected);
+	}
+
+	private Stream<Http.Answer> rides() {
+		return Stream.generate(() -> Http.get(this.consumer.uri("/rides"))).limit(100);
 	}
 
 	private JsonNode servers() {
