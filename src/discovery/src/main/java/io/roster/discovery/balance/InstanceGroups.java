@@ -168,6 +168,11 @@ final class InstanceGroups<T> {
 		 * @param other an entry that is left out, or -1
 		 */
 		int draw(int other, LongUnaryOperator random) {
+			if (allWeights() == this.cumulated[0] * this.cumulated.length) {
+				// The heaviest stands first, so all weights are equal.
+				int drawn = (int) random.applyAsLong(this.cumulated.length - ((other >= 0) ? 1L : 0L));
+				return (other >= 0 && drawn >= other) ? drawn + 1 : drawn;
+			}
 			long from = (other > 0) ? this.cumulated[other - 1] : 0;
 			long leftOut = (other >= 0) ? this.cumulated[other] - from : 0;
 			long drawn = random.applyAsLong(allWeights() - leftOut);

@@ -100,7 +100,8 @@ final class RecentFailures {
 	 */
 	double turnsToRest(boolean alone) {
 		double evidence = this.sudden.evidence();
-		if (evidence >= DOUBT) {
+		// Among many requests, chance that has made some evidence takes long to undo it.
+		if (evidence >= ((alone || this.sudden.requests <= PROBATION) ? DOUBT : PROOF / 2)) {
 			return Math.min(evidence, PROOF);
 		}
 		return (alone && this.sudden.failures >= this.sudden.otherRequests + A_FEW) ? 1 : 0;

@@ -25,6 +25,11 @@ final class Turns {
 		this.random = random;
 	}
 
+	/** Faster than {@link Math#max}, which looks for NaN and -0. */
+	private static double later(double one, double other) {
+		return (one > other) ? one : other;
+	}
+
 	/** The turns of one instance. */
 	final class Turn {
 
@@ -43,9 +48,10 @@ final class Turns {
 
 		/** Takes part from now on, with no turns to make up for. */
 		void join(double weight) {
-			place(Math.floor(Turns.this.round * weight) / weight, weight);
+			double step = 1 / weight;
+			place(Math.floor(Turns.this.round * weight) * step, step);
 			if (this.due < Turns.this.round) {
-				place(this.start + 1 / weight, weight);
+				place(this.start + step, step);
 			}
 		}
 
@@ -54,17 +60,18 @@ final class Turns {
 		 * @param allWeights those of all instances that competed for it
 		 */
 		void take(double weight, double allWeights) {
-			Turns.this.round = Math.max(Turns.this.round, this.due);
-			place(Math.max(this.start, Turns.this.round - MADE_UP / weight) + 1 / weight, weight);
-			long number = Turns.this.requests++;
+			double step = 1 / weight;
+			Turns.this.round = later(Turns.this.round, this.due);
+			place(later(this.start, Turns.this.round - MADE_UP * step) + step, step);
+			double number = (double) Turns.this.requests++;
 			this.gap = allWeights / weight;
-			this.withinShareFrom = Math.min(Math.max(this.withinShareFrom, number - this.gap), (double) number)
-					+ this.gap;
+			this.withinShareFrom = (this.withinShareFrom > number) ? number + this.gap
+					: later(this.withinShareFrom + this.gap, number);
 		}
 
-		private void place(double from, double weight) {
+		private void place(double from, double step) {
 			this.start = from;
-			this.due = from + Turns.this.random.applyAsLong(PLACES) / (weight * PLACES);
+			this.due = from + step * ((double) Turns.this.random.applyAsLong(PLACES) / PLACES);
 		}
 
 		boolean isBefore(Turn other) {

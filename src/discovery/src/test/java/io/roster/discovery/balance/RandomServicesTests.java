@@ -31,6 +31,11 @@ class RandomServicesTests {
 			service.servers.stream()
 				.filter((server) -> service.random.nextDouble() < troubled)
 				.forEach((server) -> trouble(service, server, time));
+			// No balancer can know of a failure before its answer is there.
+			for (Server server : service.servers) {
+				server.latency = Math.min(server.latency, time / 20);
+				server.timeToFail = Math.min(server.timeToFail, time / 20);
+			}
 			service.run(time, rate);
 			assertThat((double) service.failed).as("seed %d: %s, %.1f a second", seed, service, rate)
 				.isLessThanOrEqualTo(service.failedByRoundRobin + chance(service.failedByRoundRobin));

@@ -117,7 +117,8 @@ final class Simulation {
 
 	private void request(Caller caller) {
 		int route = this.routes.applyAsInt(this.requests++);
-		this.failedByRoundRobin += (route == BROKEN_ROUTE) ? 1 : meanFailure(caller.zone());
+		int sampled = 1 + this.servers.size() / 16;
+		this.failedByRoundRobin += (this.requests % sampled == 0) ? sampled * meanFailure(caller.zone()) : 0;
 		List<Server> first = this.preferred.apply(this.listed);
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
 			Server server = caller.balancer().choose(this.listed, first, route).orElseThrow();
