@@ -22,6 +22,10 @@
     <benchmark.members>1,3</benchmark.members>
     <!-- For the part "mutex": the path of etcd, or its name on the PATH. -->
     <benchmark.etcd>etcd</benchmark.etcd>
+    <!-- For the part "sick": the time of each row, and the paths of the proxies. -->
+    <benchmark.sick.seconds>120</benchmark.sick.seconds>
+    <benchmark.haproxy>/usr/sbin/haproxy</benchmark.haproxy>
+    <benchmark.nginx>/usr/sbin/nginx</benchmark.nginx>
     <!-- For the part "console". -->
     <console.browser>/usr/bin/chromium</console.browser>
   </properties>
@@ -68,6 +72,27 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- For the part "sick". Each of its applications gets only those that it needs: class SpringContender. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-restclient</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.retry</groupId>
+      <artifactId>spring-retry</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Curator's cache, mutex and service cache are peers. -->
@@ -122,6 +147,9 @@
                 <argument>-Xmx1g</argument>
                 <argument>-Dconsole.browser=${console.browser}</argument>
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
+                <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>
+                <argument>-Dbenchmark.haproxy=${benchmark.haproxy}</argument>
+                <argument>-Dbenchmark.nginx=${benchmark.nginx}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>io.roster.benchmark.Benchmarks</argument>

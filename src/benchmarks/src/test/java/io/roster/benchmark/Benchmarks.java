@@ -21,14 +21,15 @@ import org.springframework.util.FileSystemUtils;
  * {@code -Dbenchmark.only=} with some of {@code balancer}, {@code plain},
  * {@code snapshot}, {@code change}, {@code fanout}, {@code memory}, {@code propagation},
  * {@code registry}, {@code console}, {@code eureka}, {@code fleet}, {@code callers},
- * {@code mutex}, {@code leader}, {@code waiters} and {@code tls}, {@code discovery} being
- * all but the last eight, and {@code -Dbenchmark.members=1} or {@code 3}.
+ * {@code sick}, {@code mutex}, {@code leader}, {@code waiters} and {@code tls},
+ * {@code discovery} being all but the last nine, and {@code -Dbenchmark.members=1} or
+ * {@code 3}.
  */
 public final class Benchmarks {
 
 	private static final Map<String, Part> PARTS = new LinkedHashMap<>();
 
-	private static final Set<String> NOT_OF_DISCOVERY = Set.of("console", "eureka", "fleet", "callers", "mutex",
+	private static final Set<String> NOT_OF_DISCOVERY = Set.of("console", "eureka", "fleet", "callers", "sick", "mutex",
 			"leader", "waiters", "tls");
 
 	static {
@@ -47,6 +48,7 @@ public final class Benchmarks {
 				(target, report) -> new EurekaBenchmark(target.connectString(), target.folder(), report).run(1_000, 3));
 		PARTS.put("fleet", Benchmarks::fleet);
 		PARTS.put("callers", Benchmarks::callers);
+		PARTS.put("sick", (target, report) -> new SickBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("mutex", Benchmarks::mutex);
 		PARTS.put("leader", Benchmarks::leader);
 		PARTS.put("waiters", Benchmarks::waiters);
@@ -72,6 +74,8 @@ public final class Benchmarks {
 		Report.machine();
 		for (String members : List.of(((args.length > 1) ? args[1] : "1,3").split(",", -1))) {
 			measure(chosen, Integer.parseInt(members));
+			// its figures do not depend on the size of the ensemble
+			chosen.remove("sick");
 		}
 		// what a peer has left behind must not keep this process
 		System.exit(0);

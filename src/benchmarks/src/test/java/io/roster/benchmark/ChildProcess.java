@@ -26,6 +26,9 @@ final class ChildProcess implements AutoCloseable {
 
 	static final String READY = "ready";
 
+	/** The beginning of the names of Roster's libraries. */
+	static final String ROSTER = "roster-";
+
 	private static final String SAID = "@ ";
 
 	private final Class<?> program;
@@ -51,14 +54,29 @@ final class ChildProcess implements AutoCloseable {
 
 	/** Leaves out all modules of this build but this one's classes. */
 	static ChildProcess launchWithoutRoster(Class<?> program, String... arguments) throws IOException {
+		return launchWithout(List.of(ROSTER), List.of(), program, arguments);
+	}
+
+	/**
+	 * Leaves out the libraries whose file names have one of these beginnings.
+	 * {@link #ROSTER} also stands for the folders of this build's other modules.
+	 * @param options further options of the JVM
+	 */
+	static ChildProcess launchWithout(List<String> libraries, List<String> options, Class<?> program,
+			String... arguments) throws IOException {
 		Path own = Path.of(program.getProtectionDomain().getCodeSource().getLocation().getPath());
 		Path checkout = own.resolve("../../../..").normalize();
 		String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
 			.map((entry) -> Path.of(entry).toAbsolutePath().normalize())
-			.filter((entry) -> entry.equals(own) || !entry.startsWith(checkout))
+			.filter((entry) -> {
+				String name = entry.startsWith(checkout) ? ROSTER : String.valueOf(entry.getFileName());
+				return entry.equals(own) || libraries.stream().noneMatch(name::startsWith);
+			})
 			.map(Path::toString)
 			.collect(Collectors.joining(File.pathSeparator));
-		return launch(classPath, program, arguments);
+		List<String> jvm = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+		jvm.addAll(options);
+		return launch(jvm, classPath, program, arguments);
 	}
 
 	/** With all that makes it fast in the long run. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 
 import io.roster.acceptance.Repository;
@@ -19,6 +20,8 @@ final class Report {
 	private static final Path FILE = Repository.root().resolve("src/benchmarks/target/results.txt");
 
 	private final int members;
+
+	private boolean begun;
 
 	private Report(int members) {
 		this.members = members;
@@ -57,7 +60,6 @@ final class Report {
 	 * @return the table
 	 */
 	static Report of(int members) {
-		print("%n| median, p99 (how many) | Roster | peer | ratio |%n|---|---|---|---|%n");
 		return new Report(members);
 	}
 
@@ -68,7 +70,24 @@ final class Report {
 
 	/** Any figures. */
 	void row(String what, String roster, String peer, String ratio) {
+		if (!this.begun) {
+			heading();
+			this.begun = true;
+		}
 		print("| %s, %s | %s | %s | %s |%n", what, (this.members == 1) ? "one member" : members(), roster, peer, ratio);
+	}
+
+	/** A table with columns of its own. The usual table begins again after it. */
+	void table(List<String> heading, List<List<String>> rows, List<String> notes) {
+		print("%n| %s |%n|%s%n", String.join(" | ", heading), "---|".repeat(heading.size()));
+		rows.forEach((row) -> print("| %s |%n", String.join(" | ", row)));
+		print("%n");
+		notes.forEach((note) -> print("%s%n", note));
+		this.begun = false;
+	}
+
+	private static void heading() {
+		print("%n| median, p99 (how many) | Roster | peer | ratio |%n|---|---|---|---|%n");
 	}
 
 	private static void print(String format, Object... values) {

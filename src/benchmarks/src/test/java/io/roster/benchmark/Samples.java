@@ -47,7 +47,7 @@ final class Samples {
 		return text(median()) + ", " + text(millis(99)) + " (" + count() + ")";
 	}
 
-	private static String text(double millis) {
+	static String text(double millis) {
 		if (millis >= 2_000) {
 			return String.format(Locale.ROOT, "%.1f s", millis / 1000);
 		}
