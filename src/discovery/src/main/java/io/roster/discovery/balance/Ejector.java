@@ -80,8 +80,8 @@ final class Ejector<T> {
 		}
 	}
 
-	void refused(T instance, InstanceLoad load, long now) {
-		if (load.refused(now)) {
+	void refused(T instance, InstanceLoad load, long begunAt, long now) {
+		if (load.refused(begunAt, now)) {
 			count();
 			if (load.pause().pauses() > 1 && isMost(this.refusing)) {
 				this.listed.forEach((entry) -> entry.load().pause().limit(Cause.CONNECTION, now + Pause.AFTER_REFUSAL));

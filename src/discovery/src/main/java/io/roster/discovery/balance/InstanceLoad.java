@@ -95,24 +95,25 @@ final class InstanceLoad {
 	 * once.
 	 * @return whether a pause begins
 	 */
-	boolean refused(long now) {
+	boolean refused(long begunAt, long now) {
 		this.refusedOnce = !refuses();
 		if (refuses() && isPaused(now)) {
 			return false;
 		}
-		this.pause.begin(Cause.CONNECTION, "it refused a connection, or dropped it without an answer", now);
+		this.pause.begin(Cause.CONNECTION, "it refused a connection, or dropped it without an answer",
+				(now - begunAt >= Pause.AFTER_REFUSAL) ? Pause.AFTER_HARM : Pause.AFTER_REFUSAL, now);
 		return true;
 	}
 
 	void ejectForFailures(long now) {
-		this.pause.begin(Cause.FAILURES, this.failures.describe(), now);
+		this.pause.begin(Cause.FAILURES, this.failures.describe(), Pause.AFTER_HARM, now);
 		this.failures.restart();
 	}
 
 	/** Leaves the next requests to the others, for some seconds at most. */
 	void rest(long now) {
 		this.turn.rest(this.failures.turnsToRest(this.turn.wasAlone()));
-		this.restEndsAt = now + Pause.AFTER_FAILURES;
+		this.restEndsAt = now + Pause.AFTER_HARM;
 	}
 
 	void readmit(long now) {

@@ -237,7 +237,7 @@ public final class LeastRequests<T> {
 			return List.of();
 		}
 		if (outcome == Call.Outcome.REFUSED) {
-			this.ejector.refused(instance, load, now);
+			this.ejector.refused(instance, load, begunAt, now);
 		}
 		else if (outcome == Call.Outcome.FAILED && this.ejectsForFailures) {
 			this.ejector.failed(instance, load, route, now);

@@ -15,8 +15,8 @@ final class Pause {
 	/** An instance that restarts in place soon gets requests again. */
 	static final long AFTER_REFUSAL = Duration.ofSeconds(1).toNanos();
 
-	/** Longer, because a request is not repeated after a server error. */
-	static final long AFTER_FAILURES = Duration.ofSeconds(8).toNanos();
+	/** Longer if a failed probe does harm: the request fails, or loses seconds. */
+	static final long AFTER_HARM = Duration.ofSeconds(8).toNanos();
 
 	private static final long LONGEST = Duration.ofSeconds(30).toNanos();
 
@@ -46,10 +46,12 @@ final class Pause {
 		return this.cause;
 	}
 
-	/** Ejects the instance, or begins its next pause. */
-	void begin(Cause why, String words, long now) {
+	/**
+	 * Ejects the instance, or begins its next pause.
+	 * @param first the shortest time
+	 */
+	void begin(Cause why, String words, long first, long now) {
 		boolean again = this.cause == why;
-		long first = (why == Cause.CONNECTION) ? AFTER_REFUSAL : AFTER_FAILURES;
 		boolean relapse = why == Cause.FAILURES && this.forgottenAt - now > 0;
 		this.length = (again || relapse) ? Math.max(first, Math.min(2 * this.length, LONGEST)) : first;
 		this.pauses = again ? this.pauses + 1 : 1;

@@ -87,6 +87,16 @@ class LeastRequestsTests {
 	}
 
 	@Test
+	void oneThatLetsARequestWaitForItsConnectionIsPassedOverForLonger() {
+		List<String> instances = List.of("silent", "alive");
+		counts(2, instances);
+		Call waiting = this.balancer.begin("silent");
+		pass(Duration.ofSeconds(2));
+		waiting.refused();
+		assertThat(this.balancer.ejection("silent").map(Ejection::remaining)).contains(Duration.ofSeconds(8));
+	}
+
+	@Test
 	void aBurstOfRefusalsCountsOnce() {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);

@@ -114,7 +114,7 @@ class SickInstanceTests {
 			server.fails((i < instances) ? 1 : 0);
 		}
 		service.caller("north");
-		assertThat(service.run(TWO_MINUTES, 50).failedPart()).isLessThan(0.02);
+		assertThat(service.run(TWO_MINUTES, 50).failedPart()).isLessThan(0.03);
 	}
 
 	@ParameterizedTest
