@@ -29,6 +29,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
+import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
@@ -92,7 +93,10 @@ import static org.awaitility.Awaitility.await;
 final class Callers implements AutoCloseable {
 
 	/** The gateways have a route for each of the services {@code peers-0} and so on. */
-	static final int ROUTES = 150;
+	static final int ROUTES = 160;
+
+	/** The gateway on WebFlux has a route {@code lb:ws://} for this service. */
+	static final String SOCKETS = "sockets";
 
 	static {
 		// a busy machine starts an application in seconds
@@ -130,9 +134,13 @@ final class Callers implements AutoCloseable {
 	}
 
 	static Callers withGateways(LocalEnsemble ensemble) {
-		Callers callers = withoutGateways(ensemble);
-		callers.add(ensemble, WebMvcGateway.class, WebApplicationType.SERVLET, List.of(), routes("webmvc", ROUTES));
-		callers.add(ensemble, WebFluxGateway.class, WebApplicationType.REACTIVE, List.of(), routes("webflux", ROUTES));
+		// tests replace all instances of a service at once
+		String noSuspects = "roster.discovery.suspect-grace=0";
+		Callers callers = withoutGateways(ensemble, List.of("spring.http.clients.read-timeout=5s", noSuspects));
+		callers.add(ensemble, WebMvcGateway.class, WebApplicationType.SERVLET, List.of(noSuspects),
+				routes("webmvc", ROUTES));
+		callers.add(ensemble, WebFluxGateway.class, WebApplicationType.REACTIVE, List.of(noSuspects),
+				routes("webflux", ROUTES));
 		return callers;
 	}
 
@@ -184,6 +192,11 @@ final class Callers implements AutoCloseable {
 			properties.add(retrying + ".predicates[0]=Path=/retrying/peers-" + i + "/**");
 			properties.add(retrying + ".filters[0]=StripPrefix=1");
 			properties.add(retrying + ".filters[1]=Retry=2");
+		}
+		if (gateway.equals("webflux")) {
+			String sockets = prefix + ".routes[" + 2 * services + "]";
+			properties.addAll(List.of(sockets + ".id=sockets", sockets + ".uri=lb:ws://" + SOCKETS,
+					sockets + ".predicates[0]=Path=/" + SOCKETS + "/**"));
 		}
 		return properties;
 	}
@@ -265,6 +278,15 @@ final class Callers implements AutoCloseable {
 	 * @return the node of the first one
 	 */
 	String replaceInstances(String service, Peer first, Peer spare) throws Exception {
+		return replaceInstances(service, first, "0", List.of(spare));
+	}
+
+	/**
+	 * Gives a service new instances in the place of all others.
+	 * @param weight that of the others; the first one has 1
+	 * @return the node of the first one
+	 */
+	String replaceInstances(String service, Peer first, String weight, List<Peer> others) throws Exception {
 		CuratorFramework registry = this.consumer.getBean(CuratorFramework.class);
 		registry.createContainers(this.root);
 		List<CuratorOp> changes = new ArrayList<>();
@@ -273,7 +295,9 @@ final class Callers implements AutoCloseable {
 		}
 		int before = changes.size();
 		changes.add(creation(registry, service, first, "1"));
-		changes.add(creation(registry, service, spare, "0"));
+		for (Peer other : others) {
+			changes.add(creation(registry, service, other, weight));
+		}
 		List<String> nodes = registry.transaction()
 			.forOperations(changes)
 			.stream()
@@ -590,7 +614,10 @@ final class Callers implements AutoCloseable {
 					.build();
 				return filters.callReactively(UserFilters.TOKEN, uri)
 					.then(chain.filter(changed))
-					.then(filters.callReactively(UserFilters.AUDIT, uri));
+					.then(filters.callReactively(UserFilters.AUDIT, uri))
+					.then(Mono.fromSupplier(() -> UserFilters.replacedStatus(exchange.getResponse().getHeaders())))
+					.doOnNext(exchange.getResponse()::setStatusCode)
+					.then();
 			};
 		}
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
+import io.roster.discovery.spring.loadbalancer.ConnectionFailure;
 
 import org.springframework.core.io.InputStreamResource;
 
@@ -90,6 +91,12 @@ final class FailedRequest implements AutoCloseable {
 			.skip(before)
 			.map(FailedRequest::describe)
 			.toList();
+		boolean timedOut = this.callers.observedAttempts(this.service)
+			.stream()
+			.skip(before)
+			.map(Observation.Context::getError)
+			.anyMatch((error) -> ConnectionFailure.of(error) == ConnectionFailure.OTHER
+					&& ConnectionFailure.isReadTimeout(error));
 		if (this.failure == Failure.CONNECTION_REFUSED_AFTER_A_FILTER) {
 			outcome = carriedOut.stream()
 				.map((received) -> received.headers().get(UserFilters.KEY))
@@ -98,7 +105,8 @@ final class FailedRequest implements AutoCloseable {
 				.findAny()
 				.orElse(outcome);
 		}
-		return new Result(carriedOut.size(), outcome, this.callers.ejected(this.service).contains(node), attempts);
+		return new Result(carriedOut.size(), outcome, this.callers.ejected(this.service).contains(node), timedOut,
+				attempts);
 	}
 
 	/** What the caller gets if the same client sends the request to an address. */
@@ -183,9 +191,10 @@ final class FailedRequest implements AutoCloseable {
 	 * @param carriedOut how often both instances together have carried it out
 	 * @param outcome what the caller got
 	 * @param ejected whether the first instance has been ejected
+	 * @param timedOut whether a read timeout counts against an instance
 	 * @param attempts how each attempt ended
 	 */
-	record Result(int carriedOut, String outcome, boolean ejected, List<String> attempts) {
+	record Result(int carriedOut, String outcome, boolean ejected, boolean timedOut, List<String> attempts) {
 	}
 
 }

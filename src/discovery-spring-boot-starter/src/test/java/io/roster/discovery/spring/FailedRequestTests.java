@@ -46,6 +46,8 @@ class FailedRequestTests {
 			| reset before the answer                | 2 answer | 1 error  | yes     |
 			| reset within the answer                | 1 error  | 1 error  | no      |
 			| read timeout                           | 1 error  | 1 error  | no      |
+			| status 503                             | 1 error  | 1 error  | no      |
+			| status 429                             | 1 error  | 1 error  | no      |
 			| redirect to a refusing address         | 1        | 1        | no      |
 			| redirect to the instance which stops   |          | 1        |         |
 			| redirect to a healthy address          | 1 answer | 1 answer | no      |
@@ -76,11 +78,9 @@ class FailedRequestTests {
 			| refused, after a filter, connect timeout | webmvc gateway | jetty             | put, post | 0 error | Jetty reads the body before it connects.    |
 			""";
 
+	/** The connect timeout is Roster's. */
 	private static final List<String> SETTINGS = List.of("roster.discovery.suspect-grace=0",
-			"spring.http.clients.connect-timeout=4s", "spring.http.clients.read-timeout=8s",
-			"spring.cloud.openfeign.client.config.default.connect-timeout=4000",
-			"spring.cloud.openfeign.client.config.default.read-timeout=8000",
-			"spring.cloud.gateway.server.webflux.httpclient.connect-timeout=4000",
+			"spring.http.clients.read-timeout=8s", "spring.cloud.openfeign.client.config.default.read-timeout=8000",
 			"spring.cloud.gateway.server.webflux.httpclient.response-timeout=8s");
 
 	private static final Pattern SECRETS = Pattern.compile("[\\w-]+=\\[[^]]*secret");
@@ -112,6 +112,13 @@ class FailedRequestTests {
 		return Arrays.stream(Failure.values())
 			.sorted(Comparator.comparing(Failure::isSlow).reversed())
 			.flatMap((failure) -> GROUPS.stream().flatMap((group) -> group.tests(failure)))
+			.toList();
+	}
+
+	@TestFactory
+	List<DynamicTest> onlyTheOwnServerErrorsOfAnInstanceCountAgainstIt() {
+		return Arrays.stream(Sickness.values())
+			.flatMap((sickness) -> GROUPS.stream().flatMap((group) -> group.tests(sickness)))
 			.toList();
 	}
 
@@ -163,11 +170,28 @@ class FailedRequestTests {
 					.map((request) -> test(client, request, failure)));
 		}
 
+		Stream<DynamicTest> tests(Sickness sickness) {
+			return Arrays.stream(ClientKind.values())
+				.filter((client) -> client.canHave(this.library) && sickness.isSeenBy(client))
+				.map((client) -> {
+					CompletableFuture<Void> result = this.callers.thenAcceptAsync((callers) -> {
+						String service = this.services.remove();
+						try {
+							sickness.check(callers, client, service);
+						}
+						finally {
+							this.services.add(service);
+						}
+					}, this.threads);
+					return DynamicTest.dynamicTest(client + " with " + this.library + ": " + sickness, result::join);
+				});
+		}
+
 		private DynamicTest test(ClientKind client, RequestKind request, Failure failure) {
 			String expected = expected(failure, client, this.library, request);
 			CompletableFuture<String> result = this.callers
 				.thenApplyAsync((callers) -> result(callers, client, request, failure, expected), this.threads);
-			return DynamicTest.dynamicTest(client + " with " + this.library + ": " + request,
+			return DynamicTest.dynamicTest(client + " with " + this.library + ": " + request + ", " + failure,
 					() -> assertThat(result.join()).startsWith(expected));
 		}
 
@@ -176,6 +200,10 @@ class FailedRequestTests {
 			String service = this.services.remove();
 			try (FailedRequest failed = new FailedRequest(callers, client, request, failure, service)) {
 				FailedRequest.Result result = failed.send();
+				// a blocking socket ignores an interrupt, and waits for its timeout
+				if (failure != Failure.CALLER_IS_INTERRUPTED) {
+					assertThat(result.timedOut()).as("%s", result).isEqualTo(failure == Failure.READ_TIMEOUT);
+				}
 				if (failure.isFollowed() && !client.isGateway()) {
 					String without = failed.outcomeWithoutRoster();
 					assertThat(result.outcome()).startsWith(without.startsWith("answer") ? "answer" : "");

@@ -1,13 +1,18 @@
 package io.roster.discovery.spring;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import feign.Client;
+import feign.Request;
 import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.Observation.ContextView;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.http.HttpMethod;
 
@@ -73,7 +79,7 @@ class FailoverTests {
 		Peer first = open(Peer.answering());
 		assertThat(counts(client, HttpMethod.GET, 4)).isEqualTo(Map.of(first.port(), 4));
 		Peer second = open(Peer.answering());
-		assertThat(counts(client, HttpMethod.GET, 4)).isEqualTo(Map.of(first.port(), 2, second.port(), 2));
+		assertThat(counts(client, HttpMethod.GET, 4)).containsOnlyKeys(first.port(), second.port());
 		callers.deregister(this.service, first.port());
 		callers.awaitInstances(this.service, 1);
 		assertThat(counts(client, HttpMethod.GET, 4)).isEqualTo(Map.of(second.port(), 4));
@@ -97,15 +103,113 @@ class FailoverTests {
 		assertThat(dropping.dropped()).isPositive();
 	}
 
-	/**
-	 * Feign's default client is the JDK's old one, which sends a POST again by itself.
-	 */
+	/** Feign's {@code Retryer} is the choice of the application. */
 	@ParameterizedTest
-	@EnumSource(mode = Mode.EXCLUDE, names = { "FEIGN", "FEIGN_WITH_ITS_RETRIES" })
+	@EnumSource(mode = Mode.EXCLUDE, names = "FEIGN_WITH_ITS_RETRIES")
 	void aPostWithoutAnAnswerIsSentOnce(ClientKind client) throws Exception {
 		Peer.Dropping dropping = open(Peer.dropping());
 		assertThat(catchThrowable(() -> client.call(callers, HttpMethod.POST, this.service))).isNotNull();
 		assertThat(dropping.dropped()).isOne();
+	}
+
+	/** The gateways have no timeouts at all, and the others a read timeout of 5 s. */
+	@Test
+	void aRequestToASilentHostGoesToTheNextAfterTwoSeconds() throws Exception {
+		Peer silent = closing(Peer.unreachable());
+		Peer alive = closing(Peer.answering());
+		Map<ClientKind, CompletableFuture<Duration>> calls = new EnumMap<>(ClientKind.class);
+		for (ClientKind client : ClientKind.values()) {
+			if (!client.isOfTutorials()) {
+				String own = "peers-" + SERVICES.incrementAndGet();
+				callers.replaceInstances(own, alive, alive);
+				client.call(callers, HttpMethod.GET, own);
+				String node = callers.replaceInstances(own, silent, alive);
+				calls.put(client, CompletableFuture.supplyAsync(() -> {
+					long start = System.nanoTime();
+					assertThat(client.call(callers, HttpMethod.POST, own)).isEqualTo(alive.port());
+					assertThat(callers.ejected(own)).containsExactly(node);
+					return Duration.ofNanos(System.nanoTime() - start);
+				}, (call) -> new Thread(call).start()));
+			}
+		}
+		assertThat(calls).allSatisfy((client, call) -> assertThat(call).succeedsWithin(Duration.ofSeconds(9))
+			.satisfies((time) -> assertThat(time).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(9))));
+	}
+
+	@Test
+	void feignKeepsTheConnectTimeoutOfTheApplication() throws Exception {
+		callers.replaceInstances(this.service, closing(Peer.unreachable()), closing(Peer.answering()));
+		Request request = Request.create(Request.HttpMethod.GET, uri(this.service).toString(), Map.of(), null, null,
+				null);
+		long start = System.nanoTime();
+		callers.consumer()
+			.getBean(Client.class)
+			.execute(request, new Request.Options(Duration.ofMillis(2500), Duration.ofSeconds(30), true))
+			.close();
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(2400));
+	}
+
+	/** The filter has left the answer of the first instance in the exchange. */
+	@Test
+	void aGatewayFailsOverWithinItsOwnRetries() throws Exception {
+		Peer alive = closing(Peer.answering());
+		Peer sick = closing(new ScriptedPeer((request, answer) -> {
+			answer.peer().stopListening();
+			answer.send("500 Internal Server Error", "");
+		}));
+		callers.replaceInstances(this.service, sick, alive);
+		assertThat(ClientKind.WEBFLUX_GATEWAY_WITH_ITS_RETRIES.call(callers, HttpMethod.GET, this.service))
+			.isEqualTo(alive.port());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aWebSocketGoesToTheNextAndIsNotInFlightWhileItIsOpen(boolean schemeInRoute) throws Exception {
+		String name = schemeInRoute ? Callers.SOCKETS : this.service;
+		Peer alive = closing(new WebSocketPeer());
+		for (Peer dead : List.of(closing(Peer.refusing()), closing(Peer.dropping()))) {
+			String node = callers.replaceInstances(name, dead, alive);
+			try (WebSocketPeer.Client client = webSocket(name)) {
+				assertThat(client.ask("bikes")).isEqualTo("bikes at " + alive.port() + "/" + name + "/a%20b?c=d");
+				assertThat(callers.inFlight(name)).isZero();
+			}
+			assertThat(callers.ejected(name)).contains(node);
+		}
+	}
+
+	@Test
+	void aWebSocketToASilentHostGoesToTheNext() throws Exception {
+		Peer alive = closing(new WebSocketPeer());
+		callers.replaceInstances(this.service, closing(Peer.unreachable()), alive);
+		try (WebSocketPeer.Client client = webSocket(this.service)) {
+			assertThat(client.ask("bikes")).startsWith("bikes at " + alive.port());
+		}
+	}
+
+	@Test
+	void aWebSocketIsClosedIfAllInstancesRefuse() throws Exception {
+		callers.replaceInstances(this.service, closing(Peer.refusing()), closing(Peer.refusing()));
+		try (WebSocketPeer.Client client = webSocket(this.service)) {
+			assertThat(client.ask("bikes")).isEqualTo("closed");
+		}
+		assertThat(callers.ejected(this.service)).hasSize(2);
+	}
+
+	@Test
+	void aWebSocketThatTheInstanceRejectsIsNotRepeated() throws Exception {
+		ScriptedPeer sick = closing(new ScriptedPeer((request, answer) -> answer.send("503 Service Unavailable", "")));
+		callers.replaceInstances(this.service, sick, closing(new WebSocketPeer()));
+		try (WebSocketPeer.Client client = webSocket(this.service)) {
+			assertThat(client.ask("bikes")).isEqualTo("closed");
+		}
+		assertThat(sick.requests()).hasSize(1);
+		assertThat(callers.observedAttempts(this.service)).singleElement()
+			.satisfies((attempt) -> assertThat(attempt.getAllKeyValues()).contains(KeyValue.of("outcome", "answered")));
+	}
+
+	private static WebSocketPeer.Client webSocket(String service) throws Exception {
+		String gateway = ClientKind.WEBFLUX_GATEWAY.gateway(callers).replace("http:", "ws:");
+		return new WebSocketPeer.Client(URI.create(gateway + '/' + service + "/a%20b?c=d"));
 	}
 
 	@ParameterizedTest

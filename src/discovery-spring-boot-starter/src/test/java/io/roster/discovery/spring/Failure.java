@@ -32,6 +32,11 @@ enum Failure {
 
 	READ_TIMEOUT((failed, request, answer) -> answer.awaitEnd()),
 
+	/** Some libraries take the header as an invitation. */
+	STATUS_503((failed, request, answer) -> answer.send("503 Service Unavailable", "", "Retry-After: 1")),
+
+	STATUS_429((failed, request, answer) -> answer.send("429 Too Many Requests", "", "Retry-After: 1")),
+
 	REDIRECT_TO_A_REFUSING_ADDRESS((failed, request, answer) -> answer.redirect(request.method(),
 			"http://127.0.0.1:" + FailedRequest.REFUSING.port() + "/elsewhere")),
 
@@ -84,6 +89,10 @@ enum Failure {
 
 	private static final Set<Failure> SLOW = EnumSet.of(CONNECT_TIMEOUT, READ_TIMEOUT, CALLER_IS_INTERRUPTED);
 
+	/** Roster has no say in these if Spring Boot has not configured the client. */
+	private static final Set<Failure> OF_SPRING_BOOT = EnumSet.of(REDIRECT_TO_THE_INSTANCE_WHICH_STOPS, STATUS_503,
+			STATUS_429);
+
 	private static final Set<ClientKind> WITH_ANY_BODY = EnumSet.of(ClientKind.REST_CLIENT, ClientKind.REST_TEMPLATE,
 			ClientKind.WEB_CLIENT);
 
@@ -121,8 +130,7 @@ enum Failure {
 				&& (WITH_ANY_BODY.contains(client) || this != BODY_OF_THE_REQUEST_FAILS)
 				&& !(isSlow() && (client.isOfTutorials() || request == RequestKind.PUT
 						|| request == RequestKind.POST_WITHOUT_BODY))
-				// Roster does not see it if Spring Boot has not configured the client
-				&& !(client.isOfTutorials() && this == REDIRECT_TO_THE_INSTANCE_WHICH_STOPS);
+				&& !(client.isOfTutorials() && OF_SPRING_BOOT.contains(this));
 	}
 
 	@Override

@@ -23,7 +23,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * Something that listens where an instance is registered.
  */
-interface Peer extends AutoCloseable {
+public interface Peer extends AutoCloseable {
 
 	/** They keep their ports until the process ends. */
 	List<Peer> REFUSING = new CopyOnWriteArrayList<>();

@@ -5,12 +5,18 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.boot.webclient.WebClientCustomizer;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
@@ -19,7 +25,6 @@ import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
 import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
-import reactor.core.publisher.Mono;
 
 /**
  * What users put behind the load balancer. Each request gets headers. If its path ends
@@ -28,6 +33,9 @@ import reactor.core.publisher.Mono;
 final class UserFilters {
 
 	static final String KEY = "X-Api-Key";
+
+	/** In an answer: the filter replaces the status by this one. */
+	static final String STATUS = "X-Status";
 
 	/** Before the request. */
 	static final String TOKEN = Failure.TOKEN_SERVER_REFUSES.name();
@@ -70,7 +78,12 @@ final class UserFilters {
 		call(TOKEN, request.getURI());
 		ClientHttpResponse response = execution.execute(request, body);
 		call(AUDIT, request.getURI());
-		return response;
+		HttpStatusCode status = replacedStatus(response.getHeaders());
+		if (status == null) {
+			return response;
+		}
+		response.close();
+		return new MockClientHttpResponse(new byte[0], status);
 	}
 
 	/** Of a {@code WebClient}. */
@@ -79,7 +92,16 @@ final class UserFilters {
 			.headers((headers) -> headers(request.url()).forEach(headers::add))
 			.build();
 		return callReactively(TOKEN, request.url()).then(next.exchange(changed))
-			.flatMap((response) -> callReactively(AUDIT, request.url()).thenReturn(response));
+			.flatMap((response) -> callReactively(AUDIT, request.url()).thenReturn(response))
+			.map((response) -> {
+				HttpStatusCode status = replacedStatus(response.headers().asHttpHeaders());
+				return (status != null) ? response.mutate().statusCode(status).build() : response;
+			});
+	}
+
+	static @Nullable HttpStatusCode replacedStatus(HttpHeaders answer) {
+		String status = answer.getFirst(STATUS);
+		return (status != null) ? HttpStatusCode.valueOf(Integer.parseInt(status)) : null;
 	}
 
 	void call(String server, URI uri) throws IOException {

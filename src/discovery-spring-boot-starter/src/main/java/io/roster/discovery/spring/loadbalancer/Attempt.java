@@ -1,11 +1,13 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -42,6 +44,8 @@ public final class Attempt implements AutoCloseable {
 
 	private static final int LONGEST_CONNECT_MILLIS = 1_000;
 
+	private static final int FIRST_SERVER_ERROR = 500;
+
 	private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
 	private final @Nullable Observation parent;
@@ -59,6 +63,8 @@ public final class Attempt implements AutoCloseable {
 	private @Nullable ConnectionFailure failure;
 
 	private volatile boolean alone;
+
+	private volatile boolean awaitsBody;
 
 	/**
 	 * Makes an attempt that is not sent yet, of a client that reports its exchange.
@@ -99,6 +105,20 @@ public final class Attempt implements AutoCloseable {
 	static Map<String, Object> attributes(Request<?> request) {
 		return (request.getContext() instanceof RequestDataContext context && context.getClientRequest() != null)
 				? context.getClientRequest().getAttributes() : Map.of();
+	}
+
+	/**
+	 * Moves the request to a new attempt, for an exchange that outlasts the client's
+	 * call. The end of this attempt then says nothing.
+	 */
+	synchronized Attempt takeOver() {
+		Attempt taken = new Attempt(this.parent);
+		taken.instance = this.instance;
+		taken.call = this.call;
+		taken.observation = this.observation;
+		taken.ended = this.ended;
+		this.ended = true;
+		return taken;
 	}
 
 	/**
@@ -163,6 +183,14 @@ public final class Attempt implements AutoCloseable {
 				&& port(chosen.getPort(), uri) == port(uri.getPort(), uri);
 	}
 
+	/** The address may be resolved, and then spells IPv6 in its own way. */
+	boolean isTo(InetSocketAddress address) {
+		ServiceInstance chosen = instance();
+		return chosen != null && (chosen.getPort() < 0 || chosen.getPort() == address.getPort())
+				&& (chosen.getHost().equalsIgnoreCase(address.getHostString())
+						|| (chosen.getHost().contains(":") && address.getAddress() instanceof Inet6Address));
+	}
+
 	/** Without the brackets that an IPv6 address has in a URI. */
 	private static String bare(String host) {
 		return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
@@ -173,7 +201,7 @@ public final class Attempt implements AutoCloseable {
 		if (port >= 0) {
 			return port;
 		}
-		return "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
+		return ("https".equalsIgnoreCase(uri.getScheme()) || "wss".equalsIgnoreCase(uri.getScheme())) ? 443 : 80;
 	}
 
 	/**
@@ -185,12 +213,20 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
+	 * Says whether a gateway waits for the body from its own client. A timeout meanwhile
+	 * is not the fault of the instance.
+	 */
+	void awaitsBody(boolean awaits) {
+		this.awaitsBody = awaits;
+	}
+
+	/**
 	 * Runs the exchange with the instance, and reports how it ended.
 	 */
-	<T> T exchange(Sending<T> exchange) throws IOException {
+	<T> T exchange(Sending<T> exchange, Status<T> status) throws IOException {
 		try {
 			T answer = exchange.send();
-			answered();
+			answered(status.of(answer));
 			return answer;
 		}
 		catch (IOException ex) {
@@ -246,10 +282,23 @@ public final class Attempt implements AutoCloseable {
 		}
 	}
 
-	/** The head of an answer is there. */
-	void answered() {
+	/** The head of the instance's own answer is there. */
+	void answered(int status) {
 		exchanged(ConnectionFailure.OTHER);
-		end("answered", null, Call::answered);
+		end("answered", null, (status >= FIRST_SERVER_ERROR) ? Call::failed : Call::answered);
+	}
+
+	/**
+	 * The client's call has an answer. If that came from the instance, it has been
+	 * reported before, by all clients that can. So an interceptor has made this one.
+	 */
+	void completed(int status) {
+		if (this.reported) {
+			end("answered", null, Call::close);
+		}
+		else {
+			answered(status);
+		}
 	}
 
 	/**
@@ -262,8 +311,13 @@ public final class Attempt implements AutoCloseable {
 
 	private void failed(ConnectionFailure how, @Nullable Throwable cause) {
 		exchanged(how);
-		boolean refused = how != ConnectionFailure.OTHER;
-		end(refused ? "refused" : "failed", cause, refused ? Call::refused : Call::close);
+		if (how != ConnectionFailure.OTHER) {
+			end("refused", cause, Call::refused);
+		}
+		else {
+			end("failed", cause,
+					(ConnectionFailure.isReadTimeout(cause) && !this.awaitsBody) ? Call::failed : Call::close);
+		}
 	}
 
 	/** An interceptor may send the request more than once. */
@@ -295,7 +349,8 @@ public final class Attempt implements AutoCloseable {
 	 * been reported before, by all clients that can.
 	 */
 	void ended(@Nullable Throwable cause) {
-		if (this.reported) {
+		// HTTP clients wrap their timeouts: a bare one comes from a filter
+		if (this.reported || cause instanceof TimeoutException) {
 			end("failed", cause, Call::close);
 		}
 		else {
@@ -334,6 +389,19 @@ public final class Attempt implements AutoCloseable {
 	interface Sending<T> {
 
 		T send() throws IOException;
+
+	}
+
+	/**
+	 * Reads the status of an answer. A client may return before it has the answer, and
+	 * then waits here.
+	 *
+	 * @param <T> the answer
+	 */
+	@FunctionalInterface
+	interface Status<T> {
+
+		int of(T answer) throws IOException;
 
 	}
 

@@ -42,7 +42,7 @@ public enum ConnectionFailure {
 
 	/**
 	 * Any other failure, for example a timeout. It does not show whether the instance
-	 * works.
+	 * accepts requests.
 	 */
 	OTHER;
 
@@ -72,8 +72,17 @@ public enum ConnectionFailure {
 	/** The JDK's client refuses by itself what the connection has no room for. */
 	private static final String NO_ROOM = "too many concurrent streams";
 
+	private static final String NETTY_READ_TIMEOUT = "io.netty.handler.timeout.ReadTimeoutException";
+
+	/**
+	 * Of Reactor Netty, Jetty, and the gateway on WebFlux. A subclass of
+	 * {@link TimeoutException} comes from a full pool of connections.
+	 */
+	private static final Set<String> READ_TIMEOUTS = Set.of(NETTY_READ_TIMEOUT, TimeoutException.class.getName(),
+			"org.springframework.cloud.gateway.support.TimeoutException");
+
 	/** Reactor Netty's patience, which comes in an IOException from its blocking side. */
-	private static final Set<String> NETTY_TIMEOUTS = Set.of("io.netty.handler.timeout.ReadTimeoutException",
+	private static final Set<String> NETTY_TIMEOUTS = Set.of(NETTY_READ_TIMEOUT,
 			"io.netty.handler.timeout.WriteTimeoutException");
 
 	/** What Reactor Netty throws for a pooled connection that the server has closed. */
@@ -96,6 +105,15 @@ public enum ConnectionFailure {
 		}
 		return (isCausedBy(failure, ConnectionFailure::isOfTheConnection)
 				&& !isCausedBy(failure, ConnectionFailure::isOfTheCaller)) ? NO_ANSWER : OTHER;
+	}
+
+	/**
+	 * Whether the HTTP client's timeout for the answer has expired.
+	 * @param failure a failure of the exchange that is {@link #OTHER}
+	 */
+	public static boolean isReadTimeout(@Nullable Throwable failure) {
+		return isCausedBy(failure, (cause) -> cause instanceof SocketTimeoutException
+				|| cause instanceof HttpTimeoutException || READ_TIMEOUTS.contains(cause.getClass().getName()));
 	}
 
 	/**

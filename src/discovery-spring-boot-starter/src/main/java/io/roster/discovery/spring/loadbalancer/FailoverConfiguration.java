@@ -6,6 +6,7 @@ import java.util.List;
 
 import feign.Client;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -91,6 +92,40 @@ class FailoverConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ ClientHttpRequestFactoryBuilder.class, HttpClientBuilder.class })
+	static class ApacheConfiguration {
+
+		@Bean
+		ApacheClients.Blocking rosterApacheCustomizer() {
+			return new ApacheClients.Blocking();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(value = { ClientHttpRequestFactoryBuilder.class, HttpClientBuilder.class, WebClient.class },
+			name = "org.apache.hc.core5.reactive.ReactiveResponseConsumer")
+	static class ReactiveApacheConfiguration {
+
+		@Bean
+		ApacheClients.Reactive rosterReactiveApacheCustomizer() {
+			return new ApacheClients.Reactive();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ FeignBlockingLoadBalancerClient.class, HttpClientBuilder.class })
+	static class FeignApacheConfiguration {
+
+		@Bean
+		ApacheClients.Feign rosterFeignApacheCustomizer() {
+			return new ApacheClients.Feign();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(WebClient.class)
 	static class WebClientConfiguration {
 
@@ -136,7 +171,12 @@ class FailoverConfiguration {
 
 		@Bean
 		HttpClientCustomizer rosterGatewayHttpClientCustomizer() {
-			return InstanceConnector.ReactorNetty::observed;
+			return ReactorNettyClients::observed;
+		}
+
+		@Bean
+		static FailoverWebSocketClient.Replacement rosterWebSocketClientReplacement(BeanFactory beans) {
+			return new FailoverWebSocketClient.Replacement(beans);
 		}
 
 	}

@@ -48,8 +48,16 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		ClientRequest own = ClientRequest.from(request).body(body).attribute(Attempt.ATTRIBUTE, attempt).build();
 		return super.filter(own,
 				(sent) -> next.exchange(sent)
+					.doOnNext((answer) -> report(answer, attempt))
 					.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure)))
 					.contextWrite((context) -> context.put(Attempt.class, attempt)));
+	}
+
+	/** An answer that a filter has made has no request to the instance. */
+	private static void report(ClientResponse answer, Attempt attempt) {
+		if (attempt.isTo(answer.request().getURI())) {
+			attempt.answered(answer.statusCode().value());
+		}
 	}
 
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {

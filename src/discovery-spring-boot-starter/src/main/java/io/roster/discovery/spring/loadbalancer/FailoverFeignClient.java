@@ -6,15 +6,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 import feign.Client;
 import feign.Request;
 import feign.Response;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.cloud.openfeign.FeignClientProperties;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
@@ -29,20 +33,29 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	/** The one client that follows a redirect with the headers of the first request. */
 	private static final String WITH_SAME_HEADERS = "feign.http2client.Http2Client";
 
+	private static final int FEIGN_CONNECT_MILLIS = new Request.Options().connectTimeoutMillis();
+
 	private final FailoverPolicy policy;
 
+	private final @Nullable FeignClientProperties properties;
+
 	FailoverFeignClient(Client client, LoadBalancerClient loadBalancer, LoadBalancerClientFactory loadBalancers,
-			List<LoadBalancerFeignRequestTransformer> transformers, FailoverPolicy policy) {
+			List<LoadBalancerFeignRequestTransformer> transformers, FailoverPolicy policy,
+			@Nullable FeignClientProperties properties) {
 		super((request, options) -> exchange(client, request, options), loadBalancer, loadBalancers, transformers);
 		this.policy = policy;
+		this.properties = properties;
 	}
 
 	@Override
 	public Response execute(Request request, Request.Options options) throws IOException {
+		Request.Options balanced = hasOwnConnectTimeout(options) ? options
+				: new Request.Options(ConnectTimeout.DEFAULT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
+						options.readTimeoutUnit(), options.isFollowRedirects());
 		for (int number = 1;; number++) {
 			Attempt attempt = new Attempt(null);
 			try (attempt) {
-				return attempt.onThisThread(() -> super.execute(request, options));
+				return attempt.onThisThread(() -> super.execute(request, balanced));
 			}
 			catch (IOException ex) {
 				if (!this.policy.allowsAnother(number, HttpMethod.valueOf(request.httpMethod().name()),
@@ -51,6 +64,18 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				}
 			}
 		}
+	}
+
+	/**
+	 * The options do not say who has set them. Feign's default counts as the
+	 * application's own if a property has the same value.
+	 */
+	private boolean hasOwnConnectTimeout(Request.Options options) {
+		return options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS
+				|| (this.properties != null && this.properties.getConfig()
+					.values()
+					.stream()
+					.anyMatch((client) -> Objects.equals(client.getConnectTimeout(), FEIGN_CONNECT_MILLIS)));
 	}
 
 	/** Follows a {@link Redirect} after the exchange with the instance. */
@@ -62,7 +87,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		}
 		Request once = sentOnce(request);
 		attempt.sentAlone();
-		Response answer = attempt.exchange(() -> client.execute(once, withoutRedirects(options)));
+		Response answer = attempt.exchange(() -> client.execute(once, withoutRedirects(options)), Response::status);
 		Redirect redirect = Redirect.of(HttpMethod.valueOf(request.httpMethod().name()), uri, answer.status(),
 				answer.headers().getOrDefault(HttpHeaders.LOCATION, List.of()).stream().findFirst().orElse(null),
 				!client.getClass().getName().equals(WITH_SAME_HEADERS));
@@ -126,7 +151,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			return new FailoverFeignClient(client, this.beans.getBean(LoadBalancerClient.class),
 					this.beans.getBean(LoadBalancerClientFactory.class),
 					this.beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList(),
-					this.beans.getBean(FailoverPolicy.class));
+					this.beans.getBean(FailoverPolicy.class),
+					this.beans.getBeanProvider(FeignClientProperties.class).getIfUnique());
 		}
 
 	}

@@ -2,10 +2,14 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import io.micrometer.observation.Observation;
+import io.roster.discovery.spring.loadbalancer.FailoverWebSocketClient.BalancedExchange;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClientResponse;
 
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
@@ -41,7 +45,8 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 			return chain.filter(exchange);
 		}
 		ObservedRequest request = new ObservedRequest(exchange);
-		return attempt(exchange.mutate().request(request).build(), request, url, chain, 1);
+		return attempt(exchange.mutate().request(request).build(), request, url, chain, 1)
+			.contextWrite((context) -> context.put(BalancedExchange.class, new BalancedExchange(exchange, url)));
 	}
 
 	private static boolean isBalanced(ServerWebExchange exchange, URI url) {
@@ -88,20 +93,27 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 		@Override
 		public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
 			Attempt attempt = exchange.getAttribute(Attempt.ATTRIBUTE);
-			return (attempt != null) ? chain.filter(exchange)
+			if (attempt == null) {
+				return chain.filter(exchange);
+			}
+			// the gateway's Retry filter leaves the answer of the instance before
+			exchange.getAttributes().remove(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
+			return chain.filter(exchange)
+				.doOnSuccess((nothing) -> report(exchange, null, attempt))
 				.doOnError((failure) -> report(exchange, failure, attempt))
-				.contextWrite((context) -> context.put(Attempt.class, attempt)) : chain.filter(exchange);
+				.contextWrite((context) -> context.put(Attempt.class, attempt));
 		}
 
 		/**
 		 * There may be filters behind it, too, which run before the request or after the
 		 * answer.
 		 */
-		private static void report(ServerWebExchange exchange, Throwable failure, Attempt attempt) {
-			if (exchange.getAttribute(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR) != null) {
-				attempt.answered();
+		private static void report(ServerWebExchange exchange, @Nullable Throwable failure, Attempt attempt) {
+			if (exchange
+				.getAttribute(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR) instanceof HttpClientResponse answer) {
+				attempt.answered(answer.status().code());
 			}
-			else if (ServerWebExchangeUtils.isAlreadyRouted(exchange)) {
+			else if (failure != null && ServerWebExchangeUtils.isAlreadyRouted(exchange)) {
 				attempt.failed(failure);
 			}
 		}
@@ -121,12 +133,15 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 
 		@Override
 		public Flux<DataBuffer> getBody() {
-			return super.getBody().doOnNext((buffer) -> this.consumed = true).doOnError(this::abandoned);
+			return super.getBody().doOnSubscribe((subscription) -> tell((attempt) -> attempt.awaitsBody(true)))
+				.doOnNext((buffer) -> this.consumed = true)
+				.doOnComplete(() -> tell((attempt) -> attempt.awaitsBody(false)))
+				.doOnError((failure) -> tell((attempt) -> attempt.endedElsewhere(failure)));
 		}
 
-		private void abandoned(Throwable failure) {
+		private void tell(Consumer<Attempt> report) {
 			if (this.attributes.get(Attempt.ATTRIBUTE) instanceof Attempt attempt) {
-				attempt.endedElsewhere(failure);
+				report.accept(attempt);
 			}
 		}
 

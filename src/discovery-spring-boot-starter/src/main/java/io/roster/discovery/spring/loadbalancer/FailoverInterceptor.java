@@ -49,7 +49,7 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			request.getAttributes().put(FirstInterceptor.ATTEMPT, attempt);
 			return execution.execute(request, body);
 		}
-		return attempt.exchange(() -> FirstInterceptor.awaited(execution.execute(request, body)));
+		return attempt.exchange(() -> execution.execute(request, body), FirstInterceptor::status);
 	}
 
 	@Override

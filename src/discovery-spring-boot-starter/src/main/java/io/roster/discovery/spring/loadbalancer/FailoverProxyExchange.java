@@ -3,7 +3,9 @@ package io.roster.discovery.spring.loadbalancer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,8 +14,12 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpRequest;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -73,14 +79,15 @@ final class FailoverProxyExchange implements ProxyExchange {
 	}
 
 	private Attempt.Sending<ServerResponse> sending(Request request, Attempt attempt, int number, String service) {
-		return (number == 1) ? () -> send(request, attempt) : () -> this.loadBalancer.getObject()
-			.execute(service,
-					(instance) -> send(copy(request, request.getServerRequest(), uri(request, instance)), attempt));
+		return (number == 1) ? () -> send(request, attempt)
+				: () -> this.loadBalancer.getObject().execute(service, new NextRequest(request, attempt));
 	}
 
 	private ServerResponse send(Request request, Attempt attempt) {
 		try {
-			return this.exchange.exchange(request);
+			ServerResponse answer = this.exchange.exchange(request);
+			attempt.answered(answer.statusCode().value());
+			return answer;
 		}
 		catch (RuntimeException ex) {
 			attempt.failedHereOrElsewhere(ex);
@@ -123,6 +130,52 @@ final class FailoverProxyExchange implements ProxyExchange {
 			.port(instance.getPort())
 			.build(true)
 			.toUri();
+	}
+
+	/** Tells the load balancer the method and the path, as the first attempt does. */
+	private final class NextRequest implements HttpRequestLoadBalancerRequest<ServerResponse>, HttpRequest {
+
+		private final Request request;
+
+		private final Attempt attempt;
+
+		private final Map<String, Object> attributes = new HashMap<>();
+
+		NextRequest(Request request, Attempt attempt) {
+			this.request = request;
+			this.attempt = attempt;
+		}
+
+		@Override
+		public ServerResponse apply(ServiceInstance instance) {
+			return send(copy(this.request, this.request.getServerRequest(), uri(this.request, instance)), this.attempt);
+		}
+
+		@Override
+		public HttpRequest getHttpRequest() {
+			return this;
+		}
+
+		@Override
+		public HttpMethod getMethod() {
+			return this.request.getMethod();
+		}
+
+		@Override
+		public URI getURI() {
+			return uri(this.request);
+		}
+
+		@Override
+		public HttpHeaders getHeaders() {
+			return this.request.getHeaders();
+		}
+
+		@Override
+		public Map<String, Object> getAttributes() {
+			return this.attributes;
+		}
+
 	}
 
 	/**

@@ -59,14 +59,13 @@ final class FirstInterceptor implements ClientHttpRequestInterceptor {
 	private static ClientHttpResponse exchange(ClientHttpRequestExecution end, HttpRequest request, byte[] body)
 			throws IOException {
 		return (request.getAttributes().get(ATTEMPT) instanceof Attempt attempt && attempt.isTo(request.getURI()))
-				? attempt.onThisThread(() -> attempt.exchange(() -> awaited(end.execute(request, body))))
+				? attempt
+					.onThisThread(() -> attempt.exchange(() -> end.execute(request, body), FirstInterceptor::status))
 				: end.execute(request, body);
 	}
 
-	/** A client may return before it has an answer. */
-	static ClientHttpResponse awaited(ClientHttpResponse answer) throws IOException {
-		answer.getStatusCode();
-		return answer;
+	static int status(ClientHttpResponse answer) throws IOException {
+		return answer.getStatusCode().value();
 	}
 
 	/**

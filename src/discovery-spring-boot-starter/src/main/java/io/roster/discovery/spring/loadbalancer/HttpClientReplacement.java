@@ -1,12 +1,7 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.lang.reflect.Method;
-import java.net.URI;
 import java.util.Arrays;
-
-import org.apache.hc.client5.http.impl.ChainElement;
-import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
-import org.apache.hc.core5.http.ClassicHttpResponse;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -17,13 +12,18 @@ import org.springframework.boot.http.client.autoconfigure.ClientHttpRequestFacto
 import org.springframework.boot.http.client.autoconfigure.reactive.ClientHttpConnectorBuilderCustomizer;
 import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
 import org.springframework.boot.http.client.reactive.ReactorClientHttpConnectorBuilder;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
 
 /**
  * Lets the HTTP clients that Spring Boot builds send load-balanced requests by an
- * {@link InstanceRequestFactory} or an {@link InstanceConnector}. What the application
- * has built or customized stays what it is: it may follow other redirects than Spring
- * Boot's settings say. Reactor Netty and Apache's blocking client are only observed: they
- * say themselves when they follow a redirect.
+ * {@link InstanceRequestFactory} or an {@link InstanceConnector}. A builder that the
+ * application defines stays what it is. A builder that it customizes may follow other
+ * redirects than Spring Boot's settings say, so Roster follows none for it. Reactor Netty
+ * and Apache's blocking client are only observed: they say themselves when they follow a
+ * redirect.
+ * <p>
+ * Spring looks at all methods of a bean, which therefore name no class of a library.
  */
 final class HttpClientReplacement implements BeanPostProcessor {
 
@@ -36,27 +36,35 @@ final class HttpClientReplacement implements BeanPostProcessor {
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof HttpComponentsClientHttpRequestFactoryBuilder builder) {
-			return builder.withHttpClientCustomizer(Apache::observe);
+			return builder.withHttpClientCustomizer(ApacheClients::observe);
 		}
-		if (bean instanceof ClientHttpRequestFactoryBuilder<?> builder
-				&& isOfSpringBoot(name, ClientHttpRequestFactoryBuilderCustomizer.class)) {
-			return (ClientHttpRequestFactoryBuilder<InstanceRequestFactory>) (settings) -> new InstanceRequestFactory(
-					builder, settings);
+		if (bean instanceof ClientHttpRequestFactoryBuilder<?> builder && isOfSpringBoot(name)) {
+			return replaced(builder, isCustomized(ClientHttpRequestFactoryBuilderCustomizer.class));
 		}
 		if (bean instanceof ReactorClientHttpConnectorBuilder builder) {
-			return builder.withHttpClientCustomizer(InstanceConnector.ReactorNetty::observed);
+			return builder.withHttpClientCustomizer(ReactorNettyClients::observed);
 		}
-		if (bean instanceof ClientHttpConnectorBuilder<?> builder
-				&& isOfSpringBoot(name, ClientHttpConnectorBuilderCustomizer.class)) {
-			return (ClientHttpConnectorBuilder<InstanceConnector>) (settings) -> new InstanceConnector(builder,
-					settings);
+		if (bean instanceof ClientHttpConnectorBuilder<?> builder && isOfSpringBoot(name)) {
+			boolean customized = isCustomized(ClientHttpConnectorBuilderCustomizer.class);
+			return (ClientHttpConnectorBuilder<ClientHttpConnector>) (settings) -> (customized && settings == null)
+					? builder.build() : new InstanceConnector(builder, settings, customized);
 		}
 		return bean;
 	}
 
-	private boolean isOfSpringBoot(String name, Class<?> customizer) {
-		return isOfSpringBoot(name) && Arrays.stream(this.beans.getBeanNamesForType(customizer, true, false))
-			.allMatch(this::isOfSpringBoot);
+	/**
+	 * Spring Boot always passes settings. Without them, the application builds a client
+	 * itself, and may expect the class that it has customized.
+	 */
+	private static ClientHttpRequestFactoryBuilder<ClientHttpRequestFactory> replaced(
+			ClientHttpRequestFactoryBuilder<?> builder, boolean customized) {
+		return (settings) -> (customized && settings == null) ? builder.build()
+				: new InstanceRequestFactory(builder, settings, customized);
+	}
+
+	private boolean isCustomized(Class<?> customizer) {
+		return !Arrays.stream(this.beans.getBeanNamesForType(customizer, true, false))
+			.allMatch((name) -> isOfSpringBoot(name) || this.beans.isTypeMatch(name, Neutral.class));
 	}
 
 	private boolean isOfSpringBoot(String name) {
@@ -66,28 +74,8 @@ final class HttpClientReplacement implements BeanPostProcessor {
 		return method != null && method.getDeclaringClass().getName().startsWith("org.springframework.boot.");
 	}
 
-	/**
-	 * Apache's blocking client has a place for others between its redirects. So its
-	 * builder stays one that Spring Boot's {@code TestRestTemplate} can set options of.
-	 */
-	static final class Apache {
-
-		private Apache() {
-		}
-
-		static void observe(HttpClientBuilder client) {
-			client.addExecInterceptorAfter(ChainElement.REDIRECT.name(), Attempt.class.getName(),
-					(request, scope, chain) -> {
-						Attempt attempt = Attempt.sending(URI.create(scope.route.getTargetHost().toURI()));
-						if (attempt == null) {
-							return chain.proceed(request, scope);
-						}
-						attempt.sentAlone();
-						ClassicHttpResponse answer = chain.proceed(request, scope);
-						attempt.answered();
-						return answer;
-					});
-		}
+	/** A customizer of Roster, which changes nothing about redirects. */
+	interface Neutral {
 
 	}
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.roster.discovery.balance.Call;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -14,6 +15,9 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Counts and observes the requests in flight, between the load balancer's callbacks.
@@ -25,6 +29,9 @@ import org.springframework.cloud.client.loadbalancer.Response;
  * request is held weakly, and one that nobody holds any more has ended.
  */
 final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+
+	private static final boolean WEB_MVC = ClassUtils
+		.isPresent("org.springframework.web.servlet.function.ServerResponse", InFlightRequests.class.getClassLoader());
 
 	private final ServiceBalancers balancers;
 
@@ -51,7 +58,8 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 		if (response.getServer() != null) {
 			ServiceInstance instance = this.balancers.unwrap(response.getServer());
 			Attempt attempt = Attempt.of(request);
-			attempt.begin(instance, this.balancers.of(instance.getServiceId()).begin(instance), this.observations);
+			Call call = this.balancers.of(instance.getServiceId()).begin(instance, ServiceBalancers.route(request));
+			attempt.begin(instance, call, this.observations);
 			end(this.attempts.put(new Key(request, this.abandoned), attempt));
 		}
 	}
@@ -63,10 +71,21 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 			return;
 		}
 		switch (completion.status()) {
-			case SUCCESS -> attempt.answered();
+			case SUCCESS -> attempt.completed(status(completion.getClientResponse()));
 			case FAILED -> attempt.ended(completion.getThrowable());
 			case DISCARD -> attempt.close();
 		}
+	}
+
+	/**
+	 * Without Roster's failover, this is all that is known of an answer.
+	 * @return 0 if the client does not tell it
+	 */
+	private static int status(@Nullable Object answer) {
+		if (answer instanceof ResponseData data && data.getHttpStatus() != null) {
+			return data.getHttpStatus().value();
+		}
+		return (WEB_MVC && answer instanceof ServerResponse ofGateway) ? ofGateway.statusCode().value() : 0;
 	}
 
 	private static void end(@Nullable Attempt attempt) {

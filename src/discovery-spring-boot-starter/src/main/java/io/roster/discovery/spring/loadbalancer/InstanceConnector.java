@@ -1,15 +1,13 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.net.URI;
-import java.util.Optional;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
-import reactor.netty.http.client.HttpClient;
-import reactor.netty.http.client.HttpClientInfos;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.http.client.HttpClientSettings;
@@ -25,6 +23,7 @@ import org.springframework.http.client.reactive.ClientHttpRequestDecorator;
 import org.springframework.http.client.reactive.ClientHttpResponse;
 import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
 import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.client.reactive.JettyClientHttpConnector;
 
 /**
  * The same as {@link InstanceRequestFactory}, for the {@code WebClient}. It finds the
@@ -38,23 +37,34 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 
 	private final ClientHttpConnector usual;
 
-	private @Nullable ClientHttpConnector withoutRedirects;
+	private final boolean customized;
 
-	InstanceConnector(ClientHttpConnectorBuilder<?> builder, @Nullable HttpClientSettings settings) {
+	private @Nullable ClientHttpConnector balanced;
+
+	InstanceConnector(ClientHttpConnectorBuilder<?> builder, @Nullable HttpClientSettings settings,
+			boolean customized) {
 		this.builder = builder;
 		this.settings = (settings != null) ? settings : HttpClientSettings.defaults();
 		this.usual = builder.build(this.settings);
-		this.withoutRedirects = (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) ? this.usual : null;
+		this.customized = customized;
 	}
 
 	/** A second client, which only applications with load-balanced calls need. */
-	private synchronized ClientHttpConnector withoutRedirects() {
-		ClientHttpConnector client = this.withoutRedirects;
+	private synchronized ClientHttpConnector balanced() {
+		ClientHttpConnector client = this.balanced;
 		if (client == null) {
-			client = this.builder.build(this.settings.withRedirects(HttpRedirects.DONT_FOLLOW));
-			this.withoutRedirects = client;
+			HttpClientSettings own = this.settings
+				.orElse(HttpClientSettings.defaults().withConnectTimeout(connectTimeout()));
+			own = this.customized ? own : own.withRedirects(HttpRedirects.DONT_FOLLOW);
+			client = own.equals(this.settings) ? this.usual : this.builder.build(own);
+			this.balanced = client;
 		}
 		return client;
+	}
+
+	private Duration connectTimeout() {
+		return (this.usual instanceof JettyClientHttpConnector) ? ConnectTimeout.within(this.settings.readTimeout())
+				: ConnectTimeout.DEFAULT;
 	}
 
 	@Override
@@ -69,13 +79,16 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 
 	private Mono<ClientHttpResponse> exchange(Attempt attempt, HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
+		if (this.customized) {
+			return balanced().connect(method, uri, request)
+				.doOnNext((answer) -> attempt.answered(answer.getStatusCode().value()));
+		}
 		attempt.sentAlone();
 		HttpHeaders headers = new HttpHeaders();
-		return withoutRedirects()
-			.connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))
+		return balanced().connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))
 			.doOnError(attempt::failed)
 			.flatMap((answer) -> {
-				attempt.answered();
+				attempt.answered(answer.getStatusCode().value());
 				return followed(answer, method, uri, headers, request, Redirect.MOST);
 			});
 	}
@@ -112,7 +125,7 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 			}));
 		return answer.getBody()
 			.doOnNext(DataBufferUtils.releaseConsumer())
-			.then(Mono.defer(() -> withoutRedirects().connect(redirect.method(), redirect.uri(), next)))
+			.then(Mono.defer(() -> balanced().connect(redirect.method(), redirect.uri(), next)))
 			.flatMap((second) -> followed(second, redirect.method(), redirect.uri(), headers, next, most - 1));
 	}
 
@@ -121,7 +134,7 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 		if (this.usual instanceof AutoCloseable client) {
 			client.close();
 		}
-		if (this.withoutRedirects != this.usual && this.withoutRedirects instanceof AutoCloseable client) {
+		if (this.balanced != this.usual && this.balanced instanceof AutoCloseable client) {
 			client.close();
 		}
 	}
@@ -157,36 +170,6 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 		private ClientHttpRequest adapted() {
 			this.headers.accept(getHeaders());
 			return getDelegate();
-		}
-
-	}
-
-	/**
-	 * Reactor Netty says itself when it follows a redirect. Spring looks at all methods
-	 * of the connector, which therefore names no class that may be missing.
-	 */
-	static final class ReactorNetty {
-
-		private ReactorNetty() {
-		}
-
-		static HttpClient observed(HttpClient client) {
-			return client
-				.doOnRequestError((request, failure) -> attempt(request, request.uri()).ifPresent((attempt) -> {
-					attempt.sentAlone();
-					attempt.failed(failure);
-				}))
-				.doOnRedirect(
-						(answer, connection) -> attempt(answer, answer.resourceUrl()).ifPresent(Attempt::answered));
-		}
-
-		/**
-		 * The filters behind the load balancer call other servers in the same context.
-		 */
-		private static Optional<Attempt> attempt(HttpClientInfos exchange, @Nullable String uri) {
-			return exchange.currentContextView()
-				.<Attempt>getOrEmpty(Attempt.class)
-				.filter((attempt) -> uri != null && attempt.isTo(URI.create(uri)));
 		}
 
 	}

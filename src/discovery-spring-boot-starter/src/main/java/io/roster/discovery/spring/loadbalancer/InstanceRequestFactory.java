@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
+import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,9 @@ import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
 /**
  * The HTTP client that Spring Boot has configured. It sends a load-balanced request as an
- * exchange with the instance alone, and follows a {@link Redirect} after it. All other
- * requests go their usual way.
+ * exchange with the instance alone, with the {@link ConnectTimeout}, and follows a
+ * {@link Redirect} after it. All other requests go their usual way. A client that the
+ * application has customized follows its redirects itself.
  */
 final class InstanceRequestFactory implements ClientHttpRequestFactory, DisposableBean {
 
@@ -35,29 +37,44 @@ final class InstanceRequestFactory implements ClientHttpRequestFactory, Disposab
 
 	private final ClientHttpRequestFactory usual;
 
-	private @Nullable ClientHttpRequestFactory withoutRedirects;
+	private final boolean customized;
 
-	InstanceRequestFactory(ClientHttpRequestFactoryBuilder<?> builder, @Nullable HttpClientSettings settings) {
+	private @Nullable ClientHttpRequestFactory balanced;
+
+	InstanceRequestFactory(ClientHttpRequestFactoryBuilder<?> builder, @Nullable HttpClientSettings settings,
+			boolean customized) {
 		this.builder = builder;
 		this.settings = (settings != null) ? settings : HttpClientSettings.defaults();
 		this.usual = builder.build(this.settings);
-		this.withoutRedirects = (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) ? this.usual : null;
+		this.customized = customized;
 	}
 
 	/** A second client, which only applications with load-balanced calls need. */
-	private synchronized ClientHttpRequestFactory withoutRedirects() {
-		ClientHttpRequestFactory client = this.withoutRedirects;
+	private synchronized ClientHttpRequestFactory balanced() {
+		ClientHttpRequestFactory client = this.balanced;
 		if (client == null) {
-			client = this.builder.build(this.settings.withRedirects(HttpRedirects.DONT_FOLLOW));
-			this.withoutRedirects = client;
+			HttpClientSettings own = this.settings
+				.orElse(HttpClientSettings.defaults().withConnectTimeout(connectTimeout()));
+			own = this.customized ? own : own.withRedirects(HttpRedirects.DONT_FOLLOW);
+			client = own.equals(this.settings) ? this.usual : this.builder.build(own);
+			this.balanced = client;
 		}
 		return client;
+	}
+
+	private Duration connectTimeout() {
+		return (this.usual instanceof JdkClientHttpRequestFactory
+				|| this.usual instanceof JettyClientHttpRequestFactory)
+						? ConnectTimeout.within(this.settings.readTimeout()) : ConnectTimeout.DEFAULT;
 	}
 
 	@Override
 	public ClientHttpRequest createRequest(URI uri, HttpMethod method) throws IOException {
 		Attempt attempt = Attempt.sending(uri);
-		return (attempt != null) ? new InstanceRequest(attempt, uri, method) : this.usual.createRequest(uri, method);
+		if (attempt == null) {
+			return this.usual.createRequest(uri, method);
+		}
+		return this.customized ? balanced().createRequest(uri, method) : new InstanceRequest(attempt, uri, method);
 	}
 
 	/**
@@ -77,7 +94,7 @@ final class InstanceRequestFactory implements ClientHttpRequestFactory, Disposab
 		if (this.usual instanceof DisposableBean client) {
 			client.destroy();
 		}
-		if (this.withoutRedirects != this.usual && this.withoutRedirects instanceof DisposableBean client) {
+		if (this.balanced != this.usual && this.balanced instanceof DisposableBean client) {
 			client.destroy();
 		}
 	}
@@ -124,8 +141,8 @@ final class InstanceRequestFactory implements ClientHttpRequestFactory, Disposab
 		@Override
 		protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
 			this.attempt.sentAlone();
-			ClientHttpResponse answer = this.attempt
-				.exchange(() -> FirstInterceptor.awaited(send(this.method, this.uri, headers, this.body)));
+			ClientHttpResponse answer = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
+					FirstInterceptor::status);
 			return follow(answer, this.method, this.uri, HttpHeaders.copyOf(headers), this.body);
 		}
 
@@ -153,7 +170,7 @@ final class InstanceRequestFactory implements ClientHttpRequestFactory, Disposab
 
 		private ClientHttpResponse send(HttpMethod method, URI uri, HttpHeaders headers, @Nullable Body body)
 				throws IOException {
-			ClientHttpRequest request = withoutRedirects().createRequest(uri, method);
+			ClientHttpRequest request = balanced().createRequest(uri, method);
 			request.getHeaders().putAll(headers);
 			request.getAttributes().putAll(getAttributes());
 			if (body != null && request instanceof StreamingHttpOutputMessage streaming) {

@@ -57,8 +57,11 @@ final class ObservedServletRequest extends HttpServletRequestWrapper {
 
 		private int observed(Reading reading) throws IOException {
 			ObservedServletRequest.this.read = true;
+			ObservedServletRequest.this.attempt.awaitsBody(true);
 			try {
-				return reading.read();
+				int result = reading.read();
+				ObservedServletRequest.this.attempt.awaitsBody(result >= 0 && !isFinished());
+				return result;
 			}
 			catch (IOException ex) {
 				ObservedServletRequest.this.attempt.endedElsewhere(ex);

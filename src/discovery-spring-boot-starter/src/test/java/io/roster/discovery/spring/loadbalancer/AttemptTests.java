@@ -1,6 +1,11 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Candidate;
@@ -28,6 +33,48 @@ class AttemptTests {
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1/"))).isTrue();
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1:8080/"))).isFalse();
 		}
+	}
+
+	@Test
+	void aReadTimeoutCountsAgainstTheInstance() {
+		assertThat(isEjectedFor((attempt) -> attempt.failed(new SocketTimeoutException("Read timed out")))).isTrue();
+	}
+
+	@Test
+	void aTimeoutWhileAGatewayWaitsForItsClientDoesNot() {
+		assertThat(isEjectedFor((attempt) -> {
+			attempt.awaitsBody(true);
+			attempt.failed(new SocketTimeoutException("Read timed out"));
+		})).isFalse();
+	}
+
+	@Test
+	void anAnswerThatNoExchangeHasReportedDoesNot() {
+		assertThat(isEjectedFor((attempt) -> attempt.completed(500))).isFalse();
+	}
+
+	/** All attempts at one of three instances end in the same way. */
+	private static boolean isEjectedFor(Consumer<Attempt> end) {
+		List<ServiceInstance> instances = Stream.of("1", "2", "3")
+			.<ServiceInstance>map((id) -> new DefaultServiceInstance(id, "bikes", "127.0.0.1", 1, false))
+			.toList();
+		List<ServiceInstance> ejected = new ArrayList<>();
+		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(
+				(instance) -> Candidate.of(String.valueOf(instance.getInstanceId())), null,
+				(instance, ejection) -> ejected.add(instance));
+		balancer.choose(instances);
+		for (int i = 0; i < 60; i++) {
+			ServiceInstance instance = instances.get(i % 3);
+			Attempt attempt = new Attempt(null);
+			attempt.begin(instance, balancer.begin(instance), ObservationRegistry.NOOP);
+			if (i % 3 == 0) {
+				end.accept(attempt);
+			}
+			else {
+				attempt.answered(200);
+			}
+		}
+		return ejected.contains(instances.get(0));
 	}
 
 }

@@ -57,7 +57,7 @@ class InstanceRequestFactoryTests {
 	@Test
 	void aCookieOfTheInstanceIsSentToWhereItLeads() throws Exception {
 		InstanceRequestFactory client = new InstanceRequestFactory(ClientHttpRequestFactoryBuilder.httpComponents(),
-				null);
+				null, false);
 		try (ClientHttpResponse answer = get(client, "/login")) {
 			assertThat(answer.getStatusCode().value()).isEqualTo(200);
 		}

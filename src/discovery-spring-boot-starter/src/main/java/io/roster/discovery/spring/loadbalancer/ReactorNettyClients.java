@@ -1,0 +1,101 @@
+package io.roster.discovery.spring.loadbalancer;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.Optional;
+
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.websocketx.WebSocketClientHandshakeException;
+import org.jspecify.annotations.Nullable;
+import reactor.netty.ReactorNetty;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.client.HttpClientInfos;
+import reactor.netty.http.client.HttpClientResponse;
+import reactor.util.context.ContextView;
+
+/**
+ * Lets a client of Reactor Netty report to the {@link Attempt} in the subscriber's
+ * context, and gives the connections of attempts the {@link ConnectTimeout}.
+ */
+final class ReactorNettyClients {
+
+	/**
+	 * Netty's default of 30 s, and one millisecond. A channel that still has this value
+	 * has no timeout of the application or of a gateway's route.
+	 */
+	private static final int NO_OWN_TIMEOUT_MILLIS = 30_001;
+
+	private ReactorNettyClients() {
+	}
+
+	static HttpClient observed(HttpClient client) {
+		return withConnectTimeout(client)
+			.doOnRequestError((request, failure) -> attempt(request, request.uri()).ifPresent((attempt) -> {
+				attempt.sentAlone();
+				report(failure, attempt);
+			}))
+			.doOnRedirect((answer, connection) -> answered(answer))
+			.doOnResponse((answer, connection) -> answered(answer));
+	}
+
+	private static HttpClient withConnectTimeout(HttpClient client) {
+		if (client.configuration().options().containsKey(ChannelOption.CONNECT_TIMEOUT_MILLIS)) {
+			return client;
+		}
+		return client.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NO_OWN_TIMEOUT_MILLIS)
+			.doOnChannelInit((observer, channel, address) -> channel.pipeline().addLast(new BeforeConnect()));
+	}
+
+	/** The handshake of a WebSocket also fails if its answer has another status. */
+	static void report(Throwable failure, Attempt attempt) {
+		if (!(failure instanceof WebSocketClientHandshakeException handshake)) {
+			attempt.failed(failure);
+		}
+		else if (handshake.response() != null) {
+			attempt.answered(handshake.response().status().code());
+		}
+		else {
+			// the connection has ended without an answer
+			attempt.failed(new IOException(handshake.getMessage()));
+		}
+	}
+
+	private static void answered(HttpClientResponse answer) {
+		attempt(answer, answer.resourceUrl()).ifPresent((attempt) -> attempt.answered(answer.status().code()));
+	}
+
+	/** The filters behind the load balancer call other servers in the same context. */
+	private static Optional<Attempt> attempt(HttpClientInfos exchange, @Nullable String uri) {
+		return exchange.currentContextView()
+			.<Attempt>getOrEmpty(Attempt.class)
+			.filter((attempt) -> uri != null && attempt.isTo(URI.create(uri)));
+	}
+
+	/** A new channel gets the subscriber's context only after its initialization. */
+	private static final class BeforeConnect extends ChannelOutboundHandlerAdapter {
+
+		@Override
+		public void connect(ChannelHandlerContext handler, SocketAddress remote, SocketAddress local,
+				ChannelPromise promise) throws Exception {
+			ChannelConfig config = handler.channel().config();
+			if (config.getConnectTimeoutMillis() == NO_OWN_TIMEOUT_MILLIS
+					&& isInstance(remote, ReactorNetty.getChannelContext(handler.channel()))) {
+				config.setConnectTimeoutMillis((int) ConnectTimeout.DEFAULT.toMillis());
+			}
+			super.connect(handler, remote, local, promise);
+		}
+
+		private static boolean isInstance(SocketAddress remote, @Nullable ContextView context) {
+			Attempt attempt = (context != null) ? context.getOrDefault(Attempt.class, null) : null;
+			return attempt != null && remote instanceof InetSocketAddress address && attempt.isTo(address);
+		}
+
+	}
+
+}

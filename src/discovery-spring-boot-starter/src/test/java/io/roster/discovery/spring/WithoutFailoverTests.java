@@ -1,0 +1,45 @@
+package io.roster.discovery.spring;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.ensemble.LocalEnsemble;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Spring Cloud's own clients, which only call the load balancer back.
+ */
+class WithoutFailoverTests {
+
+	private static LocalEnsemble ensemble;
+
+	private static Callers callers;
+
+	@BeforeAll
+	static void start() {
+		ensemble = LocalEnsemble.start(1);
+		callers = Callers.with(HttpLibrary.REACTOR_NETTY, ensemble, 1,
+				List.of("roster.discovery.failover.enabled=false", "roster.discovery.suspect-grace=0"));
+	}
+
+	@AfterAll
+	static void stop() {
+		callers.close();
+		ensemble.close();
+	}
+
+	@ParameterizedTest
+	@MethodSource("clients")
+	void serverErrorsCountAgainstAnInstance(ClientKind client) {
+		Sickness.ANSWERS_500.check(callers, client, "peers-0");
+		Sickness.ANSWERS_404.check(callers, client, "peers-0");
+	}
+
+	static Stream<ClientKind> clients() {
+		return Stream.of(ClientKind.values()).filter((client) -> !client.isOfTutorials());
+	}
+
+}
