@@ -15,12 +15,17 @@ public final class Call implements AutoCloseable {
 		this.end = end;
 	}
 
-	/**
-	 * The instance has answered, and the answer is no server error. A wrong request is
-	 * the fault of the caller.
-	 */
+	/** The instance has answered, and the answer is no error. */
 	public void answered() {
 		this.end.accept(Outcome.ANSWERED);
+	}
+
+	/**
+	 * The instance has answered that the request is wrong. This is no failure. But such
+	 * answers are fast, so they must not attract more requests.
+	 */
+	public void rejected() {
+		this.end.accept(Outcome.REJECTED);
 	}
 
 	/**
@@ -31,18 +36,28 @@ public final class Call implements AutoCloseable {
 		this.end.accept(Outcome.FAILED);
 	}
 
-	/**
-	 * The instance could not be connected to, or closed the connection before a byte of
-	 * an answer: it is ejected at once.
-	 */
+	/** The instance could not be connected to. It is ejected at once. */
 	public void refused() {
 		this.end.accept(Outcome.REFUSED);
 	}
 
 	/**
-	 * The request has ended in a way that says nothing about the instance. For example,
-	 * the caller has cancelled it.
+	 * The instance closed the connection before a byte of an answer. It is ejected at
+	 * once, unless this route ends so at every instance.
 	 */
+	public void dropped() {
+		this.end.accept(Outcome.DROPPED);
+	}
+
+	/**
+	 * The caller waits no longer. After half a second this counts as a timeout, which
+	 * reactive callers implement so.
+	 */
+	public void cancelled() {
+		this.end.accept(Outcome.CANCELLED);
+	}
+
+	/** The request has ended in a way that says nothing about the instance. */
 	@Override
 	public void close() {
 		this.end.accept(Outcome.UNKNOWN);
@@ -50,7 +65,7 @@ public final class Call implements AutoCloseable {
 
 	enum Outcome {
 
-		ANSWERED, FAILED, REFUSED, UNKNOWN
+		ANSWERED, REJECTED, FAILED, REFUSED, DROPPED, CANCELLED, UNKNOWN
 
 	}
 

@@ -11,14 +11,16 @@ import io.roster.discovery.balance.InstanceGroups.Entry;
  * Decides which instances of one service are ejected. Guarded by the lock of the
  * {@link LeastRequests} that it belongs to.
  * <p>
- * What strikes many instances often has one cause, and ends for all of them. So an
- * instance is ejected for failures only while at most half of the service is ejected.
- * While most instances refuse connections, their pauses are short, and end when the first
- * of them answers.
+ * What strikes many instances often has one cause, and ends for all of them. So failures
+ * eject at most half of the instances that accept connections. While most instances
+ * refuse connections, their pauses are short, and end when the first of them answers.
  *
  * @param <T> what stands for an instance
  */
 final class Ejector<T> {
+
+	/** One request may meet so many broken instances, and must get past each. */
+	private static final int ATTEMPTS = 5;
 
 	private final EjectionListener<? super T> listener;
 
@@ -28,7 +30,7 @@ final class Ejector<T> {
 
 	private List<Entry<T>> listed = List.of();
 
-	private int ejected;
+	private int failing;
 
 	private int refusing;
 
@@ -51,7 +53,7 @@ final class Ejector<T> {
 	}
 
 	void failed(T instance, InstanceLoad load, int route, long now) {
-		if (this.routes.failed(route, load) && !load.refuses()) {
+		if (this.routes.failed(route, load) > 0 && !load.refuses()) {
 			return;
 		}
 		load.failures().add(true);
@@ -66,8 +68,9 @@ final class Ejector<T> {
 				readmit(instance, load, "the other instances fail requests, too", now);
 			}
 		}
-		else if (!isMost(this.ejected + 1)) {
-			if (load.failures().isOutlier()) {
+		else if (!areTooMany(this.failing + 1)) {
+			// The route may be to blame, until another instance has tried it.
+			if (load.failures().isOutlier() && this.routes.onlyTriedAt(route) != load) {
 				ejectForFailures(instance, load, now);
 			}
 			else {
@@ -77,6 +80,12 @@ final class Ejector<T> {
 		else if (load.failures().hasJustBegunToFail()) {
 			// An ejected instance may be the better one by now.
 			this.listed.forEach((entry) -> entry.load().pause().limit(Cause.FAILURES, now));
+		}
+	}
+
+	void dropped(T instance, InstanceLoad load, int route, long begunAt, long now) {
+		if (this.routes.failed(route, load) <= ATTEMPTS) {
+			refused(instance, load, begunAt, now);
 		}
 	}
 
@@ -114,19 +123,23 @@ final class Ejector<T> {
 	private void keepMostInService(long now) {
 		count();
 		for (Entry<T> entry : this.listed) {
-			if (isMost(this.ejected) && entry.load().isEjected() && !entry.load().refuses()) {
+			if (areTooMany(this.failing) && entry.load().isEjected() && !entry.load().refuses()) {
 				readmit(entry.instance(), entry.load(), "too few other instances are left", now);
 			}
 		}
 	}
 
 	private void count() {
-		this.ejected = 0;
+		this.failing = 0;
 		this.refusing = 0;
 		for (Entry<T> entry : this.listed) {
-			this.ejected += entry.load().isEjected() ? 1 : 0;
+			this.failing += (entry.load().isEjected() && !entry.load().refuses()) ? 1 : 0;
 			this.refusing += entry.load().refuses() ? 1 : 0;
 		}
+	}
+
+	private boolean areTooMany(int ejectedForFailures) {
+		return 2 * ejectedForFailures > this.listed.size() - this.refusing;
 	}
 
 	private boolean isMost(int instances) {

@@ -16,11 +16,16 @@ final class InstanceLoad {
 
 	private static final Duration LONGEST_WARM_UP = Duration.ofDays(1);
 
+	/** After so many in a row, the instance gets no more than its share. */
+	private static final int MANY_REJECTIONS = 3;
+
 	private final Turns.Turn turn;
 
 	private final RecentFailures failures;
 
 	private final Pause pause;
+
+	private final RequestsInProgress requests;
 
 	private final long registeredAt;
 
@@ -30,7 +35,7 @@ final class InstanceLoad {
 
 	private boolean suspect;
 
-	private int inFlight;
+	private int rejectionsInARow;
 
 	private long chosenAt;
 
@@ -43,6 +48,7 @@ final class InstanceLoad {
 		this.turn = turn;
 		this.failures = failures;
 		this.pause = new Pause(now);
+		this.requests = new RequestsInProgress(now);
 		this.registeredAt = now - nanos(age);
 		this.chosenAt = now;
 	}
@@ -73,7 +79,7 @@ final class InstanceLoad {
 	}
 
 	void begun(long now) {
-		this.inFlight++;
+		this.requests.begun(now);
 		this.pause.requestBegun(now);
 	}
 
@@ -82,12 +88,16 @@ final class InstanceLoad {
 	 * @return whether its outcome says something new about the instance
 	 */
 	boolean ended(long begunAt, long now) {
-		this.inFlight--;
+		this.requests.ended(begunAt);
 		if (this.pause.beganAfter(begunAt)) {
 			return false;
 		}
 		this.pause.requestEnded(now);
 		return true;
+	}
+
+	void answered(boolean rejection) {
+		this.rejectionsInARow = rejection ? Math.min(this.rejectionsInARow + 1, MANY_REJECTIONS) : 0;
 	}
 
 	/**
@@ -141,7 +151,7 @@ final class InstanceLoad {
 		if (isEjected() && (!probes || isPaused(now))) {
 			return Standing.PAUSED;
 		}
-		if (!this.failures.isDoubted() || refuses()) {
+		if (!(this.failures.isDoubted() || this.rejectionsInARow == MANY_REJECTIONS) || refuses()) {
 			return Standing.READY;
 		}
 		if (this.turn.rests() && this.restEndsAt - now > 0) {
@@ -174,12 +184,14 @@ final class InstanceLoad {
 	 * share.
 	 */
 	private int compareRequests(InstanceLoad other, long now) {
+		int own = this.requests.recent(now);
+		int others = other.requests.recent(now);
 		if (this.weight == other.weight && (this.warmUp | other.warmUp) == 0) {
-			return Integer.compare(this.inFlight, other.inFlight);
+			return Integer.compare(own, others);
 		}
 		double ratio = weightAt(now) / other.weightAt(now);
-		return (ratio >= 1) ? Integer.compare((int) (this.inFlight / ratio), other.inFlight)
-				: Integer.compare(this.inFlight, (int) (other.inFlight * ratio));
+		return (ratio >= 1) ? Integer.compare((int) (own / ratio), others)
+				: Integer.compare(own, (int) (others * ratio));
 	}
 
 	/**
@@ -204,7 +216,7 @@ final class InstanceLoad {
 	}
 
 	boolean isIdleSince(long time) {
-		return this.inFlight == 0 && this.chosenAt - time < 0;
+		return inFlight() == 0 && this.chosenAt - time < 0;
 	}
 
 	int weight() {
@@ -217,7 +229,7 @@ final class InstanceLoad {
 	}
 
 	int inFlight() {
-		return this.inFlight;
+		return this.requests.all();
 	}
 
 	RecentFailures failures() {

@@ -34,6 +34,8 @@ public final class LeastRequests<T> {
 
 	private static final long FORGET_AFTER = Duration.ofMinutes(1).toNanos();
 
+	private static final long SHORTEST_TIMEOUT = Duration.ofMillis(500).toNanos();
+
 	/** The attempts that a request usually has left after its first one. */
 	private static final int BETWEEN_PROBES = 4;
 
@@ -230,20 +232,34 @@ public final class LeastRequests<T> {
 	private synchronized List<Runnable> end(T instance, InstanceLoad load, int route, long begunAt,
 			Call.Outcome outcome) {
 		long now = this.ticker.getAsLong();
-		if (outcome == Call.Outcome.REFUSED) {
+		if (outcome == Call.Outcome.REFUSED || outcome == Call.Outcome.DROPPED) {
 			this.untilProbe = BETWEEN_PROBES;
 		}
-		if (!load.ended(begunAt, now) || outcome == Call.Outcome.UNKNOWN) {
+		if (!load.ended(begunAt, now)) {
 			return List.of();
 		}
-		if (outcome == Call.Outcome.REFUSED) {
-			this.ejector.refused(instance, load, begunAt, now);
-		}
-		else if (outcome == Call.Outcome.FAILED && this.ejectsForFailures) {
-			this.ejector.failed(instance, load, route, now);
-		}
-		else {
-			this.ejector.answered(instance, load, route, now);
+		switch (outcome) {
+			case ANSWERED, REJECTED -> {
+				load.answered(outcome == Call.Outcome.REJECTED);
+				this.ejector.answered(instance, load, route, now);
+			}
+			case FAILED -> {
+				if (this.ejectsForFailures) {
+					this.ejector.failed(instance, load, route, now);
+				}
+				else {
+					this.ejector.answered(instance, load, route, now);
+				}
+			}
+			case CANCELLED -> {
+				if (this.ejectsForFailures && now - begunAt >= SHORTEST_TIMEOUT && !load.refuses()) {
+					this.ejector.failed(instance, load, route, now);
+				}
+			}
+			case REFUSED -> this.ejector.refused(instance, load, begunAt, now);
+			case DROPPED -> this.ejector.dropped(instance, load, route, begunAt, now);
+			case UNKNOWN -> {
+			}
 		}
 		return this.ejector.takeNews();
 	}

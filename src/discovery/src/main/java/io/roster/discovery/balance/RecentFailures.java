@@ -14,6 +14,14 @@ final class RecentFailures {
 	/** Chance reaches this evidence after about one of ten million failures. */
 	private static final double PROOF = 18;
 
+	/**
+	 * Less is enough while the others fail nothing, because chance has few tries then.
+	 */
+	private static final double PROOF_WHEN_QUIET = 11;
+
+	/** For so many requests after a failure of another instance, it is not quiet. */
+	private static final int QUIET_AFTER = 500;
+
 	/** Less is enough against an instance that has just come back. */
 	private static final double PROOF_OF_RELAPSE = 8;
 
@@ -41,6 +49,9 @@ final class RecentFailures {
 
 	private long seenFailures;
 
+	/** The number of the service's request from which on it is quiet. */
+	private long quietFrom;
+
 	private int successesInARow;
 
 	private int probation;
@@ -60,6 +71,7 @@ final class RecentFailures {
 		this.service.failuresInARow = failed ? this.service.failuresInARow + 1 : 0;
 		this.seenRequests = this.service.requests;
 		this.seenFailures = this.service.failures;
+		this.quietFrom = (otherFailures > 0) ? this.seenRequests + QUIET_AFTER : this.quietFrom;
 		this.sudden.add(failed, otherRequests, otherFailures);
 		this.steady.add(failed, otherRequests, otherFailures);
 		this.successesInARow = failed ? 0 : Math.min(this.successesInARow + 1, this.steady.patience);
@@ -78,7 +90,8 @@ final class RecentFailures {
 
 	/** Whether the instance fails clearly more than the others. */
 	boolean isOutlier() {
-		return this.sudden.proves((this.probation > 0) ? PROOF_OF_RELAPSE : PROOF) || this.steady.proves(PROOF);
+		double needed = (this.seenRequests >= this.quietFrom) ? PROOF_WHEN_QUIET : PROOF;
+		return this.sudden.proves((this.probation > 0) ? PROOF_OF_RELAPSE : needed) || this.steady.proves(PROOF);
 	}
 
 	/**

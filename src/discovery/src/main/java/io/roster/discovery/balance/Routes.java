@@ -29,15 +29,16 @@ final class Routes {
 
 	/**
 	 * Counts a failure.
-	 * @return whether the route has never worked and has failed at several instances,
-	 * while another route works
+	 * @return how often the route has failed, if it fails everywhere: it has never worked
+	 * and has failed at several instances, while another route works. Otherwise 0
 	 */
-	boolean failed(int route, InstanceLoad instance) {
+	long failed(int route, InstanceLoad instance) {
 		Route entry = entry(route);
 		entry.failsEverywhere |= entry.failedAt != null && entry.failedAt != instance;
 		entry.failedAgain = entry.failedAt == instance;
 		entry.failedAt = instance;
-		return route != 0 && this.anyWorks && !entry.works && entry.failsEverywhere;
+		entry.failures++;
+		return (route != 0 && this.anyWorks && !entry.works && entry.failsEverywhere) ? entry.failures : 0;
 	}
 
 	/**
@@ -70,6 +71,8 @@ final class Routes {
 		private boolean works;
 
 		private @Nullable InstanceLoad failedAt;
+
+		private long failures;
 
 		private boolean failedAgain;
 

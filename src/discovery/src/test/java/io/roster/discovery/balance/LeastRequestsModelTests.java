@@ -39,7 +39,7 @@ class LeastRequestsModelTests {
 		LeastRequests<String> balancer = new LeastRequests<>(this::candidate, null, (instance, ejection) -> {
 		}, this.nanos::get, random::nextLong);
 		for (int step = 0; step < STEPS; step++) {
-			this.nanos.addAndGet(random.nextLong(Duration.ofMillis(10).toNanos()));
+			this.nanos.addAndGet(random.nextLong(Duration.ofMillis(2).toNanos()));
 			switch (random.nextInt(20)) {
 				case 0 -> join(random);
 				case 1 -> leave(random);

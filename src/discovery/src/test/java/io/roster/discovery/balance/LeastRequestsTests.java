@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,6 +50,64 @@ class LeastRequestsTests {
 		first.answered();
 		second.answered();
 		assertThat(counts(50, instances).get("busy")).as("it is not flooded").isBetween(25, 28);
+	}
+
+	@Test
+	void aRequestThatHangsKeepsOthersAwayForHalfAMinuteAtMost() {
+		List<String> instances = List.of("a", "b");
+		counts(2, instances);
+		Call hung = this.balancer.begin("a");
+		pass(Duration.ofSeconds(14));
+		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
+		pass(Duration.ofSeconds(16));
+		assertThat(counts(100, instances).get("a")).isBetween(50, 53);
+		hung.close();
+		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
+	}
+
+	@Test
+	void anInstanceThatRejectsAllAtOnceGetsItsShareAndNoMore() {
+		List<String> instances = List.of("rejects", "works");
+		int rejected = 0;
+		for (int i = 0; i < 200; i++) {
+			String chosen = this.balancer.choose(instances).orElseThrow();
+			Call call = this.balancer.begin(chosen);
+			if (chosen.equals("rejects")) {
+				call.rejected();
+				rejected++;
+			}
+		}
+		assertThat(rejected).isBetween(100, 105);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "499, false", "500, true" })
+	void callsThatAreCancelledLateCountAsTimeouts(int millis, boolean ejected) {
+		List<String> instances = List.of("slow", "a", "b");
+		for (int i = 0; i < 100; i++) {
+			String chosen = this.balancer.choose(instances).orElseThrow();
+			Call call = this.balancer.begin(chosen);
+			if (chosen.equals("slow")) {
+				pass(Duration.ofMillis(millis));
+				call.cancelled();
+			}
+			call.answered();
+		}
+		assertThat(this.balancer.ejection("slow").isPresent()).isEqualTo(ejected);
+	}
+
+	@Test
+	void aRouteThatDropsEveryConnectionSoonEjectsNobody() {
+		List<String> instances = List.of("a", "b", "c");
+		for (int i = 0; i < 20; i++) {
+			pass(Duration.ofSeconds(2));
+			for (int good = 0; good < 10; good++) {
+				this.balancer.begin(this.balancer.choose(instances, instances, 1).orElseThrow(), 1).answered();
+			}
+			this.balancer.begin(this.balancer.choose(instances, instances, 2).orElseThrow(), 2).dropped();
+			assertThat(instances.stream().flatMap((each) -> this.balancer.ejection(each).stream()))
+				.hasSize((i < 5) ? 1 : 0);
+		}
 	}
 
 	@Test

@@ -69,6 +69,23 @@ class SickInstanceTests {
 	}
 
 	@Test
+	void aSickInstanceIsEjectedWithinSecondsAlsoAtFewRequests() {
+		play(1, 0.2, (service) -> {
+			last(service).fails(1);
+			assertThat(service.run(15, 4).ejected()).isOne();
+		});
+	}
+
+	@Test
+	void aSickInstanceIsEjectedBesideDeadOnes() {
+		play(1, 0.2, (service) -> {
+			last(service).fails(1);
+			service.servers.subList(0, 2).forEach((server) -> server.dead = true);
+			assertThat(service.run(TWO_MINUTES, 50).failedPart()).isLessThan(0.01);
+		});
+	}
+
+	@Test
 	void aSickInstanceIsUsedWhenMostOthersHaveDied() {
 		play(1, 0.2, (service) -> {
 			last(service).fails(0.5);

@@ -44,6 +44,8 @@ public final class Attempt implements AutoCloseable {
 
 	private static final int LONGEST_CONNECT_MILLIS = 1_000;
 
+	private static final int FIRST_CLIENT_ERROR = 400;
+
 	private static final int FIRST_SERVER_ERROR = 500;
 
 	private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
@@ -285,7 +287,8 @@ public final class Attempt implements AutoCloseable {
 	/** The head of the instance's own answer is there. */
 	void answered(int status) {
 		exchanged(ConnectionFailure.OTHER);
-		end("answered", null, (status >= FIRST_SERVER_ERROR) ? Call::failed : Call::answered);
+		end("answered", null, (status >= FIRST_SERVER_ERROR) ? Call::failed
+				: (status >= FIRST_CLIENT_ERROR) ? Call::rejected : Call::answered);
 	}
 
 	/**
@@ -312,11 +315,12 @@ public final class Attempt implements AutoCloseable {
 	private void failed(ConnectionFailure how, @Nullable Throwable cause) {
 		exchanged(how);
 		if (how != ConnectionFailure.OTHER) {
-			end("refused", cause, Call::refused);
+			end("refused", cause, (how == ConnectionFailure.NO_ANSWER) ? Call::dropped : Call::refused);
 		}
 		else {
-			end("failed", cause,
-					(ConnectionFailure.isReadTimeout(cause) && !this.awaitsBody) ? Call::failed : Call::close);
+			boolean ofInstance = ConnectionFailure.isReadTimeout(cause)
+					|| (this.reported && ConnectionFailure.isNoHttp(cause));
+			end("failed", cause, (ofInstance && !this.awaitsBody) ? Call::failed : Call::close);
 		}
 	}
 
@@ -361,7 +365,7 @@ public final class Attempt implements AutoCloseable {
 	/** The request was cancelled, or nobody knows how it ended. */
 	@Override
 	public void close() {
-		end("unknown", null, Call::close);
+		end("unknown", null, this.awaitsBody ? Call::close : Call::cancelled);
 	}
 
 	private void end(String outcome, @Nullable Throwable cause, Consumer<Call> end) {

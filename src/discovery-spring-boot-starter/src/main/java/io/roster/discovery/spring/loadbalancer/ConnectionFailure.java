@@ -117,6 +117,15 @@ public enum ConnectionFailure {
 	}
 
 	/**
+	 * Whether the answer is no HTTP. Netty's decoder says so by an
+	 * {@link IllegalArgumentException}.
+	 */
+	static boolean isNoHttp(@Nullable Throwable failure) {
+		return isCausedBy(failure,
+				(cause) -> cause instanceof ProtocolException || cause instanceof IllegalArgumentException);
+	}
+
+	/**
 	 * An {@code IOException} that a client has made of something else says nothing about
 	 * the connection: of a full pool, for example. A wrong certificate does.
 	 */
