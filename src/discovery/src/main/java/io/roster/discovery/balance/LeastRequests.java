@@ -145,8 +145,14 @@ public final class LeastRequests<T> {
 			chosen = choice.take();
 			news = this.ejector.takeNews();
 		}
-		news.forEach(Runnable::run);
+		tell(news);
 		return Optional.ofNullable(chosen);
+	}
+
+	private static void tell(List<Runnable> news) {
+		if (!news.isEmpty()) {
+			news.forEach(Runnable::run);
+		}
 	}
 
 	private InstanceGroups<T> group(List<T> instances, long now) {
@@ -220,7 +226,7 @@ public final class LeastRequests<T> {
 		AtomicBoolean ended = new AtomicBoolean();
 		return new Call((outcome) -> {
 			if (ended.compareAndSet(false, true)) {
-				end(instance, load, route, begunAt, outcome).forEach(Runnable::run);
+				tell(end(instance, load, route, begunAt, outcome));
 			}
 		});
 	}
