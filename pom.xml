@@ -30,29 +30,19 @@
     <connection>scm:git:https://github.com/example/roster.git</connection>
   </scm>
 
+  <!-- The libraries for users. The profile "applications" has all other modules. Maven builds what is ready in this order.
+       The longest chain, from src/ensemble to src/acceptance, must not wait. -->
   <modules>
-    <!-- Maven builds what is ready in this order. The longest chain, from src/ensemble to src/acceptance, must not wait. -->
     <module>src/bom</module>
-    <module>src/applications</module>
     <module>src/ensemble</module>
     <module>src/coordination</module>
     <module>src/discovery</module>
-    <module>src/quickstart</module>
     <module>src/discovery-spring-boot-starter</module>
     <module>src/locks</module>
+    <module>src/lock-engine</module>
     <module>src/lock-client</module>
-    <module>src/command</module>
     <module>src/fencing-guard</module>
-    <module>src/http</module>
-    <module>registry-server</module>
-    <module>lock-service</module>
     <module>src/testing</module>
-    <module>src/server</module>
-    <module>demo-bikesvc</module>
-    <module>demo-consumer</module>
-    <module>src/test-clients</module>
-    <module>src/samples</module>
-    <module>src/acceptance</module>
   </modules>
 
   <properties>
@@ -69,6 +59,12 @@
     <test.classes>same_thread</test.classes>
     <!-- Those of them that start applications set this to "none". Otherwise each start resets the logging of the others. -->
     <test.logging/>
+    <!-- The JUnit tags that are left out: see the profile "slow". -->
+    <test.excluded>jazzer,slow</test.excluded>
+    <!-- The processes of a module whose test classes cannot share one. -->
+    <test.forks>2</test.forks>
+    <!-- When a module packs the test classes that other modules use. -->
+    <test.jar.phase>package</test.jar.phase>
 
     <!-- The oldest Spring Boot that Roster supports, and its Spring Cloud: users' libraries are compiled and tested with them.
          src/applications has the newest ones. -->
@@ -87,6 +83,7 @@
 
     <!-- Fuzzing: ./mvnw -Pfuzz. The modules that have fuzz tests set fuzz.skip to false. -->
     <fuzz.skip>true</fuzz.skip>
+    <fuzz.phase>none</fuzz.phase>
     <fuzz.reuseForks>true</fuzz.reuseForks>
     <fuzz.looking>false</fuzz.looking>
     <fuzz.jvm>${test.jvm}</fuzz.jvm>
@@ -218,7 +215,7 @@
               <configuration>
                 <skip>${fuzz.looking}</skip>
                 <argLine>${test.jvm}</argLine>
-                <excludedGroups>jazzer</excludedGroups>
+                <excludedGroups>${test.excluded}</excludedGroups>
                 <properties>
                   <!-- The tests wait more than they work. -->
                   <configurationParameters>
@@ -234,7 +231,7 @@
             <execution>
               <!-- In a process of their own, because Jazzer instruments it: the seeds alone, and with -Pfuzz what it finds. -->
               <id>fuzz</id>
-              <phase>test</phase>
+              <phase>${fuzz.phase}</phase>
               <goals>
                 <goal>test</goal>
               </goals>
@@ -336,13 +333,112 @@
 
   <profiles>
     <profile>
-      <!-- Every build but one with -DskipChecks, which compiles three times as fast. -->
-      <id>checks</id>
+      <!-- Every build but one with -Dlibraries. -->
+      <id>applications</id>
       <activation>
         <property>
-          <name>!skipChecks</name>
+          <name>!libraries</name>
         </property>
       </activation>
+      <modules>
+        <module>src/applications</module>
+        <module>registry-server</module>
+        <module>lock-service</module>
+        <module>src/http</module>
+        <module>src/quickstart</module>
+        <module>src/command</module>
+        <module>src/server</module>
+        <module>demo-bikesvc</module>
+        <module>demo-consumer</module>
+        <module>src/samples</module>
+        <module>src/test-clients</module>
+        <module>src/acceptance</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- ./mvnw install -Dlibraries: the libraries for users, and nothing else. A skipped goal would still download what it needs. -->
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>libraries</name>
+        </property>
+      </activation>
+      <properties>
+        <test.jar.phase>none</test.jar.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>enforce</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>io.spring.javaformat</groupId>
+            <artifactId>spring-javaformat-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>analyze</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Pslow: also the tests with the tag "slow", and the seeds of the fuzz tests. -Dtest=… finds them, too. -->
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>jazzer</test.excluded>
+        <!-- These tests wait more than they work. -->
+        <test.forks>4</test.forks>
+        <fuzz.phase>test</fuzz.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Pchecks: Error Prone and NullAway. The compiler takes three times as long. -->
+      <id>checks</id>
       <properties>
         <error-prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</error-prone>
       </properties>
@@ -413,9 +509,6 @@
               <configuration>
                 <!-- Compiles no tests. With maven.test.skip, the modules would miss each other's test-jars. -->
                 <skip>true</skip>
-                <!-- Takes back what the profile "checks" adds. -->
-                <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override"/>
               </configuration>
             </plugin>
           </plugins>
@@ -428,6 +521,7 @@
       <properties>
         <test>HttpSurfaceTests#theReferencePage*,OperationsTest#theReferencePage*,PropertiesPageTests</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.excluded>jazzer</test.excluded>
         <reference.write>true</reference.write>
       </properties>
       <build>
@@ -571,6 +665,7 @@
       <id>fuzz</id>
       <properties>
         <fuzz.looking>true</fuzz.looking>
+        <fuzz.phase>test</fuzz.phase>
         <!-- The second compiler pays there. -->
         <fuzz.jvm/>
         <!-- Jazzer fuzzes one test in a process. -->

@@ -34,7 +34,7 @@
     </dependency>
     <dependency>
       <groupId>io.roster</groupId>
-      <artifactId>roster-locks</artifactId>
+      <artifactId>roster-lock-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.roster</groupId>
@@ -126,7 +126,7 @@
     <!-- The contract that every implementation of locks keeps. -->
     <dependency>
       <groupId>io.roster</groupId>
-      <artifactId>roster-locks</artifactId>
+      <artifactId>roster-lock-engine</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -57,7 +57,7 @@
     </dependency>
     <dependency>
       <groupId>io.roster</groupId>
-      <artifactId>roster-locks</artifactId>
+      <artifactId>roster-lock-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The product's own client and guard, under the faults of the locks. -->

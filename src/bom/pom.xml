@@ -92,6 +92,11 @@
       </dependency>
       <dependency>
         <groupId>io.roster</groupId>
+        <artifactId>roster-lock-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.roster</groupId>
         <artifactId>roster-locks</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -17,7 +17,7 @@
   <properties>
     <docs.javadoc.skip>false</docs.javadoc.skip>
     <!-- Many tests look at the log and the threads of their process. They wait more than they work, and all others wait for this module. -->
-    <forkCount>4</forkCount>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>
@@ -126,6 +126,7 @@
           <execution>
             <!-- An ensemble in memory, for the tests of other modules. -->
             <id>memory</id>
+            <phase>${test.jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

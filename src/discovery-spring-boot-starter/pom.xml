@@ -17,7 +17,7 @@
   <properties>
     <docs.javadoc.skip>false</docs.javadoc.skip>
     <!-- Others wait for this module, and some of its tests wait for seconds. Each process takes 8 seconds to warm up. -->
-    <forkCount>4</forkCount>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -75,6 +75,7 @@
           <execution>
             <!-- A proxy before a member, and certificates, for the tests of other modules. -->
             <id>proxy</id>
+            <phase>${test.jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

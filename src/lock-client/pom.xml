@@ -19,26 +19,14 @@
   </properties>
 
   <dependencies>
-    <!-- Its wire types alone: a client over HTTP needs neither ZooKeeper nor Curator. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-locks</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- JSON, with few classes to load for the first lock of a process. -->
     <dependency>
       <groupId>com.grack</groupId>
       <artifactId>nanojson</artifactId>
-    </dependency>
-    <!-- The wire types have them. Without them the compiler warns. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-annotations</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -109,15 +97,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <configuration>
-          <ignoredUnusedDeclaredDependencies combine.children="append">
-            <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
-          </ignoredUnusedDeclaredDependencies>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

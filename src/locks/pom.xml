@@ -12,118 +12,27 @@
 
   <artifactId>roster-locks</artifactId>
   <name>Roster :: Locks</name>
-  <description>Lock queues, leases and fencing tokens, free of Spring; the wire types of the lock service</description>
-
-  <properties>
-    <fuzz.skip>false</fuzz.skip>
-    <test.classes>concurrent</test.classes>
-  </properties>
+  <description>The requests, results and views of locks, which the lock service and its clients share</description>
 
   <dependencies>
     <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-coordination</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.zookeeper</groupId>
-      <artifactId>zookeeper</artifactId>
-    </dependency>
-    <!-- The data of a lease's node, and the names of the wire types; the applications use the same Jackson 3. -->
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <!-- The queues are immutable, so that whoever looks holds nobody up. -->
-    <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- The ensemble in memory. -->
+    <!-- LockNames checks names by the rules of these two. Only the engine calls these checks. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-ensemble</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Curator's InterProcessMutex stands in the same queue. -->
-    <dependency>
-      <groupId>org.apache.curator</groupId>
-      <artifactId>curator-recipes</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- And so does Spring Integration's ZookeeperLockRegistry. -->
-    <dependency>
-      <groupId>org.springframework.integration</groupId>
-      <artifactId>spring-integration-zookeeper</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Fuzz tests of what reads the data of others. -->
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
-      <scope>test</scope>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The contract that every implementation keeps; the lock service keeps it over HTTP. -->
-            <id>contract</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>io/roster/locks/contract/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -12,9 +12,6 @@
   <modules>
     <module>first-service</module>
     <module>first-caller</module>
-    <module>config-client</module>
-    <module>scheduled-task</module>
-    <module>leader</module>
     <module>locked-write</module>
     <!-- Copies of samples with another pom: see prebuild.groovy. -->
     <module>target/more.xml</module>
@@ -30,6 +27,9 @@
         </property>
       </activation>
       <modules>
+        <module>config-client</module>
+        <module>scheduled-task</module>
+        <module>leader</module>
         <module>gateway</module>
         <module>feign</module>
         <module>without-bom</module>

@@ -38,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>io.roster</groupId>
-      <artifactId>roster-locks</artifactId>
+      <artifactId>roster-lock-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -37,9 +37,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	private static final List<String> MODULES = List.of("src/ensemble", "src/coordination", "src/discovery",
-			"src/discovery-spring-boot-starter", "src/locks", "src/lock-client", "src/command", "src/fencing-guard",
-			"src/testing", "src/http", "src/server", "src/quickstart", "registry-server", "lock-service",
-			"demo-bikesvc", "demo-consumer");
+			"src/discovery-spring-boot-starter", "src/locks", "src/lock-engine", "src/lock-client", "src/command",
+			"src/fencing-guard", "src/testing", "src/http", "src/server", "src/quickstart", "registry-server",
+			"lock-service", "demo-bikesvc", "demo-consumer");
 
 	private static final String[] DOMAIN = { "io.roster.ensemble..", "io.roster.coordination..",
 			"io.roster.discovery..", "io.roster.locks..", "io.roster.fencing.." };

@@ -7,6 +7,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A change of leader is noticed by the epoch of what is seen, and logged once. */
 @Isolated("looks at the log of the whole JVM")
+@Tag("slow")
 class ElectionsTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

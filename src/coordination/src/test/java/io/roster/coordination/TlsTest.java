@@ -29,6 +29,7 @@ import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 /** A client and its ensemble by TLS, and what a person is told if it does not work. */
 @Isolated("the settings of members with TLS are those of the whole JVM")
+@Tag("slow")
 class TlsTest {
 
 	/** A busy machine needs its time for handshakes. */

@@ -26,6 +26,7 @@ import org.apache.zookeeper.common.ZKConfig;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Members in processes of their own. */
+@Tag("slow")
 class MemberProcessTests {
 
 	private final FreePorts ports = new FreePorts();

@@ -7,7 +7,8 @@ import io.roster.coordination.ReadableNames;
 import org.apache.zookeeper.common.PathUtils;
 
 /**
- * Which names a lock and a lease may have.
+ * Which names a lock and a lease may have. {@link #checkLock} and {@link #checkReadable}
+ * need {@code roster-coordination} on the class path.
  */
 public final class LockNames {
 

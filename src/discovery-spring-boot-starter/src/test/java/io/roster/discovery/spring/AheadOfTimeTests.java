@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application with all that Roster has something for, when Spring processes it ahead
  * of time. The sample {@code feign} runs after that.
  */
+@Tag("slow")
 class AheadOfTimeTests {
 
 	public static void main(String[] arguments) {

@@ -18,6 +18,7 @@ import org.assertj.core.api.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -47,6 +48,7 @@ import static org.awaitility.Awaitility.await;
  * bad.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ConfigGoodValuesTests {
 
 	private static LocalEnsemble ensemble;

@@ -12,6 +12,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -31,6 +32,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * An application with a large configuration in the ensemble.
  */
+@Tag("slow")
 class ConfigManyValuesTests {
 
 	private static final int VALUES = 500;

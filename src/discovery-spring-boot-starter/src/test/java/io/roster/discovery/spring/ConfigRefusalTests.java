@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
  * Values in the ensemble that an application cannot take.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ConfigRefusalTests {
 
 	private static final String PARENT = "/roster/refusals";

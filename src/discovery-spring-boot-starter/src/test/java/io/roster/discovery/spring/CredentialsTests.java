@@ -23,6 +23,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import static org.awaitility.Awaitility.await;
 
 /** Applications on an ensemble that is closed to strangers. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class CredentialsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

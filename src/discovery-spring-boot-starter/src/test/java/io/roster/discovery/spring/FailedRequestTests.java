@@ -19,6 +19,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import org.springframework.http.HttpMethod;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What becomes of a request that fails, with every client and
  * {@linkplain HttpLibrary#tested() HTTP library}.
  */
+@Tag("slow")
 class FailedRequestTests {
 
 	/**

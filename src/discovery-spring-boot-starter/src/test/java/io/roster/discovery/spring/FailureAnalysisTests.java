@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * nothing listens on port 1.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class FailureAnalysisTests {
 
 	@ParameterizedTest

@@ -11,6 +11,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** An application reads the services that it calls, from the first call on. */
+@Tag("slow")
 class FirstCallTests {
 
 	private static LocalEnsemble ensemble;

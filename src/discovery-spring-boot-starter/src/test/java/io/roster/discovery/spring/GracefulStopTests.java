@@ -23,6 +23,7 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ import static org.awaitility.Awaitility.await;
  * The order of a stop, in both kinds of web application.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class GracefulStopTests {
 
 	private static LocalEnsemble ensemble;

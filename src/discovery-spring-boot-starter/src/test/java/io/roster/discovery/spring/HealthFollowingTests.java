@@ -16,6 +16,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -43,6 +44,7 @@ import static org.awaitility.Awaitility.await;
  * The status of an application's instance follows its health.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class HealthFollowingTests {
 
 	private static LocalEnsemble ensemble;

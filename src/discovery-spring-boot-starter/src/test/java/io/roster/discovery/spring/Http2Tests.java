@@ -14,6 +14,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +27,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Instances that speak HTTP/2 refuse single requests, and not only connections.
  */
+@Tag("slow")
 class Http2Tests {
 
 	private static final int REQUESTS = 100;

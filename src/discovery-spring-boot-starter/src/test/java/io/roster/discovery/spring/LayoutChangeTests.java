@@ -6,6 +6,7 @@ import java.util.Objects;
 
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** A fleet changes from one layout to the other, and back, while it works. */
+@Tag("slow")
 class LayoutChangeTests {
 
 	private static final String BY_SERVICE = "roster.discovery.layout=by-service";

@@ -24,6 +24,7 @@ import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ import static org.awaitility.Awaitility.await;
  * Applications whose context is paused, stopped and started again, has a parent, or has
  * no web server.
  */
+@Tag("slow")
 class LifecycleTests {
 
 	private static LocalEnsemble ensemble;

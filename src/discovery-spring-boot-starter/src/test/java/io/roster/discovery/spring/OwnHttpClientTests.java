@@ -14,6 +14,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +53,7 @@ import static org.assertj.core.api.Assertions.catchException;
  * Load-balanced clients whose HTTP library the application has built itself. All of them
  * follow redirects.
  */
+@Tag("slow")
 class OwnHttpClientTests {
 
 	private static final AtomicInteger SERVICES = new AtomicInteger();

@@ -13,6 +13,7 @@ import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +42,7 @@ import static org.awaitility.Awaitility.await;
  * The names by which real applications call {@code bike-svc}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ServiceNamesTests {
 
 	private static final String DEPENDENCIES = "spring.cloud.zookeeper.dependencies.";

@@ -23,6 +23,7 @@ import io.roster.ensemble.TestCertificates;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -41,6 +42,7 @@ import static org.awaitility.Awaitility.await;
 
 /** Applications that reach ZooKeeper by TLS, with one of their SSL bundles. */
 @Isolated("the settings of members with TLS are those of the whole JVM")
+@Tag("slow")
 class TlsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

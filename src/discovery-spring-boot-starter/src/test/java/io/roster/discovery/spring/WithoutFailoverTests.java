@@ -6,12 +6,14 @@ import java.util.stream.Stream;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Spring Cloud's own clients, which only call the load balancer back.
  */
+@Tag("slow")
 class WithoutFailoverTests {
 
 	private static LocalEnsemble ensemble;

@@ -16,6 +16,7 @@ import org.apache.curator.retry.RetryOneTime;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Spring Integration's registry on a real ensemble. */
 // A test that fails between lock and unlock needs no lock any more.
 @SuppressWarnings("LockNotBeforeTry")
+@Tag("slow")
 class ZookeeperLockRegistryTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -28,6 +28,7 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.netty.http.client.HttpClient;
 
@@ -62,6 +63,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * The clients that Spring Boot builds, with each HTTP library, and with and without an
  * {@link Attempt}.
  */
+@Tag("slow")
 class HttpClientReplacementTests {
 
 	private static final Duration OWN = Duration.ofSeconds(3);

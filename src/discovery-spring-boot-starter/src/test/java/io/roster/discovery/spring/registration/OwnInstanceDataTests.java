@@ -12,6 +12,7 @@ import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import static org.awaitility.Awaitility.await;
  * What an application's instance says about itself, by the application's configuration.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class OwnInstanceDataTests {
 
 	private static LocalEnsemble ensemble;

@@ -13,11 +13,13 @@ import io.roster.locks.AcquireResult;
 import io.roster.locks.Mode;
 import io.roster.locks.contract.MemoryLocks;
 import io.roster.locks.contract.Results;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Lists that ZooKeeper must send in one answer stay short enough for it. */
+@Tag("slow")
 class LockQuotaTest extends ReplicasTest {
 
 	private static final int TOGETHER = 100;

@@ -20,6 +20,7 @@ import io.roster.locks.LockKind;
 import io.roster.locks.QueueEvent;
 import io.roster.locks.contract.Results;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Queues so long that nothing may be done for each place under the lock. */
 @Isolated("looks at the heap of the whole JVM")
+@Tag("slow")
 class LongQueuesTest extends ReplicasTest {
 
 	private static final int HOLDERS = 3_000;

@@ -20,6 +20,7 @@ import io.roster.locks.store.LockStore;
 import io.roster.locks.store.StoreReply;
 import io.roster.locks.store.StoreRequest;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An answer that exceeds the client's {@code jute.maxbuffer}, 1 MB by default, costs the
  * connection: a replica that asked for the same again would never be ready.
  */
+@Tag("slow")
 class LargeDataTest extends ReplicasTest {
 
 	private static final int CHARS = 100_000;

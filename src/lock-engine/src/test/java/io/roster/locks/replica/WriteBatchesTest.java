@@ -14,6 +14,7 @@ import io.roster.locks.contract.Results;
 import org.apache.zookeeper.data.Stat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * its answer whatever becomes of those. Some creates, of locks of their own, are held
  * back, so that what comes then is collected.
  */
+@Tag("slow")
 class WriteBatchesTest extends ReplicasTest {
 
 	/** Enough for a batch after which the next one waits. */
