@@ -40,6 +40,7 @@ updates:
   # The samples are built with the newest Spring Boot.
   - package-ecosystem: maven
     directories:
+      - /src/samples/config-client
       - /src/samples/feign
       - /src/samples/first-caller
       - /src/samples/first-service
@@ -58,7 +59,6 @@ updates:
     directories:
       - /src/samples/boot-4.0
       - /src/samples/boot-4.1
-      - /src/samples/config-client
       - /src/samples/released-pom
       - /src/samples/spring-boot-3
     schedule:

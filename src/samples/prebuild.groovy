@@ -38,15 +38,21 @@ if (otherVersions) {
     settings.text = 'spring.cloud.circuitbreaker.resilience4j.disable-time-limiter=true\n'
 }
 
-// With roster-bom before the application's own Spring Cloud. config-client has most modules of Spring Cloud.
-def newest = new File(basedir, 'first-caller/pom.xml').text
-copy('config-client', 'bom-first') { pom ->
-    pom.replaceFirst(parent) { (newest =~ parent)[0] }
-        .replaceFirst(/(?s)roster-bom<.*?<.dependency>\n/) { it + (newest =~ cloud)[0] }
+// config-client has most modules of Spring Cloud. Its copies take their versions from roster-bom.
+def manage = { String pom, String boms -> pom.replace((pom =~ managed)[0][1], boms) }
+def rosterBom = ~/(?s)      <dependency>\s*<groupId>io.roster<.groupId>\s*<artifactId>roster-bom<.*?<.dependency>\n/
+
+// As applications were written for the first release: on Spring Boot 4.1, with roster-bom alone.
+def firstRelease = { String pom ->
+    manage(pom, (pom =~ rosterBom)[0]).replaceFirst(parent) { (new File(basedir, 'boot-4.1/pom.xml').text =~ parent)[0] }
 }
+copy('config-client', 'bom-alone', firstRelease)
+
+// With roster-bom before the application's own Spring Cloud.
+copy('config-client', 'bom-first') { pom -> manage(pom, (pom =~ rosterBom)[0] + (pom =~ cloud)[0]) }
 
 // With Spring Cloud, but without Roster's starter, which brings the right versions.
-copy('config-client', 'lock-client') { pom -> pom.replace('roster-discovery-spring-boot-starter', 'roster-lock-client') }
+copy('config-client', 'lock-client') { pom -> firstRelease(pom).replace('roster-discovery-spring-boot-starter', 'roster-lock-client') }
 if (otherVersions) {
     def settings = new File(basedir, 'target/lock-client/config-client/src/main/resources/application.yml')
     settings.text = settings.text.replace('enabled: true', 'enabled: false')
