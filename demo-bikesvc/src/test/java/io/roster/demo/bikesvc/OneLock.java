@@ -47,7 +47,10 @@ final class OneLock implements AutoCloseable {
 		this.token = next;
 	}
 
-	/** Methods and locks of the calls since the last call of this. */
+	/**
+	 * Methods and locks of the calls since the last call of this. Renewals are left out:
+	 * their number depends on the speed of the machine.
+	 */
 	List<String> calls() {
 		List<String> made = List.copyOf(this.calls);
 		this.calls.clear();
@@ -57,7 +60,9 @@ final class OneLock implements AutoCloseable {
 	private void answer(HttpExchange exchange) throws IOException {
 		exchange.getRequestBody().readAllBytes();
 		String lock = exchange.getRequestURI().getPath().replaceAll(".*/locks/|/leases.*", "");
-		this.calls.add(exchange.getRequestMethod() + " " + lock);
+		if (!exchange.getRequestURI().getPath().endsWith("/renew")) {
+			this.calls.add(exchange.getRequestMethod() + " " + lock);
+		}
 		boolean acquire = exchange.getRequestMethod().equals("PUT");
 		int status = (acquire && this.held) ? 409 : 200;
 		String body = acquire ? acquired(status) : "{\"state\":\"RELEASED\"}";
