@@ -328,16 +328,15 @@ class AccessTests {
 		String known = api.get(path, credentials).headers().firstValue(header).orElseThrow().replaceAll("\\D", "");
 		String wait = path + "?" + parameter + "=" + known + "&wait=";
 		List<Socket> clients = new ArrayList<>();
-		for (int i = 0; i < 10; i++) {
+		// The short wait below may take the place of a long one, so clients come until none is left.
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
 			Socket client = new Socket("127.0.0.1", this.port);
 			clients.add(client);
 			client.getOutputStream()
 				.write("GET %s5m HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n".formatted(wait, token)
 					.getBytes(StandardCharsets.US_ASCII));
-		}
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
-			.until(() -> api.get(wait + "1ms", credentials).statusCode() == 429);
+			return clients.size() >= 10 && api.get(wait + "1ms", credentials).statusCode() == 429;
+		});
 		for (Socket client : clients) {
 			client.close();
 		}

@@ -13,6 +13,8 @@ import io.roster.registry.instance.Heartbeats.Registered;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -150,8 +152,10 @@ class RegistrationReplicasTests {
 		}
 	}
 
-	@Test
-	void anInstanceWithChecksSurvivesTheDeletionOfEitherZnode() throws Exception {
+	/** Not one after the other: the second replica may still be mending the first. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anInstanceWithChecksSurvivesTheDeletionOfEitherZnode(boolean ofInstance) throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime);
 				Replica other = new Replica(ensemble.connectString(), System::nanoTime)) {
 			HealthCheck check = new HealthCheck("check", "check", HealthCheck.State.PASSING, "", 0, 0, 10_000, null);
@@ -160,11 +164,10 @@ class RegistrationReplicasTests {
 			String instance = registered.instance().path();
 			String record = replica.recordOf(registered);
 			await().atMost(BOUND).until(() -> other.nodes.size() == replica.nodes.size());
-			for (String deleted : List.of(instance, record)) {
-				replica.coordination.client().delete().forPath(deleted);
-				await().atMost(BOUND).until(() -> replica.stands(deleted));
-			}
-			assertThat(other.directory.instances("mended").instances()).hasSize(1);
+			String deleted = ofInstance ? instance : record;
+			replica.coordination.client().delete().forPath(deleted);
+			await().atMost(BOUND).until(() -> replica.stands(deleted));
+			await().atMost(BOUND).until(() -> other.directory.instances("mended").instances().size() == 1);
 			replica.registrations.deregister(registered.instance().id(), Replica.ANYBODY).get(30, TimeUnit.SECONDS);
 			assertThat(replica.stands(instance) || replica.stands(record)).isFalse();
 		}
