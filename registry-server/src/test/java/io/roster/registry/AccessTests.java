@@ -20,6 +20,7 @@ import io.roster.http.access.TokenIssuer;
 import io.roster.http.stream.EventReader;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class AccessTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void everyEndpointAndMethodAsksForTheRoleThatTheDocumentationSays() throws Exception {
 		new EndpointCalls(this.context, issuer).verify(EndpointDeeds.ofRegistryServer());
 	}
@@ -328,7 +330,8 @@ class AccessTests {
 		String known = api.get(path, credentials).headers().firstValue(header).orElseThrow().replaceAll("\\D", "");
 		String wait = path + "?" + parameter + "=" + known + "&wait=";
 		List<Socket> clients = new ArrayList<>();
-		// The short wait below may take the place of a long one, so clients come until none is left.
+		// The short wait below may take the place of a long one, so clients come until
+		// none is left.
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
 			Socket client = new Socket("127.0.0.1", this.port);
 			clients.add(client);

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import com.sun.net.httpserver.HttpServer;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.access.TestKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.SpringBootTest;
@@ -35,6 +36,7 @@ import static org.awaitility.Awaitility.await;
  */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "roster.checks.allow-loopback=true")
 @DirtiesContext
+@Tag("slow")
 class CheckSharesTests {
 
 	private static final TestKey greedy = TestKey.make("greedy", "client");

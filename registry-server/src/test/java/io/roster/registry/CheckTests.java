@@ -15,6 +15,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import static org.awaitility.Awaitility.await;
  * Instances that send no heartbeats, because registry-server checks them. The tests wait
  * for many checks. So they have an application of their own, and run beside the others.
  */
+@Tag("slow")
 class CheckTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

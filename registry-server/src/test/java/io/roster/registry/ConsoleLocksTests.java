@@ -23,6 +23,7 @@ import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.stream.EventReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -37,6 +38,7 @@ import static org.awaitility.Awaitility.await;
  * them are too long.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ConsoleLocksTests {
 
 	private static final int TABS = 5;

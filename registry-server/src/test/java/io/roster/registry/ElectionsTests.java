@@ -14,6 +14,7 @@ import io.roster.registry.ensemble.EnsembleView;
 import io.roster.registry.ensemble.MemberChange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -26,6 +27,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Two replicas on three members.
  */
+@Tag("slow")
 class ElectionsTests {
 
 	private static LocalEnsemble ensemble;

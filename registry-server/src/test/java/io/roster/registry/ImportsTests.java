@@ -15,6 +15,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -30,6 +31,7 @@ import static org.awaitility.Awaitility.await;
  * end.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class ImportsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TestCertificates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import static org.awaitility.Awaitility.await;
  * Services of another registry-server that answers by https, and only to clients with a
  * certificate.
  */
+@Tag("slow")
 class ImportsTlsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.ensemble.EnsembleMonitor;
 import io.roster.registry.ensemble.MemberChange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -17,6 +18,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Three members, and an observer that they do not list.
  */
+@Tag("slow")
 class ObserverTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -9,6 +9,7 @@ import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.stream.EventReader;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+@Tag("slow")
 class OutageTests {
 
 	private static final String CHANGE = """

@@ -2,6 +2,7 @@ package io.roster.registry;
 
 import java.time.Duration;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -12,6 +13,7 @@ import static org.awaitility.Awaitility.await;
  * Whoever has the answer to a write reads the change at the same replica. Clients such as
  * Go's {@code fargo} read an instance, change it, and write it back.
  */
+@Tag("slow")
 class ReadYourWritesTests extends RegistryTest {
 
 	private static final int ROUNDS = 50;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * As many readers as one replica is to serve, each on a connection of its own; the test
  * reads all of them on one thread.
  */
+@Tag("slow")
 class ThousandStreamsTests extends RegistryTest {
 
 	private static final int STREAMS = 1_000;

@@ -12,6 +12,7 @@ import io.roster.http.problem.ProblemException;
 import io.roster.registry.instance.Heartbeats.Registered;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+@Tag("slow")
 class RegistrationReplicasTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -3,6 +3,7 @@ package io.roster.registry.instance;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * and no operator's word is lost. For more of them:
  * {@code -Dsimulation.histories=100000}; for one again: {@code -Dsimulation.seed=}.
  */
+@Tag("slow")
 class RegistrationSimulationTests {
 
 	private static final int HISTORIES = Integer.getInteger("simulation.histories", 300);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ class LeaseSimulationTest {
 
 	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+	@Tag("slow")
 	void theSimulationFinds(Fault fault) {
 		boolean isFound = LongStream.range(FIRST_WITH_A_FAULT, FIRST_WITH_A_FAULT + WITH_A_FAULT)
 			.anyMatch((seed) -> breaksARule(seed, fault, null));

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import feign.Client;
 import io.roster.discovery.spring.DefaultsEnvironmentPostProcessor;
 import io.roster.discovery.spring.RosterDiscoveryClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The load balancer's conditions, without an ensemble: nothing listens on port 1. Spring
  * Retry is there unless it is hidden.
  */
+@Tag("slow")
 class RosterLoadBalancerAutoConfigurationTests {
 
 	private static final FilteredClassLoader WITHOUT_RETRY = new FilteredClassLoader("org.springframework.retry");
