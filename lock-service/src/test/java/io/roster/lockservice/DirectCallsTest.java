@@ -170,12 +170,27 @@ class DirectCallsTest {
 	@Test
 	void twoPrincipalsOnOneConnectionStayTwo() throws IOException {
 		try (PlainClient client = known(plain, billing.value())) {
-			introduce(client, shipping.value());
-			takeOver(plain, client, shipping.value());
+			introduce(plain, client, shipping.value());
 			String lease = path();
 			assertThat(directly(plain, client, request("PUT", lease, "{}")).status()).isEqualTo(200);
 			assertThat(directly(plain, client, request(shipping.value(), "DELETE", lease, "")).status()).isEqualTo(403);
 			assertThat(directly(plain, client, request("DELETE", lease, "")).body()).contains("RELEASED");
+		}
+	}
+
+	@Test
+	void aRepeatedRequestDoesNotEvictOtherRequests() throws IOException {
+		try (PlainClient client = known(plain, billing.value())) {
+			// Tomcat serves a name with an escape, and the filters allow each call again.
+			for (int i = 0; i < 20; i++) {
+				client.call(request("DELETE", Replica.lease("a%20b", UUID.randomUUID()), ""));
+			}
+			await().atMost(BOUND).pollInSameThread().pollInterval(Duration.ofMillis(2)).until(() -> {
+				long before = served(plain);
+				client.call(request("DELETE", path(), ""));
+				return served(plain) > before;
+			});
+			assertThat(directly(plain, client, request("PUT", path(), "{}")).status()).isEqualTo(200);
 		}
 	}
 
@@ -336,24 +351,27 @@ class DirectCallsTest {
 				+ "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
 	}
 
-	/** A connection on which all three calls have passed the filters. */
+	/** A connection on which all three calls are served directly. */
 	private static PlainClient known(Replica replica, String token) throws IOException {
 		PlainClient client = connect(replica);
-		introduce(client, token);
-		takeOver(replica, client, token);
+		introduce(replica, client, token);
 		return client;
 	}
 
-	/** Tomcat keeps a connection whose next request is there before it has let go. */
-	private static void takeOver(Replica replica, PlainClient client, String token) {
+	/**
+	 * Repeats the three calls until all are served directly. One round is not enough: a
+	 * call is not remembered if ZooKeeper answers before the filter returns. And Tomcat
+	 * keeps a connection whose next request arrives before Tomcat has let go.
+	 */
+	private static void introduce(Replica replica, PlainClient client, String token) {
 		await().atMost(BOUND).pollInSameThread().pollInterval(Duration.ofMillis(2)).until(() -> {
 			long before = served(replica);
-			client.call(request(token, "DELETE", Replica.lease("none", UUID.randomUUID()), ""));
-			return served(replica) > before;
+			acquireRenewAndRelease(client, token);
+			return served(replica) == before + 3;
 		});
 	}
 
-	private static void introduce(PlainClient client, String token) throws IOException {
+	private static void acquireRenewAndRelease(PlainClient client, String token) throws IOException {
 		String lease = Replica.lease("first-" + UUID.randomUUID(), UUID.randomUUID());
 		String body = "{}" + " ".repeat(BODY_LIMIT - 100);
 		assertThat(client.call(request(token, "PUT", lease, body)).status()).isEqualTo(200);

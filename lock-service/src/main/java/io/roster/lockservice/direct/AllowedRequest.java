@@ -54,6 +54,11 @@ final class AllowedRequest {
 		return head.bodyLength() <= this.longestBody && head.likeness().equals(this.likeness) && !isOver();
 	}
 
+	/** Whether this entry allows all requests that an older entry allows. */
+	boolean covers(AllowedRequest older) {
+		return older.longestBody <= this.longestBody && older.likeness.equals(this.likeness);
+	}
+
 	boolean isOver() {
 		return System.nanoTime() - this.end > 0;
 	}

@@ -55,11 +55,13 @@ final class DirectConnection {
 		this.thread = thread;
 	}
 
-	/** For the thread on which Tomcat serves the request. */
+	/**
+	 * For the thread on which Tomcat serves the request. A repeated request replaces its
+	 * older entry, so that it does not evict other requests.
+	 */
 	void allow(AllowedRequest request) {
-		this.allowed = Stream.concat(Stream.of(request), this.allowed.stream().filter((old) -> !old.isOver()))
-			.limit(MAX_ALLOWED)
-			.toList();
+		Stream<AllowedRequest> kept = this.allowed.stream().filter((old) -> !old.isOver() && !request.covers(old));
+		this.allowed = Stream.concat(Stream.of(request), kept).limit(MAX_ALLOWED).toList();
 	}
 
 	/** Takes an event of the poller. */
