@@ -36,6 +36,16 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -43,11 +53,25 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Not for the tests: they would get Error Prone twice. -->
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- Otherwise Java generates classes for "a" + b at each start. -->
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Otherwise Java generates classes for "a" + b at each start. -->
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
+          <!-- The tests must not use the servers or the key of a developer. -->
+          <excludedEnvironmentVariables>ROSTER_URL,ROSTER_KEY,ROSTER_CACERT,ROSTER_LOCKS_URL,ROSTER_CONSOLE_LOCKSERVICE</excludedEnvironmentVariables>
         </configuration>
       </plugin>
       <plugin>

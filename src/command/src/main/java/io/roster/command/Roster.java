@@ -63,9 +63,10 @@ public final class Roster {
 	@Option(names = "--version", versionHelp = true, description = "Show the version.")
 	boolean version;
 
-	final Terminal terminal = new Terminal();
+	final Terminal terminal;
 
-	private Roster() {
+	private Roster(Terminal terminal) {
+		this.terminal = terminal;
 	}
 
 	/**
@@ -87,12 +88,16 @@ public final class Roster {
 
 	/** Runs a command, and returns its exit code. */
 	static int run(String... args) {
+		return run(new Terminal(), args);
+	}
+
+	static int run(Terminal terminal, String... args) {
 		// The command says itself what people need to know.
 		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
 		System.setProperty("slf4j.internal.verbosity", "WARN");
 		// No option has such a type, and picocli would load all of them.
 		System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
-		Roster roster = new Roster();
+		Roster roster = new Roster(terminal);
 		// The others are read only for the help and for suggestions.
 		CommandLine line = Stream.of(args)
 			.filter(Roster::isCommand)

@@ -2,6 +2,7 @@ package io.roster.command;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,12 +21,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class Terminal {
 
-	final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+	final PrintStream out;
 
-	final PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+	final PrintStream err;
 
 	/** The start script knows whether the output goes to a terminal. Java does not. */
 	private final boolean hasColors = Boolean.getBoolean("roster.terminal") && System.getenv("NO_COLOR") == null;
+
+	/** Writes to the standard output and the standard error of this process. */
+	Terminal() {
+		this(new FileOutputStream(FileDescriptor.out), new FileOutputStream(FileDescriptor.err));
+	}
+
+	Terminal(OutputStream out, OutputStream err) {
+		this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
+		this.err = new PrintStream(err, true, StandardCharsets.UTF_8);
+	}
 
 	void print(String line) {
 		this.out.println(line);

@@ -1,0 +1,89 @@
+package io.roster.command;
+
+import java.util.Map;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ConfigCommandTest {
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		this.server.answer("GET /config/bikesvc", "{'properties':{'price':{'value':'3','version':'7','by':'ann'}}}");
+		this.server.answer("PUT /config/bikesvc/price", "{'version':'8'}");
+	}
+
+	@Test
+	void oneValueIsPrintedAlone() {
+		assertThat(this.server.run("config", "get", "bikesvc", "price").lines()).containsExactly("3");
+	}
+
+	@Test
+	void anUnknownPropertyExitsWith1() {
+		this.server.run("config", "get", "bikesvc", "prize").assertFailed(1, "no property prize");
+	}
+
+	@Test
+	void aChangeIsShownAndReplacesOnlyTheVersionThatWasRead() throws Exception {
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--why", "summer").lines())
+			.containsExactly("- price=3", "+ price=4", "Written.");
+		assertThat(this.server.lastRequest().header("If-Match")).containsExactly("\"7\"");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "4", "reason", "summer"));
+	}
+
+	@Test
+	void aNewPropertyIsWrittenOnlyIfItStillDoesNotExist() {
+		this.server.answer("PUT /config/new/price", 201, "{}");
+		assertThat(this.server.run("config", "set", "new", "price", "4").lines()).containsExactly("+ price=4",
+				"Written.");
+		assertThat(this.server.lastRequest().header("If-None-Match")).containsExactly("*");
+	}
+
+	@Test
+	void aConcurrentChangeExitsWith1() {
+		this.server.answer("PUT /config/bikesvc/price", 412, "{'detail':'The version is 9.'}");
+		Run run = this.server.run("config", "set", "bikesvc", "price", "4");
+		run.assertFailed(1, "The version is 9.");
+		assertThat(run.out()).doesNotContain("Written");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "-1", "--json", "@file", "发票" })
+	void afterTwoDashesAValueIsTakenAsItIs(String value) throws Exception {
+		assertThat(this.server.run("config", "set", "--", "bikesvc", "price", value).lines()).contains("Written.");
+		assertThat(this.server.lastRequest().json()).containsEntry("value", value);
+	}
+
+	@Test
+	void aDryRunWritesNothing() throws Exception {
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--dry-run", "--json").json())
+			.isEqualTo(Map.of("before", "3", "after", "4"));
+		assertThat(this.server.calls()).containsExactly("GET /config/bikesvc");
+	}
+
+	@Test
+	void unsetDeletesTheVersionThatWasRead() {
+		this.server.answer("DELETE /config/bikesvc/price?reason=not%20used", 204, "");
+		assertThat(this.server.run("config", "unset", "bikesvc", "price", "--why", "not used").lines())
+			.containsExactly("- price=3", "Written.");
+		assertThat(this.server.lastRequest().header("If-Match")).containsExactly("\"7\"");
+	}
+
+	@Test
+	void revertWritesThePreviousVersion() throws Exception {
+		this.server.answer("GET /config/bikesvc/price/versions",
+				"{'versions':[{'version':'7','value':'3'},{'version':'5','value':'2'}]}");
+		assertThat(this.server.run("config", "revert", "bikesvc", "price").lines()).contains("+ price=2");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "2", "reason", "back to version 5"));
+		this.server.run("config", "revert", "bikesvc", "price", "6").assertFailed(1, "no such version");
+	}
+
+}

@@ -1,0 +1,46 @@
+package io.roster.command;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * One run of the command in this process.
+ *
+ * @param code the exit code
+ * @param out the standard output
+ * @param err the standard error
+ */
+record Run(int code, String out, String err) {
+
+	static Run of(String... args) {
+		ByteArrayOutputStream out = new ByteArrayOutputStream();
+		ByteArrayOutputStream err = new ByteArrayOutputStream();
+		int code = Roster.run(new Terminal(out, err), args);
+		return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+	}
+
+	/** The lines of a run that must have succeeded. */
+	List<String> lines() {
+		assertThat(this.code).as(this.err).isZero();
+		return this.out.lines().toList();
+	}
+
+	/** The whole output of a run that must have succeeded. */
+	JsonObject json() throws JsonParserException {
+		assertThat(this.code).as(this.err).isZero();
+		return JsonParser.object().from(this.out);
+	}
+
+	void assertFailed(int expected, String... message) {
+		assertThat(this.code).as(this.err).isEqualTo(expected);
+		assertThat(this.err).startsWith("roster: ").contains(message).doesNotContain("\tat ", "not expected");
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.roster.command;
+
+import java.time.Instant;
+
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The exit codes that monitoring reads. */
+class StatusCommandTest {
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':2,'up':2}]}");
+		this.server.answer("GET /ensemble", "{'quorum':true,'members':[{'address':'zk1','role':'leader'}]}");
+		this.server.answer("GET /events?limit=1000&after=0", "{'events':[]}");
+		this.server.answer("GET /lock-service/locks", "{'locks':[{'name':'a','holders':1,'waiters':3}]}");
+		this.server.answer("GET /lock-service/deadlocks", "{'deadlocks':[]}");
+	}
+
+	@Test
+	void aHealthyInstallationExitsWith0() {
+		assertThat(this.server.run("status").lines()).containsExactly("ZooKeeper  1 of 1 members answer, zk1 leads",
+				"Services   1 services, 2 instances, 2 up", "Locks      1 held, 3 waiting", "All is well.");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk2','role':'unreachable'}]}
+			2 | no quorum | /ensemble | {'quorum':false,'members':[]}
+			2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
+			1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
+			2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
+			""")
+	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
+		this.server.answer("GET " + path, answer);
+		Run text = this.server.run("status");
+		assertThat(text.code()).isEqualTo(code);
+		assertThat(text.out()).contains(finding).doesNotContain("All is well");
+		Run json = this.server.run("status", "--json");
+		assertThat(json.code()).isEqualTo(code);
+		JsonObject first = JsonParser.object().from(json.out()).getArray("findings").getObject(0);
+		assertThat(first.getString("level")).isEqualTo((code == 2) ? "CRITICAL" : "WARNING");
+		assertThat(first.getString("text")).contains(finding);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "EXPIRED, 2", "CLOSED, 0" })
+	void theEndOfTheLastInstanceIsCriticalUnlessItStoppedNormally(String cause, int code) {
+		this.server.answer("GET /events?limit=1000&after=0", """
+				{'events':[{'revision':'1','at':'%s','service':'billing','instance':'a','change':'LEFT','cause':'%s'}]}
+				""".formatted(Instant.now().minusSeconds(600), cause));
+		Run run = this.server.run("status");
+		assertThat(run.code()).as(run.out()).isEqualTo(code);
+	}
+
+	@Test
+	void noAnswerExitsWith2() {
+		this.server.hangUp();
+		this.server.run("status").assertFailed(2, "does not answer");
+	}
+
+}

@@ -1,0 +1,129 @@
+package io.roster.command;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * An HTTP server on a free loopback port. It gives prepared answers, records the
+ * requests, and stops after the test. A call is written as {@code GET /services}, without
+ * {@code /api/v1}.
+ */
+final class StubServer implements AfterEachCallback {
+
+	private static final Answer NOT_FOUND = new Answer(404, bytes("{\"detail\":\"no answer is prepared\"}"), Map.of());
+
+	static {
+		// Otherwise each answer waits 40 ms between its head and its body.
+		System.setProperty("sun.net.httpserver.nodelay", "true");
+	}
+
+	private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+
+	private final List<Request> requests = new CopyOnWriteArrayList<>();
+
+	private final HttpServer server;
+
+	StubServer() {
+		try {
+			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		this.server.createContext("/", this::serve);
+		this.server.start();
+	}
+
+	/** Prepares a successful answer. In the JSON, {@code '} stands for {@code "}. */
+	void answer(String call, String json) {
+		answer(call, 200, json);
+	}
+
+	void answer(String call, int status, String json) {
+		answer(call, status, bytes(json.replace('\'', '"')), Map.of());
+	}
+
+	void answer(String call, int status, byte[] body, Map<String, String> headers) {
+		this.answers.put(call, new Answer(status, body, headers));
+	}
+
+	/** From now on, closes each connection without an answer. */
+	void hangUp() {
+		this.server.removeContext("/");
+		this.server.createContext("/", HttpExchange::close);
+	}
+
+	/** Runs the command against this server. */
+	Run run(String... args) {
+		return Run.of(Stream.concat(Stream.of("--url", url()), Stream.of(args)).toArray(String[]::new));
+	}
+
+	String url() {
+		return "http://127.0.0.1:" + this.server.getAddress().getPort();
+	}
+
+	List<String> calls() {
+		return this.requests.stream().map(Request::call).toList();
+	}
+
+	Request lastRequest() {
+		return this.requests.get(this.requests.size() - 1);
+	}
+
+	private void serve(HttpExchange exchange) throws IOException {
+		try (exchange) {
+			String call = exchange.getRequestMethod() + " "
+					+ exchange.getRequestURI().toString().replaceFirst("^/api/v1/", "/");
+			this.requests.add(new Request(call, exchange.getRequestHeaders(),
+					new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+			Answer answer = exchange.getRequestURI().getPath().startsWith("/api/v1/")
+					? this.answers.getOrDefault(call, NOT_FOUND) : NOT_FOUND;
+			answer.headers().forEach(exchange.getResponseHeaders()::add);
+			exchange.sendResponseHeaders(answer.status(), (answer.body().length > 0) ? answer.body().length : -1);
+			exchange.getResponseBody().write(answer.body());
+		}
+	}
+
+	private static byte[] bytes(String text) {
+		return text.getBytes(StandardCharsets.UTF_8);
+	}
+
+	@Override
+	public void afterEach(ExtensionContext context) {
+		this.server.stop(0);
+	}
+
+	record Request(String call, Headers headers, String body) {
+
+		JsonObject json() throws JsonParserException {
+			return JsonParser.object().from(this.body);
+		}
+
+		List<String> header(String name) {
+			return Objects.requireNonNullElse(this.headers.get(name), List.of());
+		}
+
+	}
+
+	private record Answer(int status, byte[] body, Map<String, String> headers) {
+	}
+
+}
