@@ -22,7 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param aclInterval the pause between two checks of all ACLs
  */
 @ConfigurationProperties("roster.zookeeper")
-record AclProperties(@DefaultValue("false") boolean ownEnsemble, @DefaultValue List<String> sharedRoots,
+public record AclProperties(@DefaultValue("false") boolean ownEnsemble, @DefaultValue List<String> sharedRoots,
 		@DefaultValue List<Team> teams, @DefaultValue("10m") Duration aclInterval) {
 
 	/**
@@ -32,9 +32,10 @@ record AclProperties(@DefaultValue("false") boolean ownEnsemble, @DefaultValue L
 	 * @param username the ZooKeeper user of the team's own Roster servers
 	 * @param password the password of this user
 	 */
-	record Team(@Nullable String path, @Nullable String username, @Nullable String password) {
+	public record Team(@Nullable String path, @Nullable String username, @Nullable String password) {
 
-		String strippedPath() {
+		/** The path without surrounding blanks; empty if no path is set. */
+		public String strippedPath() {
 			return (this.path != null) ? this.path.strip() : "";
 		}
 

@@ -12,24 +12,25 @@ import io.roster.registry.ZnodeRoots;
  *
  * @param roots the paths; all above and below them is reserved, too
  */
-record ReservedPaths(List<String> roots) {
+public record ReservedPaths(List<String> roots) {
 
 	/** Those of ZooKeeper, of Roster and of its applications. */
-	static ReservedPaths of(ZnodeRoots roots, AclProperties properties) {
+	public static ReservedPaths of(ZnodeRoots roots, AclProperties properties) {
 		Stream<String> own = Stream.of("/zookeeper", ZnodeRoots.ROSTER, roots.config(), roots.instances(),
 				roots.services(), roots.locks());
 		return new ReservedPaths(
 				Stream.concat(own, properties.sharedRoots().stream().map(ZnodeRoots::absolute)).toList());
 	}
 
-	ReservedPaths with(List<String> paths) {
+	/** These paths and further paths. */
+	public ReservedPaths with(List<String> paths) {
 		List<String> all = new ArrayList<>(this.roots);
 		all.addAll(paths);
 		return new ReservedPaths(all);
 	}
 
 	/** The reserved path that is at, above or below a path. */
-	Optional<String> overlap(String path) {
+	public Optional<String> overlap(String path) {
 		return this.roots.stream().filter((root) -> isIn(path, root) || isIn(root, path)).findFirst();
 	}
 

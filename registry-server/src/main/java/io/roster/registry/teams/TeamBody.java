@@ -1,4 +1,4 @@
-package io.roster.registry.acl;
+package io.roster.registry.teams;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -1,4 +1,4 @@
-package io.roster.registry.acl;
+package io.roster.registry.teams;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +12,8 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.registry.acl.TeamStore.Stored;
+import io.roster.registry.acl.AclProperties;
+import io.roster.registry.teams.TeamStore.Stored;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import lombok.RequiredArgsConstructor;

@@ -1,4 +1,4 @@
-package io.roster.registry.acl;
+package io.roster.registry.teams;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,12 +15,14 @@ import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.ZnodeRoots;
-import io.roster.registry.acl.TeamStore.Stored;
-import io.roster.registry.acl.TeamView.State;
+import io.roster.registry.acl.AclProperties;
+import io.roster.registry.acl.ReservedPaths;
 import io.roster.registry.changes.Author;
 import io.roster.registry.changes.Change;
 import io.roster.registry.changes.ChangeLog;
 import io.roster.registry.problem.Problem;
+import io.roster.registry.teams.TeamStore.Stored;
+import io.roster.registry.teams.TeamView.State;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;

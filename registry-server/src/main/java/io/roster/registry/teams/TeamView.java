@@ -1,4 +1,4 @@
-package io.roster.registry.acl;
+package io.roster.registry.teams;
 
 import java.util.List;
 

@@ -1,4 +1,6 @@
-package io.roster.registry.acl;
+package io.roster.registry.teams;
+
+import io.roster.registry.acl.AclProperties;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;

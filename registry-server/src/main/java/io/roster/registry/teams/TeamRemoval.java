@@ -1,4 +1,4 @@
-package io.roster.registry.acl;
+package io.roster.registry.teams;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +12,8 @@ import io.roster.coordination.acl.SubtreeRemoval.Ownership;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.ZnodeRoots;
-import io.roster.registry.acl.TeamStore.Stored;
 import io.roster.registry.problem.Problem;
+import io.roster.registry.teams.TeamStore.Stored;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoAuthException;
