@@ -5,18 +5,16 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.access.EndpointCalls;
 import io.roster.http.access.EndpointDeeds;
 import io.roster.http.access.TestKey;
 import io.roster.http.access.TokenIssuer;
 import io.roster.lockservice.Replica.Answer;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,35 +23,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Who may call what.
  */
+@ExtendWith(SharedReplicas.Resolver.class)
 class AccessTest {
 
-	private static final TestKey client = TestKey.make("billing", "client");
+	private static final TestKey client = SharedReplicas.SHIPPING;
 
-	private static final TestKey operator = TestKey.make("ann", "operator");
-
-	private static LocalEnsemble ensemble;
+	private static final TestKey operator = SharedReplicas.OPERATOR;
 
 	private static TokenIssuer issuer;
 
 	private static Replica replica;
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		issuer = TokenIssuer.start();
-		replica = Replica
-			.start(ensemble.connectString(),
-					Stream.of(TestKey.properties(client, operator), issuer.properties())
-						.flatMap(Stream::of)
-						.toArray(String[]::new))
-			.awaitReady();
-	}
-
-	@AfterAll
-	static void stop() {
-		replica.close();
-		issuer.close();
-		ensemble.close();
+	static void start(SharedReplicas shared) {
+		issuer = shared.issuer();
+		replica = shared.withCredentials();
 	}
 
 	@Test

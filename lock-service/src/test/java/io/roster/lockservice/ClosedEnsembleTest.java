@@ -17,6 +17,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +27,7 @@ import static org.awaitility.Awaitility.await;
  * A replica on an ensemble that is closed to strangers: let in, refused from the start,
  * and refused in the middle.
  */
+@Tag("slow")
 class ClosedEnsembleTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

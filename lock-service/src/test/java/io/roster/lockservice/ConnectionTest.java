@@ -16,12 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.access.TestKey;
 import io.roster.http.access.TokenIssuer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -43,21 +42,20 @@ import static org.awaitility.Awaitility.await;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.SYSTEM_OUT)
+@ExtendWith(SharedReplicas.Resolver.class)
 class ConnectionTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 
 	private static final HttpClient http = HttpClient.newHttpClient();
 
-	private static final TestKey client = TestKey.make("billing", "client");
+	private static final TestKey client = SharedReplicas.BILLING;
 
-	private static final int MAX_WAITS = 50;
+	private static final TestKey crowd = SharedReplicas.CROWD;
 
-	private static final TestKey crowd = TestKey.make("crowd", "client");
+	private static final TestKey viewer = SharedReplicas.VIEWER;
 
-	private static final TestKey viewer = TestKey.make("eve", "viewer");
-
-	private static LocalEnsemble ensemble;
+	private static String connectString;
 
 	private static TokenIssuer issuer;
 
@@ -68,24 +66,10 @@ class ConnectionTest {
 	private final UUID lease = UUID.randomUUID();
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		issuer = TokenIssuer.start();
-		replica = Replica
-			.start(ensemble.connectString(),
-					Stream
-						.of(TestKey.properties(client, viewer, crowd), issuer.properties(),
-								new String[] { "roster.locks.max-waits-per-principal=" + MAX_WAITS })
-						.flatMap(Stream::of)
-						.toArray(String[]::new))
-			.awaitReady();
-	}
-
-	@AfterAll
-	static void stop() {
-		replica.close();
-		issuer.close();
-		ensemble.close();
+	static void start(SharedReplicas shared) {
+		connectString = shared.connectString();
+		issuer = shared.issuer();
+		replica = shared.withCredentials();
 	}
 
 	@Test
@@ -165,6 +149,7 @@ class ConnectionTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClientThatLeavesLeavesTheQueue() throws Exception {
 		Line holder = open(client.value());
 		holder.send(call(1, "PUT", lease(this.lease), "{\"ttl\":\"10m\"}"));
@@ -200,6 +185,7 @@ class ConnectionTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void refusalsThatNameManyLongOwnersComeInSeveralMessages() throws Exception {
 		Line line = open(client.value());
 		String body = "{\"mode\":\"SHARED\",\"owner\":\"%s\"}".formatted("\\u0001".repeat(2_048));
@@ -224,7 +210,7 @@ class ConnectionTest {
 
 	@Test
 	void aPrincipalHasAConnectionForEachThreeOfItsCallsThatMayWait() {
-		List<Line> lines = Stream.generate(() -> open(crowd.value())).limit(MAX_WAITS / 3 + 1).toList();
+		List<Line> lines = Stream.generate(() -> open(crowd.value())).limit(SharedReplicas.MAX_WAITS / 3 + 1).toList();
 		await().atMost(BOUND)
 			.untilAsserted(() -> assertThat(lines).filteredOn((line) -> line.closed.isDone())
 				.extracting((line) -> line.closed.join())
@@ -242,6 +228,7 @@ class ConnectionTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void credentialsAreCheckedAndExpire() throws Exception {
 		assertThat(refused(open(http.newWebSocketBuilder()))).isEqualTo(401);
 		assertThat(refused(open(authorized(viewer.value())))).isEqualTo(403);
@@ -258,8 +245,9 @@ class ConnectionTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReplicaThatStopsClosesItsConnections() throws Exception {
-		Replica stopping = Replica.start(ensemble.connectString()).awaitReady();
+		Replica stopping = Replica.start(connectString).awaitReady();
 		Line line = new Line(stopping, http.newWebSocketBuilder());
 		// Whoever comes back at once comes too late.
 		CompletableFuture<Line> again = line.closed

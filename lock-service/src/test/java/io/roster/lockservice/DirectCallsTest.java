@@ -22,6 +22,7 @@ import io.roster.lockservice.PlainClient.Answer;
 import io.roster.lockservice.direct.DirectCalls;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -241,6 +242,7 @@ class DirectCallsTest {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void requestsInAnyPiecesAreAnsweredInTheirOrder(boolean encrypted) throws IOException {
 		Replica replica = encrypted ? tls : plain;
 		Random random = new Random(38);
@@ -274,6 +276,7 @@ class DirectCallsTest {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("slow")
 	void whoClosesItsConnectionLeavesTheQueue(boolean encrypted) throws IOException {
 		Replica replica = encrypted ? tls : plain;
 		try (PlainClient holder = connect(plain)) {
@@ -289,6 +292,7 @@ class DirectCallsTest {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("slow")
 	void halfABodyIsRefusedWhenItsTimeIsOver(CapturedOutput log) throws IOException {
 		String lease = path();
 		try (PlainClient whole = connect(plain); PlainClient direct = known(plain, billing.value())) {
@@ -306,6 +310,7 @@ class DirectCallsTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDirectCallCountsAmongThoseThatWait() throws IOException {
 		try (Replica limited = replica("roster.locks.max-waits-per-principal=1");
 				PlainClient whole = connect(limited);
@@ -324,6 +329,7 @@ class DirectCallsTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReplicaThatStopsTellsAWaiterThatItKeepsItsPlace() throws IOException {
 		try (Replica stopping = replica();
 				PlainClient holder = connect(plain);

@@ -17,6 +17,7 @@ import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -29,6 +30,7 @@ import static org.awaitility.Awaitility.await;
  * certificates are replaced, no call fails and no lock is lost.
  */
 @Isolated("the settings of members with TLS are those of the whole JVM")
+@Tag("slow")
 class EncryptedEnsembleTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

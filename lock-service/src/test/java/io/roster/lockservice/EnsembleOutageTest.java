@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.lockservice.Replica.Answer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -23,6 +24,7 @@ import static org.awaitility.Awaitility.await;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.SYSTEM_OUT)
+@Tag("slow")
 class EnsembleOutageTest {
 
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);

@@ -17,13 +17,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.stream.WaitingConnections;
 import io.roster.locks.replica.ZooKeeperLocks;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -38,14 +39,14 @@ import static org.awaitility.Awaitility.await;
  * TTL, however long the call would have waited.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@ExtendWith(SharedReplicas.Resolver.class)
+@Tag("slow")
 class GoneClientTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
 	@TempDir
 	private static Path keys;
-
-	private static LocalEnsemble ensemble;
 
 	private static Replica plain;
 
@@ -58,15 +59,14 @@ class GoneClientTest {
 	private String lock;
 
 	@BeforeAll
-	static void start() throws Exception {
-		ensemble = LocalEnsemble.start(1);
-		plain = Replica.start(ensemble.connectString()).awaitReady();
+	static void start(SharedReplicas shared) throws Exception {
+		plain = shared.replica();
 		Path store = keys.resolve("keys.p12");
 		makeKey(store);
 		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			plainPortOfTls = free.getLocalPort();
 		}
-		tls = Replica.start(ensemble.connectString(), "server.ssl.key-store=" + store,
+		tls = Replica.start(shared.connectString(), "server.ssl.key-store=" + store,
 				"server.ssl.key-store-password=for-this-test", "server.ssl.key-store-type=PKCS12",
 				"roster.access.plain-port=" + plainPortOfTls);
 		await().atMost(BOUND).until(tls.bean(ZooKeeperLocks.class)::available);
@@ -85,8 +85,6 @@ class GoneClientTest {
 	@AfterAll
 	static void stop() {
 		tls.close();
-		plain.close();
-		ensemble.close();
 	}
 
 	@BeforeEach

@@ -15,13 +15,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.lockservice.Replica.Answer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,9 +30,10 @@ import static org.awaitility.Awaitility.await;
 /**
  * Each call of the contract, by its status codes and fields.
  */
+@ExtendWith(SharedReplicas.Resolver.class)
 class LeaseCallsTest {
 
-	private static LocalEnsemble ensemble;
+	private static String connectString;
 
 	private static Replica replica;
 
@@ -43,15 +44,9 @@ class LeaseCallsTest {
 	private String lock;
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		replica = Replica.start(ensemble.connectString()).awaitReady();
-	}
-
-	@AfterAll
-	static void stop() {
-		replica.close();
-		ensemble.close();
+	static void start(SharedReplicas shared) {
+		connectString = shared.connectString();
+		replica = shared.replica();
 	}
 
 	@BeforeEach
@@ -122,9 +117,10 @@ class LeaseCallsTest {
 
 	/** HTTP/2 needs no header to say that there is a body. */
 	@Test
+	@Tag("slow")
 	void aBodyOfUnknownLengthIsReadOverHttp2() throws Exception {
 		byte[] body = "{\"ttl\":\"77s\"}".getBytes(StandardCharsets.UTF_8);
-		try (Replica server = Replica.start(ensemble.connectString(), "server.http2.enabled=true").awaitReady()) {
+		try (Replica server = Replica.start(connectString, "server.http2.enabled=true").awaitReady()) {
 			HttpClient http = HttpClient.newHttpClient();
 			String lease = Replica.lease("over-http2", this.first);
 			http.send(server.request(lease).build(), BodyHandlers.discarding());
@@ -365,6 +361,7 @@ class LeaseCallsTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClientThatGoesAwayLeavesTheQueueWhenItsWaitAndItsTtlHavePassed() {
 		replica.acquire(this.lock, this.first, "30s", "0s");
 		CompletableFuture<Answer> left = replica.acquireLater(this.lock, this.second, "4s", "1s");

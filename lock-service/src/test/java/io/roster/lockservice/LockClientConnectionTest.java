@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * The connection of a lock client, and what becomes of its calls when that fails.
  */
+@Tag("slow")
 class LockClientConnectionTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -45,6 +47,9 @@ class LockClientConnectionTest {
 
 	private static Replica replica;
 
+	/** Reaches the ensemble without the proxy. */
+	private static Replica second;
+
 	private final String lock = "line-" + UUID.randomUUID();
 
 	private TcpProxy proxy;
@@ -56,10 +61,12 @@ class LockClientConnectionTest {
 		ensemble = LocalEnsemble.start(1);
 		zooKeeper = new TcpProxy(ensemble.connectString());
 		replica = Replica.start(zooKeeper.connectString()).awaitReady();
+		second = Replica.start(ensemble.connectString()).awaitReady();
 	}
 
 	@AfterAll
 	static void stop() {
+		second.close();
 		replica.close();
 		zooKeeper.close();
 		ensemble.close();
@@ -228,14 +235,12 @@ class LockClientConnectionTest {
 		CompletableFuture<LostLock> lost = new CompletableFuture<>();
 		held.onLost(lost::complete);
 		String lease = Replica.lease(this.lock, held.lease());
-		try (Replica other = Replica.start(ensemble.connectString()).awaitReady()) {
-			Replica operator = isSameReplica ? replica : other;
-			Replica.Answer ended = how.equals("revoke") ? operator.post(lease + "/revoke", "{\"reason\":\"a test\"}")
-					: operator.send(operator.request(lease + "?force=true&reason=test").DELETE());
-			assertThat(ended.status()).isEqualTo(200);
-			assertThat(lost).succeedsWithin(BOUND).satisfies((loss) -> assertThat(loss.reason()).isEqualTo(reason));
-			assertThat(held.isHeld()).isFalse();
-		}
+		Replica operator = isSameReplica ? replica : second;
+		Replica.Answer ended = how.equals("revoke") ? operator.post(lease + "/revoke", "{\"reason\":\"a test\"}")
+				: operator.send(operator.request(lease + "?force=true&reason=test").DELETE());
+		assertThat(ended.status()).isEqualTo(200);
+		assertThat(lost).succeedsWithin(BOUND).satisfies((loss) -> assertThat(loss.reason()).isEqualTo(reason));
+		assertThat(held.isHeld()).isFalse();
 	}
 
 	/** Its call was answered on another connection, or over HTTP. */

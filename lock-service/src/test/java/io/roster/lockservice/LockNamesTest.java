@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.lockservice.Replica.Answer;
 import io.roster.locks.client.ConnectedCalls;
 import io.roster.locks.client.HeldLock;
@@ -19,6 +18,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,9 +29,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * A name is the same lock for every client, or no client may use it.
  */
+@ExtendWith(SharedReplicas.Resolver.class)
 class LockNamesTest {
-
-	private static LocalEnsemble ensemble;
 
 	private static Replica replica;
 
@@ -40,9 +39,8 @@ class LockNamesTest {
 	private static ConnectedCalls connection;
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		replica = Replica.start(ensemble.connectString()).awaitReady();
+	static void start(SharedReplicas shared) {
+		replica = shared.replica();
 		client = replica.client("names");
 		connection = new ConnectedCalls(replica.url(), "");
 	}
@@ -51,8 +49,6 @@ class LockNamesTest {
 	static void stop() {
 		connection.close();
 		client.close();
-		replica.close();
-		ensemble.close();
 	}
 
 	@ParameterizedTest

@@ -14,6 +14,7 @@ import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.awaitility.Awaitility.await;
@@ -22,6 +23,7 @@ import static org.awaitility.Awaitility.await;
  * A real client loses its server. Its second server closes each connection. Fails if a
  * version of ZooKeeper's client makes its pauses in another way.
  */
+@Tag("slow")
 class QuickReconnectsTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -3,14 +3,13 @@ package io.roster.lockservice;
 import java.util.List;
 import java.util.UUID;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.lockservice.Replica.Answer;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,9 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Read-write locks and declarations, by their status codes and fields.
  */
+@ExtendWith(SharedReplicas.Resolver.class)
 class ReadWriteCallsTest {
-
-	private static LocalEnsemble ensemble;
 
 	private static Replica replica;
 
@@ -30,15 +28,8 @@ class ReadWriteCallsTest {
 	private final UUID writer = UUID.randomUUID();
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		replica = Replica.start(ensemble.connectString()).awaitReady();
-	}
-
-	@AfterAll
-	static void stop() {
-		replica.close();
-		ensemble.close();
+	static void start(SharedReplicas shared) {
+		replica = shared.replica();
 	}
 
 	@Test

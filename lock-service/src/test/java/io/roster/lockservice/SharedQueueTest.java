@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
@@ -25,6 +24,7 @@ import org.apache.curator.retry.RetryOneTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +33,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * REST clients and Curator's {@code InterProcessMutex} in one queue.
  */
+@ExtendWith(SharedReplicas.Resolver.class)
 class SharedQueueTest {
 
 	private static final int REST = 16;
@@ -45,17 +46,16 @@ class SharedQueueTest {
 
 	private final ExecutorService threads = Executors.newFixedThreadPool(REST + CURATOR);
 
-	private LocalEnsemble ensemble;
+	private final List<LockClient> clients = new CopyOnWriteArrayList<>();
 
 	private Replica replica;
 
 	private CuratorFramework curator;
 
 	@BeforeEach
-	void start() {
-		this.ensemble = LocalEnsemble.start(1);
-		this.replica = Replica.start(this.ensemble.connectString()).awaitReady();
-		this.curator = CuratorFrameworkFactory.newClient(this.ensemble.connectString(), new RetryOneTime(100));
+	void start(SharedReplicas shared) {
+		this.replica = shared.replica();
+		this.curator = CuratorFrameworkFactory.newClient(shared.connectString(), new RetryOneTime(100));
 		this.curator.start();
 	}
 
@@ -63,8 +63,7 @@ class SharedQueueTest {
 	void stop() {
 		this.threads.shutdownNow();
 		this.curator.close();
-		this.replica.close();
-		this.ensemble.close();
+		this.clients.forEach(LockClient::close);
 	}
 
 	@Test
@@ -72,9 +71,9 @@ class SharedQueueTest {
 		CriticalSection section = new CriticalSection();
 		List<Long> tokens = new CopyOnWriteArrayList<>();
 		Stream<Callable<Void>> rest = IntStream.range(0, REST).mapToObj((i) -> () -> {
-			LockClient client = this.replica.client("rest-" + i);
+			LockClient client = client("rest-" + i);
 			for (int round = 0; round < ROUNDS; round++) {
-				try (HeldLock held = client.acquire("shared", PATIENT)) {
+				try (HeldLock held = client.acquire("mixed", PATIENT)) {
 					section.enter();
 					tokens.add(held.fencingToken());
 					assertThat(held.isHeld()).isTrue();
@@ -84,7 +83,7 @@ class SharedQueueTest {
 			return null;
 		});
 		Stream<Callable<Void>> mutexes = IntStream.range(0, CURATOR).mapToObj((i) -> () -> {
-			InterProcessMutex mutex = new InterProcessMutex(this.curator, "/locks/shared");
+			InterProcessMutex mutex = new InterProcessMutex(this.curator, "/locks/mixed");
 			for (int round = 0; round < ROUNDS; round++) {
 				assertThat(mutex.acquire(60, TimeUnit.SECONDS)).isTrue();
 				section.enter();
@@ -101,8 +100,8 @@ class SharedQueueTest {
 		assertThat(section.overlaps.get()).isZero();
 		assertThat(tokens).hasSize(REST * ROUNDS).isSorted().doesNotHaveDuplicates();
 		await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-			assertThat(this.replica.queue("shared").json().path("holders")).isEmpty();
-			assertThat(this.replica.queue("shared").json().path("waiters")).isEmpty();
+			assertThat(this.replica.queue("mixed").json().path("holders")).isEmpty();
+			assertThat(this.replica.queue("mixed").json().path("waiters")).isEmpty();
 		});
 	}
 
@@ -133,7 +132,7 @@ class SharedQueueTest {
 	}
 
 	private Void serveRest(String name, List<String> served, CountDownLatch done) throws InterruptedException {
-		try (HeldLock held = this.replica.client(name).acquire("ordered", PATIENT)) {
+		try (HeldLock held = client(name).acquire("ordered", PATIENT)) {
 			served.add(held.isHeld() ? name : "late");
 		}
 		done.countDown();
@@ -147,6 +146,12 @@ class SharedQueueTest {
 		mutex.release();
 		done.countDown();
 		return null;
+	}
+
+	private LockClient client(String owner) {
+		LockClient client = this.replica.client(owner);
+		this.clients.add(client);
+		return client;
 	}
 
 	private List<JsonNode> waiters() {

@@ -9,19 +9,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.shedlock.RosterLockProvider;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -33,6 +32,7 @@ import static org.awaitility.Awaitility.await;
  * supports.
  */
 @Tag("shedlock")
+@ExtendWith(SharedReplicas.Resolver.class)
 class ShedLockTest {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -40,8 +40,6 @@ class ShedLockTest {
 	private static final Duration LONG = Duration.ofMinutes(5);
 
 	private static final int THREADS = 4;
-
-	private static LocalEnsemble ensemble;
 
 	private static Replica replica;
 
@@ -56,15 +54,8 @@ class ShedLockTest {
 	private RosterLockProvider there;
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		replica = Replica.start(ensemble.connectString()).awaitReady();
-	}
-
-	@AfterAll
-	static void stop() {
-		replica.close();
-		ensemble.close();
+	static void start(SharedReplicas shared) {
+		replica = shared.replica();
 	}
 
 	@BeforeEach
@@ -102,6 +93,7 @@ class ShedLockTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLockThatNobodyGivesBackEndsAfterItsMost() {
 		assertThat(lock(this.here, Duration.ofSeconds(5), Duration.ZERO)).isPresent();
 		await().atMost(BOUND).until(() -> lock(this.there, LONG, Duration.ZERO).isPresent());
@@ -149,6 +141,7 @@ class ShedLockTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void whatHasExpiredCannotBeExtended() {
 		SimpleLock lock = lock(this.here, Duration.ofSeconds(5), Duration.ZERO).orElseThrow();
 		await().atMost(BOUND).until(() -> places() == 0);

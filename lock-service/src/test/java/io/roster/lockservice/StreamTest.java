@@ -26,6 +26,7 @@ import io.roster.http.stream.EventReader.Event;
 import io.roster.lockservice.Replica.Answer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -96,6 +97,7 @@ class StreamTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void asManyCallsAreOpenAsTheReplicaHoldsAndNoMore() throws Exception {
 		try (Replica small = startReplica("roster.stream.max-open=2", "roster.stream.heartbeat=100ms",
 				"roster.locks.root=/open");
@@ -191,6 +193,7 @@ class StreamTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReaderThatDoesNotReadIsCutOffAndAStopEndsTheOthers() throws Exception {
 		try (Replica small = startReplica("roster.stream.buffer=8", "roster.locks.max-owner-chars=60000");
 				Socket slow = new Socket()) {
@@ -224,6 +227,7 @@ class StreamTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void twoHundredReadersShareAFewThreads() throws Exception {
 		List<EventReader> readers = new ArrayList<>();
 		try {

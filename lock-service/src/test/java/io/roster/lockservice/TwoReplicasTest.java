@@ -5,14 +5,15 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.lockservice.Replica.Answer;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -20,9 +21,10 @@ import static org.awaitility.Awaitility.await;
 /**
  * Any replica serves any lease.
  */
+@ExtendWith(SharedReplicas.Resolver.class)
 class TwoReplicasTest {
 
-	private static LocalEnsemble ensemble;
+	private static String connectString;
 
 	private static Replica left;
 
@@ -33,17 +35,15 @@ class TwoReplicasTest {
 	private final UUID second = UUID.randomUUID();
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		left = Replica.start(ensemble.connectString()).awaitReady();
-		right = Replica.start(ensemble.connectString()).awaitReady();
+	static void start(SharedReplicas shared) {
+		connectString = shared.connectString();
+		left = shared.replica();
+		right = Replica.start(connectString).awaitReady();
 	}
 
 	@AfterAll
 	static void stop() {
-		left.close();
 		right.close();
-		ensemble.close();
 	}
 
 	@Test
@@ -75,8 +75,9 @@ class TwoReplicasTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReplicaThatStopsAnswersItsWaitersWhoGoOnAtTheOther() {
-		Replica stopping = Replica.start(ensemble.connectString()).awaitReady();
+		Replica stopping = Replica.start(connectString).awaitReady();
 		right.acquire("rolling", this.first, "30s", "0s");
 		CompletableFuture<Answer> waiting = stopping.acquireLater("rolling", this.second, "30s", "60s");
 		await().atMost(Duration.ofSeconds(30)).until(() -> right.queue("rolling").json().path("waiters").size() == 1);
@@ -101,8 +102,9 @@ class TwoReplicasTest {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClientOfBothGoesOnWhereOneIsAway() throws InterruptedException {
-		Replica away = Replica.start(ensemble.connectString()).awaitReady();
+		Replica away = Replica.start(connectString).awaitReady();
 		LockClient client = LockClient.builder().url(away.url()).url(left.url()).owner("both").build();
 		HeldLock held = client.acquire("away");
 		away.close();
@@ -111,6 +113,7 @@ class TwoReplicasTest {
 		held.close();
 		assertThat(left.queue("away").json().path("holders")).isEmpty();
 		assertThat(client.tryAcquire("away", AcquireOptions.defaults())).isPresent();
+		client.close();
 	}
 
 }

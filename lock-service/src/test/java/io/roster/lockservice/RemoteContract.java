@@ -1,0 +1,146 @@
+package io.roster.lockservice;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.roster.locks.Locks;
+import io.roster.locks.contract.DeadlockContract;
+import io.roster.locks.contract.EndingContract;
+import io.roster.locks.contract.LeaseContract;
+import io.roster.locks.contract.LeasedMutexes;
+import io.roster.locks.contract.LimitsContract;
+import io.roster.locks.contract.MultiContract;
+import io.roster.locks.contract.MutexContract;
+import io.roster.locks.contract.Mutexes;
+import io.roster.locks.contract.PrincipalContract;
+import io.roster.locks.contract.ReadWriteContract;
+import io.roster.locks.contract.SemaphoreContract;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * The contract, kept by two replicas that take turns and ask for credentials. What is
+ * asked for in nobody's name is an operator's. The subclasses use the same replicas, one
+ * after the other.
+ */
+@ExtendWith(SharedReplicas.Resolver.class)
+@ResourceLock("the replicas of the contract")
+abstract class RemoteContract {
+
+	private static final List<ApiKey> keys = List.of(ApiKey.of(PrincipalContract.OWNER, "client"),
+			ApiKey.of(PrincipalContract.STRANGER, "client"));
+
+	private static final ApiKey operator = ApiKey.of("operator", "operator");
+
+	private static final AtomicInteger calls = new AtomicInteger();
+
+	private final List<Replica> replicas;
+
+	private final Transport transport;
+
+	RemoteContract(SharedReplicas shared, Transport transport) {
+		this.replicas = shared.ofTheContract();
+		this.transport = transport;
+	}
+
+	static String[] properties() {
+		return ApiKey.properties(keys.get(0), keys.get(1), operator);
+	}
+
+	private Locks replica() {
+		return new HttpLocks(this.replicas.get(calls.getAndIncrement() % this.replicas.size()).url(), this.transport,
+				keys, operator);
+	}
+
+	@Nested
+	class AsAMutex extends MutexContract {
+
+		@Override
+		protected Mutexes mutexes() {
+			return new LeasedMutexes(RemoteContract.this::replica);
+		}
+
+	}
+
+	@Nested
+	class AsLeases extends LeaseContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class AsAReadWriteLock extends ReadWriteContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class AsASemaphore extends SemaphoreContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class OfSeveralAtOnce extends MultiContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class UnderAnOperator extends EndingContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class OfPrincipals extends PrincipalContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class InDeadlocks extends DeadlockContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+	@Nested
+	class WithLimits extends LimitsContract {
+
+		@Override
+		protected Locks locks() {
+			return replica();
+		}
+
+	}
+
+}
