@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import io.roster.http.access.EndpointCalls;
 import io.roster.http.access.EndpointDeeds;
 import io.roster.http.access.TokenIssuer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.springframework.test.util.TestSocketUtils;
 /**
  * Who may call what, where both services share a port and their access rules.
  */
+@Tag("slow")
 class AccessTests {
 
 	@TempDir

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import io.roster.acceptance.Repository;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** ZooKeeper asks its clients for certificates, and can know them by these. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
+@Tag("slow")
 class MutualTlsTests {
 
 	private static final String KEY = "SPRING_SSL_BUNDLE_PEM_ENSEMBLE_KEYSTORE_PRIVATEKEY";
