@@ -176,7 +176,7 @@
                 </goals>
                 <configuration>
                   <skip>${jib.skip}</skip>
-                  <executable>${maven.multiModuleProjectDirectory}/src/images/aot-cache</executable>
+                  <executable>${maven.multiModuleProjectDirectory}/src/release/aot-cache</executable>
                   <classpathScope>runtime</classpathScope>
                   <arguments>
                     <argument>${images.jre}</argument>

@@ -80,7 +80,7 @@
         <executions>
           <execution>
             <!-- Keys and tokens for the tests of the services, the calls of all their endpoints with them, a reader of streams,
-                 and what checks their pages in src/docs/reference and what src/releases promises. -->
+                 and what checks their pages in src/docs/reference and what src/release promises. -->
             <id>credentials</id>
             <goals>
               <goal>test-jar</goal>

@@ -66,7 +66,7 @@ copy('first-caller', 'plain') { pom ->
 }
 
 // Names what every release of roster-bom managed: see released-pom.
-def releases = new File(basedir, '../releases')
+def releases = new File(basedir, '../release')
 def names = releases.listFiles().collect { new File(it, 'bom.txt') }.findAll { it.exists() }.collectMany { it.readLines() }
 assert names : "No release in $releases has bom.txt"
 def released = new File(basedir, 'target/released-pom/pom.xml')

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReleasedChartTests {
 
 	static List<Path> values() throws IOException {
-		try (Stream<Path> files = Files.find(Repository.root().resolve("src/releases"), 2,
+		try (Stream<Path> files = Files.find(Repository.root().resolve("src/release"), 2,
 				(file, attributes) -> file.endsWith("values.yaml"))) {
 			List<Path> values = files.toList();
 			assertThat(values).isNotEmpty();

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Writes the files of the last release into its folder in src/releases:
+ * Writes the files of the last release into its folder in src/release:
  * {@code ./mvnw -Pupgrade -Dacceptance.groups=record-release}.
  */
 @Tag("record-release")

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import io.roster.acceptance.Repository;
 
 /**
- * A release that users may have installed: a line of src/releases/releases.txt.
+ * A release that users may have installed: a line of src/release/releases.txt.
  *
- * @param name the name of its folder in src/releases
+ * @param name the name of its folder in src/release
  * @param commit the full id of the commit
  */
 record Release(String name, String commit) {
 
-	static final String LIST = "src/releases/releases.txt";
+	static final String LIST = "src/release/releases.txt";
 
 	/** All releases, oldest first. */
 	static List<Release> all() {
@@ -47,7 +47,7 @@ record Release(String name, String commit) {
 
 	/** The folder with what the release promises. */
 	Path folder() {
-		return Repository.root().resolve("src/releases").resolve(this.name);
+		return Repository.root().resolve("src/release").resolve(this.name);
 	}
 
 	static Stream<Path> folders() {

@@ -1,6 +1,7 @@
 package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.roster.acceptance.Repository;
@@ -11,18 +12,29 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class ReleaseListTests {
 
+	/** The path of the list in older commits. */
+	private static final String EARLIER_LIST = "src/releases/releases.txt";
+
 	/** Whoever has installed a release keeps the promise that it was made. */
 	@Test
 	void noReleaseIsChangedOrRemoved() throws IOException, InterruptedException {
 		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
-		List<String> commits = Build.run(Repository.root(), "git", "log", "--format=%H", "--", Release.LIST)
-			.lines()
-			.toList();
-		for (String commit : commits) {
-			String list = Build.run(Repository.root(), "git", "show", commit + ":" + Release.LIST);
-			assertThat(Release.all()).as("%s begins with the releases of commit %s", Release.LIST, commit)
+		List<String> versions = new ArrayList<>(versionsOf(Release.LIST));
+		versions.addAll(versionsOf(EARLIER_LIST));
+		assertThat(versions).isNotEmpty();
+		for (String version : versions) {
+			String list = Build.run(Repository.root(), "git", "show", version);
+			assertThat(Release.all()).as("%s begins with the releases of %s", Release.LIST, version)
 				.startsWith(Release.parse(list).toArray(Release[]::new));
 		}
+	}
+
+	/** Each committed version of a file, as {@code commit:path}. */
+	private static List<String> versionsOf(String path) throws IOException, InterruptedException {
+		return Build.run(Repository.root(), "git", "log", "--format=%H", "--no-renames", "--diff-filter=AM", "--", path)
+			.lines()
+			.map((commit) -> commit + ":" + path)
+			.toList();
 	}
 
 	@Test

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What users of a release rely on, as text files in src/releases with a line for each
+ * What users of a release rely on, as text files in src/release with a line for each
  * fact. A later build may add lines. It keeps all lines of all releases.
  */
 public final class ReleasedLines {
@@ -69,10 +69,10 @@ public final class ReleasedLines {
 
 	private static Path releases() {
 		Path folder = Path.of("").toAbsolutePath();
-		while (!Files.isDirectory(folder.resolve("src/releases"))) {
-			folder = Objects.requireNonNull(folder.getParent(), "no folder above has src/releases");
+		while (!Files.isDirectory(folder.resolve("src/release"))) {
+			folder = Objects.requireNonNull(folder.getParent(), "no folder above has src/release");
 		}
-		return folder.resolve("src/releases");
+		return folder.resolve("src/release");
 	}
 
 }
