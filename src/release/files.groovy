@@ -12,13 +12,13 @@ new File(root, 'src/server/target').listFiles()?.each { file ->
     ['deb', 'tar.gz'].findAll { file.name.endsWith(".$it") }.each { attach(it, null, file) }
 }
 
-// The release notes are the section of CHANGELOG.md about this version.
-def version = project.version - '-SNAPSHOT'
-def section = new File(root, 'CHANGELOG.md').getText('UTF-8').split(/(?m)^## /).find { it.readLines()[0].tokenize()[0] == version }
+// The release notes are the section of CHANGELOG.md about this version. A snapshot has what is unreleased.
+def heading = project.version.endsWith('-SNAPSHOT') ? 'Unreleased' : project.version
+def section = new File(root, 'CHANGELOG.md').getText('UTF-8').split(/(?m)^## /).find { it.tokenize()[0] == heading }
 if (!section) {
-    throw new IllegalStateException("CHANGELOG.md has no heading '## $version'")
+    throw new IllegalStateException("CHANGELOG.md has no heading '## $heading'")
 }
 def notes = new File(project.build.directory, 'notes.md')
 notes.parentFile.mkdirs()
-notes.setText("# Roster $section", 'UTF-8')
+notes.setText("# Roster $project.version${section - heading}", 'UTF-8')
 attach('md', 'notes', notes)

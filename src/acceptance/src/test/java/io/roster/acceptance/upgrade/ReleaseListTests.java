@@ -1,6 +1,7 @@
 package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,6 +36,19 @@ class ReleaseListTests {
 			.lines()
 			.map((commit) -> commit + ":" + path)
 			.toList();
+	}
+
+	/** src/release/files.groovy makes the release notes of these sections. */
+	@Test
+	void theChangelogHasASectionForEachReleaseAndForWhatIsUnreleased() throws IOException {
+		List<String> sections = Files.readAllLines(Repository.root().resolve("CHANGELOG.md"))
+			.stream()
+			.filter((line) -> line.startsWith("## "))
+			.map((heading) -> heading.split(" ", -1)[1])
+			.toList();
+		assertThat(sections).doesNotHaveDuplicates()
+			.contains("Unreleased")
+			.containsAll(Release.all().stream().map(Release::name).toList());
 	}
 
 	@Test
