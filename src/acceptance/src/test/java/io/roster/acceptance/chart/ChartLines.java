@@ -40,7 +40,23 @@ public final class ChartLines {
 	 * @throws IOException if the chart cannot be read
 	 */
 	public static SortedSet<String> of(Path chart, Path values) throws IOException {
-		Manifests manifests = Manifests.reusing(chart, values, ChartTests.EVERYTHING);
+		return of(Manifests.reusing(chart, values, ChartTests.EVERYTHING));
+	}
+
+	/**
+	 * The same with mutual TLS, observers and sign-in.
+	 * @param chart the folder of the chart
+	 * @param values the file with the values
+	 * @return the lines, sorted
+	 * @throws IOException if the chart cannot be read
+	 */
+	public static SortedSet<String> withTls(Path chart, Path values) throws IOException {
+		Map<String, Object> all = new TreeMap<>(ChartTests.BY_CERTIFICATE);
+		all.putAll(ChartTests.SIGN_IN);
+		return of(Manifests.reusing(chart, values, all));
+	}
+
+	private static SortedSet<String> of(Manifests manifests) {
 		SortedSet<String> lines = new TreeSet<>();
 		manifests.all()
 			.filter((object) -> NAMED_BY_OTHERS.contains(text(object, "kind")))
@@ -59,7 +75,7 @@ public final class ChartLines {
 				.add(name(service) + ReleasedLines.OF + "port " + text(port, "name") + " is " + text(port, "port")));
 		});
 		manifests.all("Secret")
-			.forEach((secret) -> map(secret, "stringData").keySet()
+			.forEach((secret) -> map(secret, secret.containsKey("stringData") ? "stringData" : "data").keySet()
 				.forEach((key) -> lines.add(name(secret) + ReleasedLines.OF + "has " + key)));
 		return lines;
 	}

@@ -57,7 +57,7 @@ class ChartTests {
 	static final Map<String, ?> OWN_HTTPS_CERTIFICATES = Map.of("tls.mode", "required", "tls.existingSecrets.http",
 			"certificates");
 
-	private static final Map<String, ?> SIGN_IN = Map.of("access.signIn.issuerUri", "https://login.test",
+	static final Map<String, ?> SIGN_IN = Map.of("access.signIn.issuerUri", "https://login.test",
 			"access.signIn.secret", "login", "access.jwt.rolesClaim", "groups", "access.jwt.groups.operator[0]",
 			"platform team");
 

@@ -39,6 +39,16 @@ class ReleasedChartTests {
 		ReleasedLines.verify("chart.txt", ChartLines.of(ChartTests.CHART, values));
 	}
 
+	static Stream<Path> valuesWithTls() throws IOException {
+		return values().stream().filter((values) -> Files.exists(values.resolveSibling("chart-tls.txt")));
+	}
+
+	@ParameterizedTest
+	@MethodSource("valuesWithTls")
+	void theChartUpgradesAnInstallationWithTlsAndSignIn(Path values) throws IOException {
+		ReleasedLines.verify("chart-tls.txt", ChartLines.withTls(ChartTests.CHART, values));
+	}
+
 	@ParameterizedTest
 	@MethodSource("values")
 	void anUpgradeCanBeginToEncrypt(Path values) throws IOException {

@@ -21,8 +21,12 @@ final class AcceptedInputs {
 
 	private static final String OTHER_LEASE = "/leases/00000000-0000-4000-8000-000000000002";
 
+	/** Protects nothing. The server rejects a secret with a pattern. */
+	private static final String TEST_SECRET = "ebdc69453ee49724c70073f4dfbb31267e2f888bd538887bad80a7196e0b7962";
+
 	/**
-	 * Each line is the configuration of one server: the greatest values, and the least.
+	 * Each line is the configuration of one server: the greatest values, the least, and
+	 * TLS with sessions.
 	 */
 	static final List<String> SETTINGS = List.of(
 			"roster.config.max-value-size=256KB roster.history.max-events=1000000 roster.history.retention=3650d "
@@ -35,7 +39,15 @@ final class AcceptedInputs {
 					+ "roster.locks.min-ttl=1ms roster.locks.max-wait=0s roster.locks.max-waiters=1 "
 					+ "roster.locks.max-locks=1 roster.locks.max-name-chars=1 roster.locks.max-owner-chars=0 "
 					+ "roster.locks.max-metadata-chars=0 roster.registrations.max-percent-per-principal=1 "
-					+ "roster.stream.buffer=1 roster.stream.heartbeat=1ms");
+					+ "roster.stream.buffer=1 roster.stream.heartbeat=1ms",
+			"roster.embedded.tls-secret=" + TEST_SECRET + " roster.embedded.tls=offered "
+					+ "roster.embedded.tls-names=roster.example,10.0.0.7 roster.zookeeper.username=roster "
+					+ "roster.zookeeper.password=only-for-tests roster.access.api-keys[0].principal=admin "
+					+ "roster.access.api-keys[0].role=operator roster.access.api-keys[0].hash=" + "0".repeat(64)
+					+ " roster.access.session.key=" + "k".repeat(32) + " roster.access.session.length=1s "
+					+ "roster.access.session.name-claim=email roster.access.jwt.roles-claim=realm_access.roles "
+					+ "roster.access.jwt.groups.viewer=staff roster.access.jwt.groups.client=jobs "
+					+ "roster.access.jwt.groups.operator=platform,on-call");
 
 	/** Each line is a method, a path and a body. */
 	static final List<String> CALLS = List.of(

@@ -3,7 +3,9 @@ package io.roster.acceptance.upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 import io.roster.acceptance.RunningApplication;
 import org.junit.jupiter.api.Tag;
@@ -20,25 +22,30 @@ class AcceptedInputsIT {
 	@TempDir
 	private Path temporary;
 
-	static List<Release> releases() {
-		return Release.all();
+	/** Inputs that several releases have are tested once. */
+	static Set<Inputs> inputs() throws IOException {
+		Set<Inputs> inputs = new LinkedHashSet<>();
+		for (Release release : Release.all()) {
+			List<String> calls = Files.readAllLines(release.folder().resolve("calls.txt"));
+			List<String> settings = Files.readAllLines(release.folder().resolve("settings.txt"));
+			settings.forEach((each) -> inputs.add(new Inputs(each, each.equals(settings.get(0)) ? calls : List.of())));
+		}
+		return inputs;
 	}
 
 	@ParameterizedTest
-	@MethodSource("releases")
-	void settingsAndCallsAreAccepted(Release release) throws IOException {
-		List<String> calls = Files.readAllLines(release.folder().resolve("calls.txt"));
-		List<String> settings = Files.readAllLines(release.folder().resolve("settings.txt"));
-		for (String each : settings) {
-			try (RunningApplication server = AcceptedInputs.start(Build.present(), each, this.temporary)) {
-				if (each.equals(settings.get(0))) {
-					assertThat(calls.stream()
-						.map((call) -> call.substring(call.indexOf(' ') + 1))
-						.map((call) -> AcceptedInputs.send(server, call) + " " + call))
-						.containsExactlyElementsOf(calls);
-				}
-			}
+	@MethodSource("inputs")
+	void settingsAndCallsAreAccepted(Inputs inputs) {
+		try (RunningApplication server = AcceptedInputs.start(Build.present(), inputs.settings(), this.temporary)) {
+			assertThat(inputs.calls()
+				.stream()
+				.map((call) -> call.substring(call.indexOf(' ') + 1))
+				.map((call) -> AcceptedInputs.send(server, call) + " " + call))
+				.containsExactlyElementsOf(inputs.calls());
 		}
+	}
+
+	record Inputs(String settings, List<String> calls) {
 	}
 
 }

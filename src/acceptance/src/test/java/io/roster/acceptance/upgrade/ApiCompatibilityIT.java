@@ -10,12 +10,13 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.output.incompatible.IncompatibleErrorOutput;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * An application that compiles with the last release's libraries compiles and runs with
+ * An application that compiles with the libraries of a release compiles and runs with
  * this build's.
  */
 @Tag("upgrade")
@@ -38,8 +39,9 @@ class ApiCompatibilityIT {
 	private static final String HARMLESS = "io.roster.discovery.registration.NodeLocation$Curator;"
 			+ "io.roster.discovery.registration.NodeLocation$Sequential";
 
-	@Test
-	void noChangeBreaksApplications() throws IOException, InterruptedException {
+	@ParameterizedTest
+	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	void noChangeBreaksApplications(Release release) throws IOException, InterruptedException {
 		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
 		Options options = Options.newDefault();
 		options.setErrorOnBinaryIncompatibility(true);
@@ -49,7 +51,7 @@ class ApiCompatibilityIT {
 		options.addExcludeFromArgument(Optional.of(HARMLESS), false);
 		JarArchiveComparator comparator = new JarArchiveComparator(JarArchiveComparatorOptions.of(options));
 		// All libraries together, because a class may move from one to another.
-		new IncompatibleErrorOutput(options, comparator.compare(archives(Build.released()), archives(Build.present())),
+		new IncompatibleErrorOutput(options, comparator.compare(archives(Build.of(release)), archives(Build.present())),
 				comparator)
 			.generate();
 	}

@@ -32,20 +32,20 @@ record Build(String name, Path root) {
 		return new Build("present", Repository.root());
 	}
 
-	/**
-	 * The last release. It is built once, and kept until {@code ./mvnw clean}.
-	 */
-	static Build released() throws IOException, InterruptedException {
-		Path checkout = Repository.root().resolve("src/acceptance/target/released").resolve(Release.last().commit());
+	/** A release. It is built once, and kept until {@code ./mvnw clean}. */
+	static synchronized Build of(Release release) throws IOException, InterruptedException {
+		Path checkout = Repository.root().resolve("src/acceptance/target/released").resolve(release.commit());
 		if (!Files.exists(checkout)) {
-			log.info("Building {}", Release.last());
+			log.info("Building {}", release);
 			Path unfinished = Files.createTempDirectory(Files.createDirectories(checkout.getParent()), "unfinished-");
-			checkOut(Release.last(), unfinished);
-			maven(unfinished, "-DskipTests", "-DskipChecks", "-Dspring-javaformat.skip", "-am", "-pl", MODULES,
-					"package");
+			checkOut(release, unfinished);
+			// With maven.test.skip, the modules would miss each other's test-jars.
+			run(unfinished, "git", "rm", "-rq", "*/src/test/*");
+			maven(unfinished, "-DskipTests", "-DskipChecks", "-Dspring-javaformat.skip", "-Denforcer.skip", "-am",
+					"-pl", MODULES, "package");
 			Files.move(unfinished, checkout);
 		}
-		return new Build("released", checkout);
+		return new Build(release.name(), checkout);
 	}
 
 	/** Writes the sources of a release into an empty folder. */

@@ -5,6 +5,7 @@ import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
@@ -20,6 +21,30 @@ import tools.jackson.databind.json.JsonMapper;
 record DataFolder(Path folder) {
 
 	static final String ARCHIVE = "data.zip";
+
+	/** What {@code roster backup} has saved of the same data. */
+	static final String BACKUP = "backup.snapshot";
+
+	/** Only a server with a ZooKeeper user can add teams. */
+	private static final List<String> USER = List.of("roster.zookeeper.username=roster",
+			"roster.zookeeper.password=only-for-tests");
+
+	/** Makes the folder of a new installation with a ZooKeeper user. */
+	static DataFolder withUser(Path folder) throws IOException {
+		DataFolder data = new DataFolder(Files.createDirectories(folder));
+		Files.write(data.user(), USER);
+		return data;
+	}
+
+	private Path user() {
+		return this.folder.resolve("user.properties");
+	}
+
+	/** The properties of a process that uses the data: its ZooKeeper user, and others. */
+	String[] properties(String... others) throws IOException {
+		List<String> user = Files.exists(user()) ? Files.readAllLines(user()) : List.of();
+		return Stream.concat(user.stream(), Stream.of(others)).toArray(String[]::new);
+	}
 
 	/** The snapshot file of an application. */
 	Path snapshot() {
@@ -46,12 +71,11 @@ record DataFolder(Path folder) {
 	}
 
 	/** Starts the server of a build with the data. */
-	RunningApplication serve(Build build, Path logs) {
-		return RunningApplication
-			.launchJar(build.jar("src/server"), FreePorts.next(), logs,
-					"roster.embedded.client-port=" + FreePorts.next(), "roster.embedded.data-dir=" + ensemble(),
-					// However old the archive is
-					"roster.history.retention=36500d")
+	RunningApplication serve(Build build, Path logs) throws IOException {
+		return RunningApplication.launchJar(build.jar("src/server"), FreePorts.next(), logs,
+				properties("roster.embedded.client-port=" + FreePorts.next(), "roster.embedded.data-dir=" + ensemble(),
+						// However old the archive is
+						"roster.history.retention=36500d"))
 			.awaitReady();
 	}
 

@@ -5,19 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.roster.acceptance.Repository;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Programs that were written against the last release are built and tested with this
- * build's libraries.
+ * Programs that were written against a release are built and tested with this build's
+ * libraries.
  */
 @Tag("upgrade")
 class OldProgramsIT {
@@ -25,13 +28,14 @@ class OldProgramsIT {
 	/** Where src/samples installs this build's libraries. */
 	private static final Path LIBRARIES = Repository.root().resolve("src/samples/target/repository");
 
+	private static final Pattern SAMPLE = Pattern.compile("<module>([a-z0-9-]+)</module>");
+
 	@TempDir
 	private Path sources;
 
-	@BeforeEach
-	void checkOut() throws IOException, InterruptedException {
+	private void checkOut(Release release) throws IOException, InterruptedException {
 		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
-		Build.checkOut(Release.last(), this.sources);
+		Build.checkOut(release, this.sources);
 		String released = version(this.sources);
 		String present = version(Repository.root());
 		for (String file : Build.run(this.sources, "git", "grep", "-lF", released, "--", "*pom.xml").lines().toList()) {
@@ -46,17 +50,63 @@ class OldProgramsIT {
 				+ "</version>";
 	}
 
-	@Test
-	void theSamplesPassTheirTests() throws IOException, InterruptedException {
+	/** The build of src/samples tests the samples that have not changed. */
+	@ParameterizedTest
+	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	void theSamplesPassTheirTests(Release release) throws IOException, InterruptedException {
+		checkOut(release);
+		List<String> samples = changedSamples();
+		assumeFalse(samples.isEmpty(), "No sample has changed");
+		Path pom = this.sources.resolve("src/samples/samples.xml");
+		String modules = samples.stream().map((name) -> "<module>" + name + "</module>").collect(Collectors.joining());
+		Files.writeString(pom,
+				Files.readString(pom).replaceFirst("(?s)<modules>.*", "<modules>" + modules + "</modules></project>"));
 		// Such a short process ends before the second compiler has paid.
-		build("-f", "src/samples/samples.xml", "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", "package");
-		List<String> reports = Build.run(this.sources, "find", "src/samples", "-name", "TEST-*.xml").lines().toList();
-		assertThat(reports).hasSizeGreaterThan(5);
-		assertThat(Files.readString(this.sources.resolve(reports.get(0)))).contains(LIBRARIES + "/io/roster/");
+		build("-f", pom.toString(), "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", "package");
+		samples.forEach((name) -> assertThat(pom.resolveSibling(name).resolve("target/classes")).isDirectory());
+		for (String sample : samples) {
+			if (Files.exists(pom.resolveSibling(sample).resolve("src/test"))) {
+				assertTestedWithThisBuild(pom.resolveSibling(sample));
+			}
+		}
 	}
 
-	@Test
-	void theDemosCompile() throws IOException, InterruptedException {
+	private List<String> changedSamples() throws IOException, InterruptedException {
+		String pom = Files.readString(this.sources.resolve("src/samples/samples.xml"));
+		List<String> all = SAMPLE.matcher(pom).results().map((module) -> module.group(1)).toList();
+		assertThat(all).hasSizeGreaterThan(5);
+		List<String> changed = new ArrayList<>();
+		for (String sample : all) {
+			if (hasChanged("src/samples/" + sample)) {
+				changed.add(sample);
+			}
+		}
+		return changed;
+	}
+
+	private boolean hasChanged(String folder) throws IOException, InterruptedException {
+		String files = Build.run(this.sources, "git", "ls-files", folder);
+		if (!files.equals(Build.run(Repository.root(), "git", "ls-files", folder))) {
+			return true;
+		}
+		for (String file : files.lines().toList()) {
+			if (Files.mismatch(this.sources.resolve(file), Repository.root().resolve(file)) >= 0) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static void assertTestedWithThisBuild(Path sample) throws IOException, InterruptedException {
+		List<String> reports = Build.run(sample, "find", ".", "-name", "TEST-*.xml").lines().toList();
+		assertThat(reports).as("reports of %s", sample).isNotEmpty();
+		assertThat(Files.readString(sample.resolve(reports.get(0)))).contains(LIBRARIES + "/io/roster/");
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	void theDemosCompile(Release release) throws IOException, InterruptedException {
+		checkOut(release);
 		build("-pl", "demo-bikesvc,demo-consumer", "-DskipChecks", "-Dspring-javaformat.skip", "compile");
 		assertThat(this.sources.resolve("demo-bikesvc/target/classes/io/roster/demo")).isDirectory();
 		assertThat(this.sources.resolve("demo-consumer/target/classes/io/roster/demo")).isDirectory();

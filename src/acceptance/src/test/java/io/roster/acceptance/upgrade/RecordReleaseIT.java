@@ -40,8 +40,8 @@ class RecordReleaseIT {
 
 	@Test
 	void writesTheDataOfAnInstallation() throws Exception {
-		Build released = Build.released();
-		DataFolder data = new DataFolder(Files.createDirectories(this.temporary.resolve("data")));
+		Build released = Build.of(Release.last());
+		DataFolder data = DataFolder.withUser(this.temporary.resolve("data"));
 		List<String> calls;
 		Path members = Files.createDirectories(this.temporary.resolve("members"));
 		try (Members ensemble = new Members(members)) {
@@ -50,9 +50,13 @@ class RecordReleaseIT {
 			}
 			ensemble.awaitAll();
 			try (RunningApplication server = RunningApplication.launchJar(released.jar("src/server"), FreePorts.next(),
-					this.temporary, "spring.cloud.zookeeper.connect-string=" + ensemble.connectString())) {
-				server.awaitReady();
-				calls = StoredData.write(released, server, ensemble.connectString(), data.snapshot(), this.temporary);
+					this.temporary,
+					data.properties("spring.cloud.zookeeper.connect-string=" + ensemble.connectString()))) {
+				RosterCommand roster = new RosterCommand(released, server.awaitReady().uri(""), this.temporary);
+				// Raises the floor of the fencing tokens.
+				roster.output("restore", backupOfAnotherEnsemble(released), "--yes");
+				calls = StoredData.write(released, server, ensemble.connectString(), data, this.temporary);
+				roster.output("backup", folder().resolve(DataFolder.BACKUP).toString());
 				for (int id = 1; id <= Members.COUNT; id++) {
 					ensemble.restart(released, id);
 				}
@@ -76,9 +80,29 @@ class RecordReleaseIT {
 		assertThat(Files.size(archive)).isLessThan(MAX_BYTES);
 	}
 
+	private String backupOfAnotherEnsemble(Build released) throws IOException, InterruptedException {
+		String backup = this.temporary.resolve("other.snapshot").toString();
+		try (RunningApplication other = DataFolder.withUser(this.temporary.resolve("other"))
+			.serve(released, this.temporary)) {
+			new RosterCommand(released, other.uri(""), this.temporary).output("backup", backup);
+		}
+		return backup;
+	}
+
+	@Test
+	void writesWhatScriptsKnow() throws Exception {
+		Build released = Build.of(Release.last());
+		try (RunningApplication server = DataFolder.withUser(this.temporary.resolve("data"))
+			.serve(released, this.temporary)) {
+			RosterCommand roster = new RosterCommand(released, server.uri(""), this.temporary);
+			write("roster-help.txt", HelpLines.of(roster));
+			write("roster-script.txt", ScriptLines.of(roster, server));
+		}
+	}
+
 	@Test
 	void writesWhatItsFilesSay() throws Exception {
-		Build released = Build.released();
+		Build released = Build.of(Release.last());
 		write("properties.txt", BuildLines.properties(released));
 		write("metrics.txt", BuildLines.meters(released));
 		write("commands.txt", BuildLines.options(released));
@@ -87,11 +111,12 @@ class RecordReleaseIT {
 		Path values = folder().resolve("values.yaml");
 		Files.copy(chart.resolve("values.yaml"), values, StandardCopyOption.REPLACE_EXISTING);
 		write("chart.txt", ChartLines.of(chart, values));
+		write("chart-tls.txt", ChartLines.withTls(chart, values));
 	}
 
 	@Test
 	void writesWhatClientsKnow() throws Exception {
-		Build released = Build.released();
+		Build released = Build.of(Release.last());
 		int clientPort = FreePorts.next();
 		try (RunningApplication registry = RunningApplication.launchJar(released.jar("registry-server"),
 				FreePorts.next(), this.temporary, "roster.embedded.client-port=" + clientPort,
@@ -109,7 +134,7 @@ class RecordReleaseIT {
 
 	@Test
 	void writesTheInputsThatServersAccept() throws Exception {
-		Build released = Build.released();
+		Build released = Build.of(Release.last());
 		write("settings.txt", AcceptedInputs.SETTINGS);
 		for (String settings : AcceptedInputs.SETTINGS) {
 			try (RunningApplication server = AcceptedInputs.start(released, settings, this.temporary)) {

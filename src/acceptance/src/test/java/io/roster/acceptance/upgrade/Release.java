@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.roster.acceptance.Repository;
 
@@ -39,7 +38,6 @@ record Release(String name, String commit) {
 		}).toList();
 	}
 
-	/** Each release is compared with the one before, so this build with the last one. */
 	static Release last() {
 		List<Release> all = all();
 		return all.get(all.size() - 1);
@@ -48,10 +46,6 @@ record Release(String name, String commit) {
 	/** The folder with what the release promises. */
 	Path folder() {
 		return Repository.root().resolve("src/release").resolve(this.name);
-	}
-
-	static Stream<Path> folders() {
-		return all().stream().map(Release::folder);
 	}
 
 }

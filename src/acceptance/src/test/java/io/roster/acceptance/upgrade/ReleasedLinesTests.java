@@ -2,8 +2,9 @@ package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,11 +36,19 @@ class ReleasedLinesTests {
 		ReleasedLines.verify("commands.txt", BuildLines.options(Build.present()));
 	}
 
+	/** Releases with the same options are tested once. */
+	static Set<List<String>> commands() throws IOException {
+		Set<List<String>> commands = new LinkedHashSet<>();
+		for (Release release : Release.all()) {
+			commands.add(Files.readAllLines(release.folder().resolve("commands.txt")));
+		}
+		return commands;
+	}
+
 	/** The help alone does not show what the program understands. */
 	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#folders")
-	void theCommandLineUnderstandsItsOptions(Path release) throws IOException, InterruptedException {
-		List<String> lines = Files.readAllLines(release.resolve("commands.txt"));
+	@MethodSource("commands")
+	void theCommandLineUnderstandsItsOptions(List<String> lines) throws IOException, InterruptedException {
 		String options = lines.stream()
 			.filter((line) -> line.startsWith("--"))
 			.collect(Collectors.joining(" "))

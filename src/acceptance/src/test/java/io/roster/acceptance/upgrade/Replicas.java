@@ -7,18 +7,15 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 
 /**
- * Two replicas of an application. They can be of different builds.
+ * The replicas of an application, one of each given build.
  */
 final class Replicas implements AutoCloseable {
-
-	static final int COUNT = 2;
 
 	/** Half a minute, with the pauses. */
 	private static final int ATTEMPTS = 300;
@@ -31,7 +28,7 @@ final class Replicas implements AutoCloseable {
 
 	private final String[] properties;
 
-	private final List<Integer> ports = Stream.generate(FreePorts::next).limit(COUNT).toList();
+	private final List<Integer> ports = new CopyOnWriteArrayList<>();
 
 	private final List<RunningApplication> running = new CopyOnWriteArrayList<>();
 
@@ -41,8 +38,12 @@ final class Replicas implements AutoCloseable {
 		this.properties = properties;
 	}
 
-	void start(Build first, Build second) {
-		this.running.addAll(List.of(launch(first, this.ports.get(0)), launch(second, this.ports.get(1))));
+	void start(List<Build> builds) {
+		for (Build build : builds) {
+			int port = FreePorts.next();
+			this.ports.add(port);
+			this.running.add(launch(build, port));
+		}
 		this.running.forEach(RunningApplication::awaitReady);
 	}
 
@@ -68,7 +69,7 @@ final class Replicas implements AutoCloseable {
 	Http.Answer call(String path, Function<URI, Http.Answer> request) {
 		Http.Answer answer = new Http.Answer(0, "not asked");
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-			answer = request.apply(urls().get(attempt % COUNT).resolve(path));
+			answer = request.apply(urls().get(attempt % this.ports.size()).resolve(path));
 			if (!answer.is(0) && !answer.is(503)) {
 				return answer;
 			}

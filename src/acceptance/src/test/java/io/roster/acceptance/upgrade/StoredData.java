@@ -1,9 +1,11 @@
 package io.roster.acceptance.upgrade;
 
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * applications.
  */
 final class StoredData {
+
+	static final String TEAM = "green";
 
 	/** A lease and an instance stay for so long without a sign of life. */
 	private static final String TTL = "24h";
@@ -41,16 +45,18 @@ final class StoredData {
 	 * @param build the release
 	 * @param server its server
 	 * @param connectString the server's ZooKeeper
-	 * @param snapshot where an application saves its lists
+	 * @param folder where an application saves its lists
 	 * @param logs where the logs of the applications go
 	 * @return the calls whose answers show the data
 	 */
-	static List<String> write(Build build, RunningApplication server, String connectString, Path snapshot, Path logs) {
+	static List<String> write(Build build, RunningApplication server, String connectString, DataFolder folder,
+			Path logs) throws IOException {
 		StoredData data = new StoredData(server);
 		data.writeConfiguration();
 		data.writeInstances();
 		data.writeLocks();
-		data.runApplications(build, connectString, snapshot, logs);
+		data.writeTeam();
+		data.runApplications(build, connectString, folder, logs);
 		return data.reads;
 	}
 
@@ -65,6 +71,11 @@ final class StoredData {
 		send("DELETE", "/api/v1/config/bikesvc/old.key?reason=unused", "");
 		this.reads.addAll(List.of("/api/v1/config/bikesvc", "/api/v1/config/application", "/api/v1/config/bikesvc,dev",
 				"/api/v1/config/bikesvc/ride.price/versions", "/api/v1/config/bikesvc/old.key/versions"));
+	}
+
+	private void writeTeam() {
+		send("POST", "/api/v1/teams", "{\"name\":\"" + TEAM + "\",\"maxZnodes\":500,\"maxBytes\":2000000}");
+		this.reads.add("/api/v1/teams");
 	}
 
 	private void writeInstances() {
@@ -135,27 +146,36 @@ final class StoredData {
 	}
 
 	/**
-	 * The instance of an application ends with its session. So its data is stored in
-	 * znodes that stay.
+	 * The instance and the refusals of an application end with its session. So their data
+	 * is stored in znodes that stay.
 	 */
-	private void runApplications(Build build, String connectString, Path snapshot, Path logs) {
+	private void runApplications(Build build, String connectString, DataFolder folder, Path logs) throws IOException {
 		String zookeeper = "spring.cloud.zookeeper.connect-string=" + connectString;
+		Path snapshot = folder.snapshot();
+		send("PUT", "/api/v1/config/bikesvc/bikesvc.max-wait", "{\"value\":\"soon\"}");
 		try (RunningApplication bikes = RunningApplication.launchJar(build.jar("demo-bikesvc"), FreePorts.next(), logs,
-				zookeeper, "roster.discovery.register-in=both")) {
+				folder.properties(zookeeper, "roster.discovery.register-in=both",
+						"roster.locks.client.urls=" + this.server.uri("")))) {
 			bikes.awaitReady();
 			Awaitility.await("the instance").until(() -> !instances("bikesvc").isEmpty());
 			setStatus("bikesvc", instances("bikesvc").get(0).path("id").asString(), "DRAINING");
 			try (RunningApplication consumer = RunningApplication.launchJar(build.jar("demo-consumer"),
-					FreePorts.next(), logs, zookeeper, "roster.discovery.snapshot-file=" + snapshot)) {
+					FreePorts.next(), logs,
+					folder.properties(zookeeper, "roster.discovery.snapshot-file=" + snapshot))) {
 				consumer.awaitReady();
+				// An application saves only the services for which it has asked.
+				Http.get(consumer.uri("/servers"));
 				Awaitility.await("the snapshot file")
 					.atMost(Duration.ofMinutes(1))
-					.until(() -> snapshot.toFile().length() > 0);
+					.until(() -> Files.exists(snapshot) && Files.readString(snapshot).contains("bikesvc"));
 			}
 			String sequential = data(instances("bikesvc").get(0).path("path").asString());
 			String id = children("/services/bikesvc").get(0).asString();
 			String byService = data("/services/bikesvc/" + id);
+			Awaitility.await("the refusal").until(() -> !children("/roster/refusals").isEmpty());
+			String refusal = data("/roster/refusals/" + children("/roster/refusals").get(0).asString());
 			bikes.stop();
+			create("/roster/refusals/stored", "PERSISTENT", refusal);
 			create("/servers/bikesvc", "PERSISTENT_SEQUENTIAL", sequential);
 			create("/services/bikesvc/" + id, "PERSISTENT", byService);
 		}

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
@@ -22,6 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StoredDataIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private static final String TEAMS = "/api/v1/teams";
 
 	@TempDir
 	private Path temporary;
@@ -45,6 +48,9 @@ class StoredDataIT {
 				});
 			}
 			aHolderKeepsItsLockAndTheNextOneFollows(server);
+			if (data.readAnswers().has(TEAMS)) {
+				theTeamIsRemoved(server);
+			}
 			server.stop();
 		}
 	}
@@ -59,6 +65,40 @@ class StoredDataIT {
 		Http.Answer next = Http.put(server.uri(leases + StoredData.lease(6)), "{\"wait\":\"30s\",\"ttl\":\"24h\"}");
 		assertThat(next.status()).as(next.body()).isEqualTo(200);
 		assertThat(next.json().path("fencingToken").asLong()).isGreaterThan(held.path("fencingToken").asLong());
+	}
+
+	/** The removal needs the stored passwords of the team. */
+	private static void theTeamIsRemoved(RunningApplication server) {
+		Http.Answer removed = Http.delete(server.uri(TEAMS + "/" + StoredData.TEAM));
+		assertThat(removed.status()).as(removed.body()).isEqualTo(204);
+	}
+
+	static Stream<Release> releasesWithBackups() {
+		return releases().stream().filter((release) -> Files.exists(release.folder().resolve(DataFolder.BACKUP)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("releasesWithBackups")
+	void aBackupIsRestoredIntoANewEnsemble(Release release) throws Exception {
+		JsonNode before = unpack(release).readAnswers();
+		try (RunningApplication server = DataFolder.withUser(this.temporary.resolve("new"))
+			.serve(Build.present(), this.temporary)) {
+			new RosterCommand(Build.present(), server.uri(""), this.temporary).output("restore",
+					release.folder().resolve(DataFolder.BACKUP).toString(), "--yes");
+			assertRestored(server, before, "/api/v1/config/bikesvc", "/properties/ride.price/value");
+			assertRestored(server, before, "/api/v1/config/application", "/properties/greeting/value");
+			assertRestored(server, before, "/api/v1/locks/printers", "/permits");
+			assertRestored(server, before, TEAMS, "/teams/0/maxZnodes");
+			String lease = "/api/v1/locks/invoice/leases/" + StoredData.lease(5);
+			assertThat(Http.put(server.uri(lease), "{}").json().path("fencingToken").asLong())
+				.isGreaterThan(before.required(lease).required("fencingToken").asLong());
+			theTeamIsRemoved(server);
+		}
+	}
+
+	private static void assertRestored(RunningApplication server, JsonNode before, String call, String field) {
+		JsonNode expected = before.required(call).requiredAt(field);
+		Awaitility.await(call).atMost(BOUND).until(() -> DataFolder.read(server, call).at(field), expected::equals);
 	}
 
 	@ParameterizedTest

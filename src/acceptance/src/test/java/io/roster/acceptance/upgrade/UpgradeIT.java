@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
@@ -27,8 +29,11 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces each process of an installation with this build, and then with the last
- * release again, while old and new clients use the installation.
+ * Replaces each process of an installation with this build, and then with its release
+ * again, while clients of all releases and of this build use the installation.
+ * <p>
+ * One installation serves all releases: it has a server of each. So each release is
+ * replaced by this build, returns, and runs beside this build.
  */
 @Tag("upgrade")
 class UpgradeIT {
@@ -46,7 +51,10 @@ class UpgradeIT {
 	@TempDir
 	private Path folder;
 
-	private Build released;
+	private final List<Build> released = new ArrayList<>();
+
+	/** The releases, and this build. */
+	private List<Build> builds;
 
 	private Build present;
 
@@ -59,34 +67,46 @@ class UpgradeIT {
 
 	private List<RunningApplication> consumers;
 
-	/** A process that is replaced. */
-	private interface Part {
+	private interface Restart {
 
-		void restart(Build build) throws Exception;
+		void with(Build build) throws Exception;
 
+	}
+
+	/** A process that is replaced, and the release with which it begins. */
+	private record Part(Build release, Restart restart) {
 	}
 
 	@BeforeEach
 	void install() throws Exception {
-		this.released = Build.released();
+		for (Release release : Release.all()) {
+			this.released.add(Build.of(release));
+		}
 		this.present = Build.present();
+		this.builds = Stream.concat(this.released.stream(), Stream.of(this.present)).toList();
 		this.members = open(new Members(Files.createDirectories(this.folder.resolve("members"))));
 		for (int id = 1; id <= Members.COUNT; id++) {
-			this.members.start(this.released, id);
+			this.members.start(releaseOfMember(id), id);
 		}
 		this.members.awaitAll();
-		this.servers = replicas("src/server", this.released, this.released);
-		this.bikes = replicas("demo-bikesvc", this.released, this.present, "roster.locks.client.urls="
+		this.servers = replicas("src/server", this.released);
+		this.bikes = replicas("demo-bikesvc", this.builds, "roster.locks.client.urls="
 				+ String.join(",", this.servers.urls().stream().map(URI::toString).toList()));
-		this.consumers = List.of(consumer(this.released), consumer(this.present));
+		this.consumers = this.builds.stream().map(this::consumer).toList();
+		this.consumers.forEach(RunningApplication::awaitReady);
 		awaitBikes((present) -> true);
 	}
 
-	private Replicas replicas(String module, Build first, Build second, String... properties) {
+	/** The first member has the last release. */
+	private Build releaseOfMember(int id) {
+		return this.released.get(Math.floorMod(-id, this.released.size()));
+	}
+
+	private Replicas replicas(String module, List<Build> builds, String... properties) {
 		List<String> all = new ArrayList<>(List.of(properties));
 		all.add(connectString());
 		Replicas replicas = open(new Replicas(module, this.folder, all.toArray(String[]::new)));
-		replicas.start(first, second);
+		replicas.start(builds);
 		return replicas;
 	}
 
@@ -96,8 +116,7 @@ class UpgradeIT {
 	 */
 	private RunningApplication consumer(Build build) {
 		return open(RunningApplication.launchJar(build.jar("demo-consumer"), FreePorts.next(), this.folder,
-				connectString(), "spring.http.clients.read-timeout=50s"))
-			.awaitReady();
+				connectString(), "spring.http.clients.read-timeout=50s"));
 	}
 
 	private String connectString() {
@@ -122,22 +141,22 @@ class UpgradeIT {
 		assertThat(this.servers
 			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
 			.status()).isEqualTo(200);
-		List<LockUser> lockUsers = List.of(open(LockUser.start(this.released, this.folder, this.servers.urls())),
-				open(LockUser.start(this.present, this.folder, this.servers.urls())));
-		String heartbeat = register() + "/heartbeat";
-		List<Load> loads = List.of(open(Load.on(() -> Http.get(this.consumers.get(0).uri("/rides")), 1, PAUSE)),
-				open(Load.on(() -> Http.get(this.consumers.get(1).uri("/rides")), 1, PAUSE)),
-				open(Load.on(() -> this.servers.call("/api/v1/services/bikesvc", Http::get), 1, PAUSE)),
-				open(Load.on(() -> this.servers.call(heartbeat, (uri) -> Http.put(uri, "{}")), 1, PAUSE)));
-		List<Part> parts = parts();
-		for (Part part : parts) {
-			replace(part, this.present, loads, lockUsers);
+		List<LockUser> lockUsers = new ArrayList<>();
+		for (Build build : this.builds) {
+			lockUsers.add(open(LockUser.start(build, this.folder, this.servers.urls())));
 		}
-		replace((build) -> restartBikes(build, 0), this.present, loads, lockUsers);
-		replace((build) -> restartBikes(build, 1), this.released, loads, lockUsers);
-		Collections.reverse(parts);
-		for (Part part : parts) {
-			replace(part, this.released, loads, lockUsers);
+		List<Load> loads = loads();
+		for (Part part : Stream.concat(members(), servers()).toList()) {
+			replace(part.restart(), this.present, loads, lockUsers);
+		}
+		for (int i = 0; i < this.builds.size(); i++) {
+			int number = i;
+			Build next = this.builds.get((i + 1) % this.builds.size());
+			replace((build) -> restartBikes(build, number), next, loads, lockUsers);
+		}
+		// The servers keep their order: now the oldest release runs beside this build.
+		for (Part part : Stream.concat(servers(), members()).toList()) {
+			replace(part.restart(), part.release(), loads, lockUsers);
 		}
 		for (LockUser user : lockUsers) {
 			log.info("{} locks were taken and given back", user.turns());
@@ -145,21 +164,28 @@ class UpgradeIT {
 		}
 	}
 
-	private List<Part> parts() {
-		List<Part> parts = new ArrayList<>();
-		for (int id = 1; id <= Members.COUNT; id++) {
-			int member = id;
-			parts.add((build) -> this.members.restart(build, member));
-		}
-		for (int i = 0; i < Replicas.COUNT; i++) {
-			int number = i;
-			parts.add((build) -> this.servers.restart(build, number));
-		}
-		return parts;
+	private List<Load> loads() {
+		String heartbeat = register() + "/heartbeat";
+		List<Load> loads = new ArrayList<>();
+		this.consumers
+			.forEach((consumer) -> loads.add(open(Load.on(() -> Http.get(consumer.uri("/rides")), 1, PAUSE))));
+		loads.add(open(Load.on(() -> this.servers.call("/api/v1/services/bikesvc", Http::get), 1, PAUSE)));
+		loads.add(open(Load.on(() -> this.servers.call(heartbeat, (uri) -> Http.put(uri, "{}")), 1, PAUSE)));
+		return loads;
 	}
 
-	private void replace(Part part, Build build, List<Load> loads, List<LockUser> lockUsers) throws Exception {
-		part.restart(build);
+	private Stream<Part> members() {
+		return IntStream.rangeClosed(1, Members.COUNT)
+			.mapToObj((id) -> new Part(releaseOfMember(id), (build) -> this.members.restart(build, id)));
+	}
+
+	private Stream<Part> servers() {
+		return IntStream.range(0, this.released.size())
+			.mapToObj((number) -> new Part(this.released.get(number), (build) -> this.servers.restart(build, number)));
+	}
+
+	private void replace(Restart restart, Build build, List<Load> loads, List<LockUser> lockUsers) throws Exception {
+		restart.with(build);
 		for (Load load : loads) {
 			load.awaitAnswers(BETWEEN);
 			assertThat(load.failures()).isEmpty();
@@ -170,7 +196,7 @@ class UpgradeIT {
 	}
 
 	/**
-	 * Restarts an instance of bikesvc, and waits until both consumers know the new one.
+	 * Restarts an instance of bikesvc, and waits until all consumers know the new one.
 	 * The old one can stay in their lists for some seconds.
 	 */
 	private void restartBikes(Build build, int number) {
@@ -180,9 +206,9 @@ class UpgradeIT {
 	}
 
 	private void awaitBikes(Predicate<Set<String>> expected) {
-		this.consumers.forEach((consumer) -> Awaitility.await("two instances of bikesvc")
+		this.consumers.forEach((consumer) -> Awaitility.await("all instances of bikesvc")
 			.atMost(Duration.ofMinutes(2))
-			.until(() -> bikes(consumer), (present) -> present.size() == Replicas.COUNT && expected.test(present)));
+			.until(() -> bikes(consumer), (present) -> present.size() == this.builds.size() && expected.test(present)));
 	}
 
 	/** The ids of the instances that a consumer can call. */

@@ -1,5 +1,5 @@
 /**
- * Tests a rolling upgrade from the last release to this build, and back, under load:
+ * Tests a rolling upgrade from each release to this build, and back, under load:
  * {@code ./mvnw -Pupgrade}.
  */
 @NullMarked

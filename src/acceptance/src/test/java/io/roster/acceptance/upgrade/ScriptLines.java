@@ -1,0 +1,117 @@
+package io.roster.acceptance.upgrade;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+import io.roster.acceptance.Http;
+import io.roster.acceptance.RunningApplication;
+import io.roster.http.openapi.ReleasedLines;
+import org.awaitility.Awaitility;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What a script gets from roster: exit codes, and the fields of {@code --json}. The
+ * releases know the commands by their text. Add commands, and change none.
+ */
+final class ScriptLines {
+
+	private static final Duration BOUND = Duration.ofMinutes(1);
+
+	private static final List<String> COMMANDS = List.of("status --json", "doctor --json", "services --json",
+			"drain maps 10.0.0.7:8080 --why disk --json", "services maps --json", "status --json --url $URL",
+			"undrain maps 10.0.0.7:8080 --why done --json", "drain maps 10.0.0.9", "drain maps",
+			"config set maps zoom 1 --why first --json", "config set maps zoom 2 --dry-run --json",
+			"config set maps zoom 2", "config revert maps zoom --json", "config get --json", "config get maps --json",
+			"config get maps zoom --json", "config get maps unknown", "config history maps zoom --json",
+			"teams add blue --max-znodes 500 --max-data 2MB --why new --json", "teams --json",
+			"teams remove blue --yes --json", "backup script.snapshot --json", "config unset maps zoom --json",
+			"restore script.snapshot --yes --json", "events --since 1h --json", "locks --json", "locks held --json",
+			"lock free -- printenv ROSTER_FENCING_TOKEN", "lock free -- test 1 -eq x", "lock held --wait 0s -- true",
+			"lock free --ttl 1s -- true", "revoke held --why hangs --json");
+
+	private final SortedSet<String> lines = new TreeSet<>();
+
+	private final RosterCommand roster;
+
+	private final RunningApplication server;
+
+	private ScriptLines(RosterCommand roster, RunningApplication server) {
+		this.roster = roster;
+		this.server = server;
+	}
+
+	/** Runs the commands against a new server, and stops the server. */
+	static SortedSet<String> of(RosterCommand roster, RunningApplication server)
+			throws IOException, InterruptedException {
+		ScriptLines script = new ScriptLines(roster, server);
+		script.registerAndAcquire();
+		for (String command : COMMANDS) {
+			script.run(command);
+		}
+		script.loseALock();
+		server.kill();
+		for (String command : List.of("services", "status", "doctor")) {
+			script.add("roster " + command + " (no server)", roster.start(command));
+		}
+		return script.lines;
+	}
+
+	private void registerAndAcquire() {
+		Http.Answer instance = Http.post(this.server.uri("/api/v1/services/maps/instances"),
+				"{\"address\":\"10.0.0.7\",\"port\":8080,\"ttl\":\"1h\"}");
+		assertThat(instance.status()).as(instance.body()).isEqualTo(201);
+		// With a second instance, a drained one is a warning only.
+		Http.post(this.server.uri("/api/v1/services/maps/instances"),
+				"{\"address\":\"10.0.0.8\",\"port\":8080,\"ttl\":\"1h\"}");
+		Http.Answer lease = Http.post(this.server.uri("/api/v1/locks/held/leases"),
+				"{\"owner\":\"job\",\"ttl\":\"1h\"}");
+		assertThat(lease.status()).as(lease.body()).isEqualTo(201);
+		Awaitility.await("a leader")
+			.atMost(BOUND)
+			.until(() -> DataFolder.read(this.server, "/api/v1/ensemble").path("quorum").asBoolean(false));
+	}
+
+	private void run(String command) throws IOException, InterruptedException {
+		add("roster " + command,
+				this.roster.start(command.replace("$URL", this.roster.server().toString()).split(" ")));
+	}
+
+	private void loseALock() throws IOException, InterruptedException {
+		RosterCommand.Run holder = this.roster.start("lock", "lost", "--ttl", "10s", "--", "sh", "-c",
+				"echo started; exec tail -f /dev/null");
+		try {
+			Awaitility.await("the command under the lock").atMost(BOUND).until(() -> !holder.output().isEmpty());
+			run("revoke lost --why hangs --force --json");
+			add("roster lock (the lock is lost)", holder);
+		}
+		finally {
+			holder.process().destroy();
+		}
+	}
+
+	private void add(String command, RosterCommand.Run run) throws IOException, InterruptedException {
+		this.lines.add(command + ReleasedLines.OF + "ends with " + run.exitCode());
+		if (command.contains("--json") && !run.output().isBlank()) {
+			addFields(command, "$", JsonMapper.shared().readTree(run.output()));
+		}
+	}
+
+	private void addFields(String command, String path, JsonNode value) {
+		if (!value.isNull()) {
+			this.lines
+				.add(command + ReleasedLines.OF + path + " is " + value.getNodeType().name().toLowerCase(Locale.ROOT));
+		}
+		if (value.isArray()) {
+			value.forEach((element) -> addFields(command, path + "[]", element));
+		}
+		value.properties().forEach((field) -> addFields(command, path + "." + field.getKey(), field.getValue()));
+	}
+
+}
