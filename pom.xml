@@ -78,6 +78,9 @@
          ShedLock, HTTP clients. -->
     <other-versions.skip>true</other-versions.skip>
 
+    <!-- ./mvnw -Pchecks compiles the benchmarks, and only ./mvnw -Pbenchmark runs them. -->
+    <benchmark.skip>true</benchmark.skip>
+
     <!-- Releases: ./mvnw -Prelease deploy. The modules that users do not add to their applications set release.skip to true. -->
     <release.skip>false</release.skip>
 
@@ -439,6 +442,9 @@
     <profile>
       <!-- ./mvnw -Pchecks: Error Prone and NullAway. The compiler takes three times as long. -->
       <id>checks</id>
+      <modules>
+        <module>src/benchmarks</module>
+      </modules>
       <properties>
         <error-prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</error-prone>
       </properties>
@@ -705,6 +711,7 @@
         <module>src/benchmarks</module>
       </modules>
       <properties>
+        <benchmark.skip>false</benchmark.skip>
         <skipTests>true</skipTests>
       </properties>
     </profile>

@@ -136,6 +136,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${benchmark.skip}</skip>
               <!-- A process group of its own lets the benchmarks end all that they started: class ProcessGroup. -->
               <executable>sh</executable>
               <classpathScope>test</classpathScope>

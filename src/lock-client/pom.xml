@@ -22,6 +22,13 @@
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-locks</artifactId>
+      <exclusions>
+        <!-- A client over HTTP leaves the checks of names to the service, and needs no ZooKeeper. -->
+        <exclusion>
+          <groupId>io.roster</groupId>
+          <artifactId>roster-coordination</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- JSON, with few classes to load for the first lock of a process. -->
     <dependency>

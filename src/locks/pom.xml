@@ -23,16 +23,10 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- LockNames checks names by the rules of these two. Only the engine calls these checks. -->
+    <!-- LockNames checks names by its rules, and by those of ZooKeeper. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.zookeeper</groupId>
-      <artifactId>zookeeper</artifactId>
-      <optional>true</optional>
     </dependency>
   </dependencies>
 </project>

@@ -8,7 +8,7 @@ import org.apache.zookeeper.common.PathUtils;
 
 /**
  * Which names a lock and a lease may have. {@link #checkLock} and {@link #checkReadable}
- * need {@code roster-coordination} on the class path.
+ * need {@code roster-coordination}, which {@code roster-lock-client} does not bring.
  */
 public final class LockNames {
 
