@@ -16,6 +16,8 @@
 
   <properties>
     <release.skip>true</release.skip>
+    <!-- The module has no tests. -->
+    <skipTests>true</skipTests>
     <!-- -Dbenchmark.only=mutex, or another part or some of them (class Benchmarks), measures that alone. -->
     <benchmark.only>all</benchmark.only>
     <!-- Sizes of the ensemble. -->

@@ -79,7 +79,7 @@ class FailoverTests {
 		Peer first = open(Peer.answering());
 		assertThat(counts(client, HttpMethod.GET, 4)).isEqualTo(Map.of(first.port(), 4));
 		Peer second = open(Peer.answering());
-		assertThat(counts(client, HttpMethod.GET, 4)).containsOnlyKeys(first.port(), second.port());
+		assertThat(counts(client, HttpMethod.GET, 4)).isEqualTo(Map.of(first.port(), 2, second.port(), 2));
 		callers.deregister(this.service, first.port());
 		callers.awaitInstances(this.service, 1);
 		assertThat(counts(client, HttpMethod.GET, 4)).isEqualTo(Map.of(second.port(), 4));

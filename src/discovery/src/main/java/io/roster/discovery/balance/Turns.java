@@ -46,13 +46,9 @@ final class Turns {
 
 		private double restsUntil;
 
-		/** Takes part from now on, with no turns to make up for. */
+		/** Takes part from its next turn on, with none to make up for. */
 		void join(double weight) {
-			double step = 1 / weight;
-			place(Math.floor(Turns.this.round * weight) * step, step);
-			if (this.due < Turns.this.round) {
-				place(this.start + step, step);
-			}
+			place(Math.ceil(Turns.this.round * weight) / weight, 1 / weight);
 		}
 
 		/**

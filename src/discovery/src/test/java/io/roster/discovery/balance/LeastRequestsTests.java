@@ -176,7 +176,7 @@ class LeastRequestsTests {
 		accepted.answered();
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
 		this.balancer.begin("a").answered();
-		assertThat(counts(100, instances).get("a")).as("and it is not flooded").isBetween(49, 51);
+		assertThat(counts(10, instances)).as("and it is not flooded").isEqualTo(Map.of("a", 5, "b", 5));
 	}
 
 	@Test

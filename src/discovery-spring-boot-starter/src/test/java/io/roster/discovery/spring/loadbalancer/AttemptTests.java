@@ -41,6 +41,12 @@ class AttemptTests {
 	}
 
 	@Test
+	void anAnswerThatIsNoHttpCountsAgainstTheInstance() {
+		assertThat(isEjectedFor((attempt) -> attempt.failed(new IllegalArgumentException("invalid version format"))))
+			.isTrue();
+	}
+
+	@Test
 	void aTimeoutWhileAGatewayWaitsForItsClientDoesNot() {
 		assertThat(isEjectedFor((attempt) -> {
 			attempt.awaitsBody(true);
