@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.web.client.RestClient;
@@ -167,6 +170,12 @@ class ChoiceOfInstanceTests {
 	private Server preferred(String service) throws IOException {
 		for (String zone : List.of("north", "south", "south")) {
 			serve(service, Map.of("zone", zone));
+		}
+		if (service.startsWith("health-check")) {
+			// Spring Cloud lists each instance when its first check has answered.
+			ServiceInstanceListSupplier checked = Objects.requireNonNull(caller.getBean(LoadBalancerClientFactory.class)
+				.getInstance(service, ServiceInstanceListSupplier.class));
+			await().until(() -> checked.get().blockFirst(), (all) -> all != null && all.size() == 3);
 		}
 		assertThat(failures(1, service, null)).isZero();
 		return this.servers.stream().filter((server) -> server.requests.get() > 0).findFirst().orElseThrow();
