@@ -16,8 +16,10 @@
   <description>Builds and tests the samples as their users would, with the artifacts of this build</description>
 
   <properties>
+    <!-- Each sample takes a Maven of its own. They are built with -Dother-versions.skip=false, and with -Pslow. -->
+    <samples.skip>${other-versions.skip}</samples.skip>
     <!-- Whether the libraries of this build are not installed for the samples. -->
-    <samples.installation.skip>${skipTests}</samples.installation.skip>
+    <samples.installation.skip>${samples.skip}</samples.installation.skip>
     <release.skip>true</release.skip>
   </properties>
 
@@ -86,7 +88,7 @@
         <version>3.10.1</version>
         <configuration>
           <skipInstallation>${samples.installation.skip}</skipInstallation>
-          <skipInvocation>${skipTests}</skipInvocation>
+          <skipInvocation>${samples.skip}</skipInvocation>
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
           <projectsDirectory>${project.basedir}</projectsDirectory>
           <pomIncludes>
@@ -118,6 +120,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <samples.skip>${skipTests}</samples.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- ./mvnw -Pupgrade builds programs of the last release with these libraries. -->
       <id>upgrade</id>

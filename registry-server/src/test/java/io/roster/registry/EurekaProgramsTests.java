@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Debian's Prometheus, and eureka-js-client in Node.js, where they are installed.
  */
+@Tag("slow")
 class EurekaProgramsTests extends RegistryTest {
 
 	private static final String JAVASCRIPT = """

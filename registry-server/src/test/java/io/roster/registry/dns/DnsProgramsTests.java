@@ -29,6 +29,7 @@ import io.roster.registry.FreePort;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
@@ -47,6 +48,7 @@ import static org.awaitility.Awaitility.await;
  * Debian's {@code dig} (dnsutils), {@code haproxy} and {@code unbound}, where they are
  * installed.
  */
+@Tag("slow")
 class DnsProgramsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

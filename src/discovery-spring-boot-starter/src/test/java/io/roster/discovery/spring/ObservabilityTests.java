@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * What an application shows of its discovery, on a real ensemble that goes away and comes
  * back.
  */
+@Tag("slow")
 class ObservabilityTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(40);

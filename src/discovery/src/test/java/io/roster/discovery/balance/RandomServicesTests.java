@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 import io.roster.discovery.balance.Simulation.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.within;
  * The promise of the load balancer in seeded situations: it is never worse than weighted
  * round robin. {@code -Dbalance.scale=10} plays ten times as many.
  */
+@Tag("slow")
 class RandomServicesTests {
 
 	private static final int SCALE = Integer.getInteger("balance.scale", 1);

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import io.roster.locks.Deadlock;
 import io.roster.locks.deadlock.WaitLine.Owner;
 import io.roster.locks.deadlock.WaitLine.Spot;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Random queues have the deadlocks that a search finds which plays them to their ends in
  * every order. The seed stands in the name.
  */
+@Tag("slow")
 class WaitGraphSearchTest {
 
 	private static final int GRAPHS = 4000;

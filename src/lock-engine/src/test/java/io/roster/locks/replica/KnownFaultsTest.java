@@ -14,12 +14,14 @@ import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import io.roster.locks.contract.Results;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What other libraries for locks have got wrong. */
+@Tag("slow")
 class KnownFaultsTest extends ReplicasTest {
 
 	private final UUID first = UUID.randomUUID();

@@ -9,6 +9,7 @@ import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.loadbalancer.RosterLoadBalancerAutoConfiguration;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The conditions of what shows how discovery stands, without an ensemble: nothing listens
  * on port 1.
  */
+@Tag("slow")
 class RosterActuatorAutoConfigurationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
