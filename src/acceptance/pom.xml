@@ -27,6 +27,8 @@
     <!-- How long the faults of the locks last, and whether members and replicas run on hosts of their own: there are partitions then. -->
     <lock-faults.seconds>20</lock-faults.seconds>
     <lock-faults.hosts>false</lock-faults.hosts>
+    <!-- How many classes of tests with real processes run side by side: four at most. -->
+    <acceptance.forks>1</acceptance.forks>
     <!-- How long the attack lasts in its own command. An hour: -Dsiege.seconds=3600. -->
     <siege.seconds>300</siege.seconds>
   </properties>
@@ -249,6 +251,20 @@
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-test</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- It installs the libraries for the programs of the releases. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-samples</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -482,6 +498,7 @@
         <configuration>
           <skipTests>${acceptance.skip}</skipTests>
           <groups>${acceptance.groups}</groups>
+          <forkCount>${acceptance.forks}</forkCount>
           <!-- The longest are not the last then. -->
           <runOrder>reversealphabetical</runOrder>
           <!-- A property whose whole value is the number of the fork would be empty. -->

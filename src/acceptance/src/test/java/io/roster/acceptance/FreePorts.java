@@ -15,8 +15,10 @@ public final class FreePorts {
 
 	private static final int RANGE = 3_000;
 
-	/** Four processes of tests that run at once take from ranges of their own. */
-	private static final int FIRST = 20_000 + RANGE * ((Integer.getInteger("acceptance.fork", 1) - 1) % 4);
+	/** Four processes of tests can run at once. This is one of them, from 0 to 3. */
+	static final int FORK = (Integer.getInteger("acceptance.fork", 1) - 1) % 4;
+
+	private static final int FIRST = 20_000 + RANGE * FORK;
 
 	private static final int LAST = FIRST + RANGE;
 

@@ -22,7 +22,7 @@ public final class Hosts implements AutoCloseable {
 	private static final String PREFIX = "roster-hosts-";
 
 	/** From the range for tests of network devices: RFC 2544. */
-	private static final String NETWORK = "198.18." + ProcessHandle.current().pid() % 256 + ".";
+	private static final String NETWORK = "198.18." + (ProcessHandle.current().pid() % 64 * 4 + FreePorts.FORK) + ".";
 
 	private static final String OWN = PREFIX + ProcessHandle.current().pid() + "-";
 

@@ -25,7 +25,7 @@ final class FreePorts implements AutoCloseable {
 
 	private static final int FIRST = 10_000;
 
-	private static final int LAST = 32_000;
+	private static final int LAST = 20_000;
 
 	private static final int TRIES = 1_000;
 

@@ -1,9 +1,11 @@
 package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,15 +37,21 @@ record Build(String name, Path root) {
 	/** A release. It is built once, and kept until {@code ./mvnw clean}. */
 	static synchronized Build of(Release release) throws IOException, InterruptedException {
 		Path checkout = Repository.root().resolve("src/acceptance/target/released").resolve(release.commit());
-		if (!Files.exists(checkout)) {
-			log.info("Building {}", release);
-			Path unfinished = Files.createTempDirectory(Files.createDirectories(checkout.getParent()), "unfinished-");
-			checkOut(release, unfinished);
-			// With maven.test.skip, the modules would miss each other's test-jars.
-			run(unfinished, "git", "rm", "-rq", "*/src/test/*");
-			maven(unfinished, "-DskipTests", "-DskipChecks", "-Dspring-javaformat.skip", "-Denforcer.skip", "-am",
-					"-pl", MODULES, "package");
-			Files.move(unfinished, checkout);
+		Path released = Files.createDirectories(checkout.getParent());
+		// Another process of the tests may want the same release.
+		try (FileChannel turn = FileChannel.open(released.resolve(release.commit() + ".lock"),
+				StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+			turn.lock();
+			if (!Files.exists(checkout)) {
+				log.info("Building {}", release);
+				Path unfinished = Files.createTempDirectory(released, "unfinished-");
+				checkOut(release, unfinished);
+				// With maven.test.skip, the modules would miss each other's test-jars.
+				run(unfinished, "git", "rm", "-rq", "*/src/test/*");
+				maven(unfinished, "-DskipTests", "-DskipChecks", "-Dspring-javaformat.skip", "-Denforcer.skip", "-am",
+						"-pl", MODULES, "package");
+				Files.move(unfinished, checkout);
+			}
 		}
 		return new Build(release.name(), checkout);
 	}
