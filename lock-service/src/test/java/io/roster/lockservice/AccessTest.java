@@ -13,6 +13,7 @@ import io.roster.http.access.TokenIssuer;
 import io.roster.lockservice.Replica.Answer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Who may call what.
  */
 @ExtendWith(SharedReplicas.Resolver.class)
+@Tag("slow")
 class AccessTest {
 
 	private static final TestKey client = SharedReplicas.SHIPPING;

@@ -47,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = { "roster.stream.heartbeat=200ms",
 		"roster.stream.max-open-per-principal=10", "roster.stream.max-open=900" })
+@Tag("slow")
 class AccessTests {
 
 	private static final TestKey viewer = TestKey.make("vic", "viewer");

@@ -18,6 +18,7 @@ import java.util.zip.GZIPOutputStream;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A backup, and its restore into the same ensemble. */
 @TestPropertySource(properties = "test.own=backup")
+@Tag("slow")
 class BackupTests extends ServerTest {
 
 	private final String top = "/t" + UUID.randomUUID();

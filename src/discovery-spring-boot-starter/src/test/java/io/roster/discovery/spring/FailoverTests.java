@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ import static org.awaitility.Awaitility.await;
  * Every kind of load-balanced client, against servers that answer, refuse, drop and are
  * killed.
  */
+@Tag("slow")
 class FailoverTests {
 
 	private static final AtomicInteger SERVICES = new AtomicInteger();

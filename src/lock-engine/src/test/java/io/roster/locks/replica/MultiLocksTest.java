@@ -16,11 +16,13 @@ import io.roster.locks.RenewResult;
 import io.roster.locks.contract.Results;
 import org.apache.zookeeper.KeeperException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several locks at once are all or none, whoever lags, dies or interferes. */
+@Tag("slow")
 class MultiLocksTest extends ReplicasTest {
 
 	/** Its place carries the lease, because it is the first by name. */
