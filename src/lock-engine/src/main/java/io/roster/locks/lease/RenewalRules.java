@@ -117,7 +117,11 @@ final class RenewalRules {
 			// It was given with nodes that were there before these.
 			return Step.Answer.ended(request);
 		}
-		return new Step.Answer<>(request, new RenewResult.Renewed((token != null || input.holds(leaseNodes))
+		if (token != null) {
+			return new Step.Answer<>(request,
+					new RenewResult.Renewed(input.heldWith(token, leaseNodes, request.arrival())));
+		}
+		return new Step.Answer<>(request, new RenewResult.Renewed(input.holds(leaseNodes)
 				? input.held(leaseNodes, request.arrival()) : input.waiting(leaseNodes, request.arrival())));
 	}
 

@@ -129,6 +129,13 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return lease(nodes, LeaseState.HELD, rest(nodes, since));
 	}
 
+	/**
+	 * The same for a holder who shows its token, and keeps it although the floor rises.
+	 */
+	Lease heldWith(long token, LeaseNodes nodes, long since) {
+		return lease(nodes, LeaseState.HELD, rest(nodes, since), token);
+	}
+
 	/** What a waiting client is told. */
 	Lease waiting(LeaseNodes nodes, long since) {
 		return lease(nodes, LeaseState.WAITING, rest(nodes, since));
@@ -156,14 +163,18 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	}
 
 	private Lease lease(LeaseNodes nodes, LeaseState state, long expiresInMs) {
+		return lease(nodes, state, expiresInMs, null);
+	}
+
+	private Lease lease(LeaseNodes nodes, LeaseState state, long expiresInMs, @Nullable Long shown) {
 		QueueNode first = nodes.first();
 		LeaseData data = nodes.data();
 		LockQueue queue = this.queues.find(first.lock());
 		boolean holds = state == LeaseState.HELD;
 		return new Lease(first.lock(), String.valueOf(first.lease()), data.owner(), data.mode(), state,
 				(holds || queue == null) ? 0 : queue.position(first.name()),
-				holds ? this.conditions.tokens().text(first.czxid()) : null, Durations.text(data.ttl()), expiresInMs,
-				first.locks());
+				holds ? Long.toString((shown != null) ? shown : this.conditions.tokens().of(first)) : null,
+				Durations.text(data.ttl()), expiresInMs, first.locks());
 	}
 
 }

@@ -1,99 +1,78 @@
 package io.roster.locks.queue;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.UUID;
 
 import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fencing tokens: epoch x 2^48 + base + czxid of the node. They grow from each exclusive
- * holder to the next, also when the lock's znode was removed and made again, because
- * every node is created by a later transaction. The upper half of a zxid counts
- * elections, so that 65,536 of them reach 2^48; then tokens would run into those of the
- * next epoch.
+ * Fencing tokens: the czxid of a node, plus the floor at the time of the grant. They grow
+ * from each exclusive holder to the next, also when the lock's znode was removed and made
+ * again, because every node is created by a later transaction.
  *
- * @param epoch the part that an operator raises when the ensemble was rebuilt
- * @param bases the last one is added to each token. There is one for each restore of a
- * backup of another ensemble, because the transactions of this one began at 1 again: the
- * seconds from 2026 to the restore x 2^32. It is greater than all tokens before, as long
- * as there are fewer elections than seconds
+ * @param floor the floor now
+ * @param bases the bases of all floors so far
+ * @param kept the tokens of the leases that were held when the floor rose. A replica that
+ * starts later does not know them, and returns the token that a holder shows
  */
-public record FencingTokens(int epoch, SortedSet<Long> bases) {
+public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long> kept) {
+
+	/** From here on, tokens would run into those of the next epoch. */
+	private static final long LIMIT = FencingFloor.ELECTIONS << FencingFloor.ELECTION_BITS;
 
 	/**
-	 * The name of a znode beside those of the locks, with the number of seconds. The name
-	 * of a lock has no space at an end, so this is none. What is in a name is known as
-	 * soon as the znode is, and with it before all later transactions.
-	 */
-	private static final Pattern BASE = Pattern.compile(" fencing-base-\\d{1,10}");
-
-	private static final int ELECTION_BITS = 32;
-
-	private static final int CZXID_BITS = 48;
-
-	private static final long LIMIT = 1L << CZXID_BITS;
-
-	private static final int MAX_EPOCH = Short.MAX_VALUE;
-
-	/**
-	 * Checks the epoch.
-	 */
-	public FencingTokens {
-		checkEpoch(epoch);
-	}
-
-	/**
-	 * Those of an ensemble into which nobody has restored anything.
-	 * @param epoch the part that an operator raises
+	 * The tokens of an ensemble that stores no floor.
+	 * @param epoch the configured epoch
 	 */
 	public FencingTokens(int epoch) {
-		this(epoch, new TreeSet<>(Set.of(0L)));
+		this(new FencingFloor(epoch, 0), Set.of(0L), Map.of());
 	}
 
 	/**
-	 * Whether a znode beside those of the locks is none.
-	 * @param name its name
-	 * @return whether it raises the tokens
+	 * Takes a znode of the floor.
+	 * @param name its path below the root of the locks
+	 * @param queues the queues before the znode was known. Their holders keep their
+	 * tokens, and their waiters get higher ones
+	 * @return the tokens from now on
 	 */
-	public static boolean isBase(String name) {
-		return BASE.matcher(name).matches();
+	public FencingTokens with(String name, Queues queues) {
+		Set<Long> all = new HashSet<>(this.bases);
+		all.add(FencingFloor.NONE.with(name).base());
+		FencingFloor next = this.floor.with(name);
+		return new FencingTokens(next, all, next.equals(this.floor) ? this.kept : ofHolders(queues));
 	}
 
-	/**
-	 * Takes a znode that {@linkplain #isBase raises} the tokens.
-	 * @param name its name
-	 * @return greater tokens, or these if others have raised them more
-	 */
-	public FencingTokens raisedBy(String name) {
-		SortedSet<Long> all = new TreeSet<>(this.bases);
-		all.add(Long.parseLong(name.substring(name.lastIndexOf('-') + 1)) << ELECTION_BITS);
-		return new FencingTokens(this.epoch, all);
-	}
-
-	/**
-	 * Checks an epoch.
-	 * @param epoch a number
-	 * @throws IllegalArgumentException if it is not from 0 to 32,767
-	 */
-	public static void checkEpoch(int epoch) {
-		if (epoch < 0 || epoch > MAX_EPOCH) {
-			throw new IllegalArgumentException(
-					"the fencing epoch is a number from 0 to " + MAX_EPOCH + ", this one is " + epoch);
+	private Map<UUID, Long> ofHolders(Queues queues) {
+		Map<UUID, Long> tokens = new HashMap<>();
+		for (LockQueue queue : queues.locks().values()) {
+			for (QueueNode node : queue.holding()) {
+				UUID lease = node.name().lease();
+				if (lease != null && canMake(node.czxid())) {
+					tokens.put(lease, of(node));
+				}
+			}
 		}
+		// A lease of several locks is held only if all its nodes are.
+		queues.locks()
+			.values()
+			.forEach((queue) -> queue.waiting().forEach((node) -> tokens.remove(node.name().lease())));
+		return tokens;
 	}
 
 	/**
-	 * Whether a token was given to the holder in a node, in this epoch or an earlier one,
-	 * before a restore or after it.
+	 * Whether a token was given to the holder in a node, with this floor or an earlier
+	 * one.
 	 * @param token the token
 	 * @param czxid the transaction that created the node
 	 * @return whether it was
 	 */
 	public boolean isOf(long token, long czxid) {
-		return this.bases.stream().anyMatch((base) -> ((token - base) & (LIMIT - 1)) == czxid);
+		return this.bases.stream()
+			.anyMatch((base) -> ((token - (base << FencingFloor.ELECTION_BITS)) & (LIMIT - 1)) == czxid);
 	}
 
 	/**
@@ -105,32 +84,34 @@ public record FencingTokens(int epoch, SortedSet<Long> bases) {
 		return zxid < LIMIT;
 	}
 
-	/**
-	 * The token of a holder.
-	 * @param czxid the transaction that created its node
-	 * @return the token
-	 */
-	public long of(long czxid) {
-		if (czxid < 0 || !reaches(czxid)) {
-			throw new IllegalStateException(
-					"no fencing token can be made of czxid " + czxid + ", it is not below 2^48");
-		}
-		try {
-			return Math.addExact(((long) this.epoch << CZXID_BITS) + czxid, this.bases.last());
-		}
-		catch (ArithmeticException ex) {
-			throw new IllegalStateException("no fencing token can be made: the fencing epoch " + this.epoch
-					+ " is too great for an ensemble into which a backup was restored", ex);
-		}
+	private boolean canMake(long czxid) {
+		return czxid >= 0 && reaches(czxid)
+				&& this.floor.height() <= (Long.MAX_VALUE - czxid) >>> FencingFloor.ELECTION_BITS;
 	}
 
 	/**
-	 * The token of a holder in decimal.
-	 * @param czxid the transaction that created its node
+	 * The token of a holder.
+	 * @param node its node
 	 * @return the token
 	 */
-	public String text(long czxid) {
-		return Long.toString(of(czxid));
+	public long of(QueueNode node) {
+		UUID lease = node.name().lease();
+		Long token = (lease != null) ? this.kept.get(lease) : null;
+		return (token != null && isOf(token, node.czxid())) ? token : of(node.czxid());
+	}
+
+	/**
+	 * The token of a node that is granted now.
+	 * @param czxid the transaction that created the node
+	 * @return the token
+	 */
+	public long of(long czxid) {
+		if (!canMake(czxid)) {
+			throw new IllegalStateException(
+					"no fencing token can be made of czxid " + czxid + " with the fencing epoch " + this.floor.epoch()
+							+ ": a czxid is below 2^48, and a token below 2^63");
+		}
+		return (this.floor.height() << FencingFloor.ELECTION_BITS) + czxid;
 	}
 
 	/**

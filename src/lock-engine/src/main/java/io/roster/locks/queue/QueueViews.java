@@ -203,7 +203,8 @@ public final class QueueViews {
 		boolean hasToken = holds && node.czxid() != QueueNode.UNKNOWN_CZXID;
 		return new Place(node.lock(), (lease != null) ? lease.toString() : null, node.owner(), node.mode(),
 				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : position,
-				hasToken ? this.tokens.text(node.czxid()) : null, (data != null) ? Durations.text(data.ttl()) : null,
+				hasToken ? Long.toString(this.tokens.of(node)) : null,
+				(data != null) ? Durations.text(data.ttl()) : null,
 				(data != null) ? Durations.restMillis(data.ttlNanos() - (this.now - keptAt(node))) : null,
 				node.name().text(), client(node), age(node, holds), (data != null) ? data.revoked() : null,
 				node.principal());

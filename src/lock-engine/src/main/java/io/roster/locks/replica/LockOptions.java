@@ -2,15 +2,14 @@ package io.roster.locks.replica;
 
 import java.time.Duration;
 
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingFloor;
 import org.apache.zookeeper.common.PathUtils;
 
 /**
  * The options of a {@link ZooKeeperLocks}.
  *
  * @param root the znode below which the locks live; an absolute path other than {@code /}
- * @param fencingEpoch the part of the fencing tokens that an operator raises when the
- * ensemble was rebuilt, from 0 to 32,767
+ * @param fencingEpoch the least epoch of the {@link FencingFloor}, from 0 to 32,767
  * @param answerWithin how long a call may take beyond its wait before it is answered as
  * unavailable
  * @param limits what requests may ask for
@@ -33,7 +32,7 @@ public record LockOptions(String root, int fencingEpoch, Duration answerWithin, 
 			throw new IllegalArgumentException(
 					"the locks live below a znode of their own, such as /locks, not below /");
 		}
-		FencingTokens.checkEpoch(fencingEpoch);
+		FencingFloor unused = new FencingFloor(fencingEpoch, 0);
 	}
 
 	/**

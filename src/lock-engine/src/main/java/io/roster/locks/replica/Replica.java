@@ -1,7 +1,7 @@
 package io.roster.locks.replica;
 
+import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +63,7 @@ final class Replica {
 
 	private final Declarations declarations;
 
-	private FencingTokens tokens;
+	private final FloorKeeper floor;
 
 	private volatile boolean isInSync;
 
@@ -73,12 +73,12 @@ final class Replica {
 
 	private int resyncs;
 
-	Replica(LockStore store, LockOptions options, LongSupplier ticker, AuditRecords records, long highCounter,
-			LeaseDriver.Protocol protocol) {
+	Replica(LockStore store, LockOptions options, LongSupplier ticker, Clock clock, AuditRecords records,
+			long highCounter, LeaseDriver.Protocol protocol) {
 		this.store = store;
 		this.options = options;
 		this.ticker = ticker;
-		this.tokens = new FencingTokens(options.fencingEpoch());
+		this.floor = new FloorKeeper(this, options.fencingEpoch(), clock);
 		this.declarations = new Declarations(this, highCounter);
 		this.state = new ReplicaState(store.root(), ticker, this::changed);
 		this.updates = new StateUpdates(this.state, this::tell);
@@ -120,7 +120,7 @@ final class Replica {
 	}
 
 	private void take(StoreEvent found) {
-		StoreEvent event = ofLocks(found);
+		StoreEvent event = this.floor.take(found);
 		this.updates.takeEvent(event);
 		if (event instanceof StoreEvent.Disconnected) {
 			if (this.isInSync) {
@@ -144,31 +144,6 @@ final class Replica {
 		else if (event instanceof StoreEvent.Written written && written.znode().node() == null) {
 			lockWritten(written.znode().lock());
 		}
-	}
-
-	/**
-	 * Raises the tokens by the znodes that are no locks. They never fall, also if
-	 * somebody deletes these znodes.
-	 */
-	private StoreEvent ofLocks(StoreEvent event) {
-		if (event instanceof StoreEvent.Created created && FencingTokens.isBase(created.znode().lock())) {
-			this.tokens = this.tokens.raisedBy(created.znode().lock());
-			return new StoreEvent.Other(event.revision());
-		}
-		if (event instanceof StoreEvent.Resynced resynced
-				&& resynced.znodes().stream().anyMatch((znode) -> FencingTokens.isBase(znode.lock()))) {
-			List<StoreEvent.Znode> locks = new ArrayList<>();
-			for (StoreEvent.Znode znode : resynced.znodes()) {
-				if (FencingTokens.isBase(znode.lock())) {
-					this.tokens = this.tokens.raisedBy(znode.lock());
-				}
-				else {
-					locks.add(znode);
-				}
-			}
-			return new StoreEvent.Resynced(event.revision(), locks, resynced.isRebuilt());
-		}
-		return event;
 	}
 
 	/** The lock may have more permits than before, which let waiters in. */
@@ -269,7 +244,7 @@ final class Replica {
 	}
 
 	FencingTokens tokens() {
-		return this.tokens;
+		return this.floor.tokens();
 	}
 
 	SerialExecutor executor() {

@@ -37,8 +37,8 @@ final class Start {
 			return;
 		}
 		this.refusal = new IllegalStateException("the ensemble stands at zxid 0x" + Long.toHexString(zxid)
-				+ ", and no fencing tokens can be made from 2^48 on (65,536 elections): start a new ensemble and raise "
-				+ "the fencing epoch");
+				+ ", and no fencing tokens can be made from 2^48 on (65,536 elections): start a new ensemble, and "
+				+ "restore a backup");
 		log.error("No lock is granted: {}", this.refusal.getMessage());
 		this.done.completeExceptionally(this.refusal);
 	}

@@ -87,7 +87,7 @@ public final class ZooKeeperLocks implements Locks {
 		this.limits = options.limits();
 		this.records = new AuditRecords(new Journal(records, znodes), clock);
 		this.trail = new AuditTrail(clock);
-		this.replica = new Replica(this.store, options, ticker, this.records, highCounter, LeaseProtocol::next);
+		this.replica = new Replica(this.store, options, ticker, clock, this.records, highCounter, LeaseProtocol::next);
 		this.replica.listeners().add(this.trail);
 		this.replica.open();
 		this.timer = new TimerThreads(this.replica);

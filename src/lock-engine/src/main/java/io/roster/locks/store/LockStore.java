@@ -141,6 +141,17 @@ public final class LockStore implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Creates a znode and all above it, where they are missing. Nodes that this replica
+	 * creates later come after it.
+	 * @param path its path
+	 * @param data its data
+	 * @param reply takes the one reply
+	 */
+	public void ensure(String path, byte[] data, Consumer<StoreReply> reply) {
+		take(znodes().ensure(path, data, ZnodeGrant.SHARED), (answer) -> reply.accept(reply(answer)));
+	}
+
 	private Znodes znodes() {
 		return this.znodes.get();
 	}

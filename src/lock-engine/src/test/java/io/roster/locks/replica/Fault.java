@@ -179,7 +179,8 @@ enum Fault implements LeaseDriver.Protocol {
 				QueueNode node = write.node();
 				return new Step.Answer<>(renewal,
 						new RenewResult.Renewed(new io.roster.locks.Lease(node.lock(), String.valueOf(lease.id()), null,
-								Mode.EXCLUSIVE, LeaseState.HELD, 0, now.tokens().text(node.czxid()), "10s", 10_000)));
+								Mode.EXCLUSIVE, LeaseState.HELD, 0, Long.toString(now.tokens().of(node.czxid())), "10s",
+								10_000)));
 			}
 			return step;
 		}

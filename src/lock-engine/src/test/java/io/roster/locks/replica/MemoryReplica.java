@@ -19,7 +19,8 @@ final class MemoryReplica {
 		LockOptions options = LockOptions.defaults();
 		return new Replica(
 				new LockStore(connection.mirror(options.root(), MirrorOptions.namesOnly()), connection::znodes, false),
-				options, ticker, new AuditRecords(new Journal(connection.mirror(AuditRecords.ROOT), connection::znodes),
+				options, ticker, Clock.systemUTC(),
+				new AuditRecords(new Journal(connection.mirror(AuditRecords.ROOT), connection::znodes),
 						Clock.systemUTC()),
 				1L << 30, protocol);
 	}

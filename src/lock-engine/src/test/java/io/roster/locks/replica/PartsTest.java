@@ -2,9 +2,11 @@ package io.roster.locks.replica;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 import io.roster.locks.AcquireRequest;
@@ -16,8 +18,10 @@ import io.roster.locks.LockNames;
 import io.roster.locks.Mode;
 import io.roster.locks.Place;
 import io.roster.locks.queue.Durations;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.FencingTokens;
 import io.roster.locks.queue.LeaseData;
+import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +44,7 @@ class PartsTest {
 	@Test
 	void tokensGrowWithTheTransactionAndWithTheEpoch() {
 		FencingTokens first = new FencingTokens(0);
-		assertThat(first.text(4294967311L)).isEqualTo("4294967311");
+		assertThat(first.of(4294967311L)).isEqualTo(4294967311L);
 		assertThat(new FencingTokens(1).of(1)).isGreaterThan(first.of((1L << 48) - 1));
 		assertThat(new FencingTokens(32_767).of((1L << 48) - 1)).isEqualTo(Long.MAX_VALUE);
 		assertThat(first.isOf(new FencingTokens(7).of(42), 42)).isTrue();
@@ -50,16 +54,38 @@ class PartsTest {
 	@Test
 	void tokensGrowWithARestoreAndNeverFall() {
 		FencingTokens before = new FencingTokens(2);
-		FencingTokens restored = before.raisedBy(" fencing-base-100");
+		FencingTokens restored = before.with(" fencing-base-100", Queues.none("/locks"));
 		assertThat(restored.of(1)).isGreaterThan(before.of((99L << 32) + 7));
 		assertThat(restored.isOf(restored.of(42), 42)).isTrue();
 		assertThat(restored.isOf(before.of(42), 42)).isTrue();
 		assertThat(restored.isOf(before.of(43), 42)).isFalse();
-		assertThat(restored.raisedBy(" fencing-base-99").of(1)).isEqualTo(restored.of(1));
+		assertThat(restored.with(" fencing-base-99", Queues.none("/locks")).of(1)).isEqualTo(restored.of(1));
 		assertThat(List.of("fencing-base-200", " fencing-base-", " fencing-base-2x", "lock"))
-			.noneMatch(FencingTokens::isBase);
-		FencingTokens last = new FencingTokens(32_767).raisedBy(" fencing-base-1000000000");
-		assertThatIllegalStateException().isThrownBy(() -> last.of(1)).withMessageContaining("too great");
+			.noneMatch(FencingFloor::isStoredIn);
+		FencingTokens last = new FencingTokens(32_767).with(" fencing-base-1000000000", Queues.none("/locks"));
+		assertThatIllegalStateException().isThrownBy(() -> last.of(1)).withMessageContaining("fencing epoch 32767");
+	}
+
+	@Test
+	void aRaisedFloorIsAboveWhatTheClockAndTheMemoryKnow() {
+		Instant now = Instant.parse("2026-01-01T01:00:00Z");
+		long manyElections = 60_000L << 32;
+		// As 0.1.0-preview.2 has written it a second ago, in an ensemble that is lost.
+		long lost = (3_599L << 32) + manyElections;
+		assertThat(first(FencingFloor.NONE.raised(now, 1, FencingFloor.NONE, 0), 1)).isGreaterThan(lost);
+
+		FencingFloor old = FencingFloor.NONE.raised(now, manyElections, FencingFloor.NONE, 0);
+		assertThat(first(FencingFloor.NONE.raised(now.plusSeconds(1), 1, FencingFloor.NONE, 0), 1))
+			.isGreaterThan(first(old, manyElections + 1000));
+		assertThat(first(FencingFloor.NONE.raised(Instant.EPOCH, 1, old, manyElections), 1))
+			.isGreaterThan(first(old, manyElections + 1000));
+
+		FencingFloor full = new FencingFloor(32_767, 0);
+		assertThat(full.raised(now, 1, full, 1)).isEqualTo(full);
+	}
+
+	private static long first(FencingFloor floor, long czxid) {
+		return new FencingTokens(floor, Set.of(), Map.of()).of(czxid);
 	}
 
 	@Test

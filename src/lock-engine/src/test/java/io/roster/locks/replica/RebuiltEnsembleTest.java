@@ -34,7 +34,8 @@ class RebuiltEnsembleTest {
 			ensemble.stop(1);
 			replica.awaitUnavailable();
 			ensemble.start(1, true);
-			Results.held(TestReplica.get(waiter));
+			assertThat(Long.parseLong(Results.held(TestReplica.get(waiter)).fencingToken()))
+				.isGreaterThan(Long.parseLong(held.fencingToken()));
 			assertThat(replica.renew("lock", this.lease, held.fencingToken())).isInstanceOf(RenewResult.Gone.class);
 			assertThat(replica.places("lock")).isOne();
 		}
@@ -55,6 +56,7 @@ class RebuiltEnsembleTest {
 			assertThat(first).isGreaterThan(base);
 			assertThat(next).isGreaterThan(first);
 			assertThat(other.renew("lock", this.lease, before.fencingToken())).isInstanceOf(RenewResult.Renewed.class);
+			assertThat(other.held("lock", this.lease).fencingToken()).isEqualTo(before.fencingToken());
 			assertThat(replica.locks.locks().get().locks()).hasSize(3);
 		}
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
