@@ -43,6 +43,16 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
     </dependency>
+    <!-- A restore follows its rules for the floor of the tokens, and for the kinds of locks. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-lock-engine</artifactId>
+    </dependency>
+    <!-- Reads the tar archive of a member's data. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>

@@ -2,6 +2,7 @@ package io.roster.registry;
 
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
@@ -29,11 +30,25 @@ public class ZnodeRoots {
 
 	private final String config;
 
+	@Autowired
 	ZnodeRoots(RosterDiscoveryProperties discovery, ZookeeperDiscoveryProperties curator, Environment environment) {
-		this.instances = discovery.root();
-		this.services = absolute(curator.getRoot());
-		this.locks = absolute(environment.getProperty("roster.locks.root", "/locks"));
-		this.config = absolute(environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
+		this(discovery.root(), absolute(curator.getRoot()),
+				absolute(environment.getProperty("roster.locks.root", "/locks")),
+				absolute(environment.getProperty("spring.cloud.zookeeper.config.root", "config")));
+	}
+
+	/**
+	 * Takes absolute paths.
+	 * @param instances the instances of the sequential layout
+	 * @param services the services of Curator's layout
+	 * @param locks the queues of the locks
+	 * @param config the configuration of applications
+	 */
+	public ZnodeRoots(String instances, String services, String locks, String config) {
+		this.instances = instances;
+		this.services = services;
+		this.locks = locks;
+		this.config = config;
 	}
 
 	/**

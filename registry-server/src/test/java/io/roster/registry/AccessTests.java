@@ -45,8 +45,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Who may call what.
  */
-@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = { "roster.stream.heartbeat=200ms",
-		"roster.stream.max-open-per-principal=10", "roster.stream.max-open=900" })
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
+		properties = { "roster.stream.heartbeat=200ms", "roster.stream.max-open-per-principal=10",
+				"roster.stream.max-open=900" })
 @Tag("slow")
 class AccessTests {
 

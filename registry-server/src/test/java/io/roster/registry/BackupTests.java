@@ -11,11 +11,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +29,8 @@ import tools.jackson.databind.JsonNode;
 import org.springframework.test.context.TestPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /** A backup, and its restore into the same ensemble. */
 @TestPropertySource(properties = "test.own=backup")
@@ -60,7 +65,7 @@ class BackupTests extends ServerTest {
 		assertThat(this.nodes.exists(this.top + "/gone")).isFalse();
 		Problems.assertProblem(send(backup, "?path=/confg"), 400, "invalid-request");
 		Problems.assertProblem(send(backup, "?path=/roster"), 400, "invalid-request");
-		JsonNode part = restore(backup, "?path=/config");
+		JsonNode part = restore(backup, "?path=/config/");
 		assertThat(part.at("/changed/count").asInt()).isOne();
 		assertThat(part.at("/created/count").asInt()).isZero();
 		assertThat(read("/config/订单/价格")).isEqualTo("3 €");
@@ -98,7 +103,11 @@ class BackupTests extends ServerTest {
 	void whatRosterMayNotReadIsLeftOutAndSaid() throws Exception {
 		this.nodes.write(this.top + "/hidden/below", "secret");
 		this.nodes.permit(this.top + "/hidden", Perms.ADMIN);
-		HttpResponse<byte[]> answer = get();
+		HttpResponse<String> refusal = this.api.send("GET", "/api/v1/ensemble/backup");
+		Problems.assertProblem(refusal, 409, "backup-partial");
+		assertThat(refusal.body()).contains(this.top + "/hidden");
+
+		HttpResponse<byte[]> answer = get("?partial=true");
 		assertThat(answer.headers().firstValue("Roster-Left-Out")).hasValue("1");
 		assertThat(new String(answer.body(), StandardCharsets.ISO_8859_1)).contains(this.top).doesNotContain("secret");
 		this.nodes.permit(this.top + "/hidden", Perms.ALL);
@@ -111,13 +120,111 @@ class BackupTests extends ServerTest {
 			addNumbered();
 		}
 		this.nodes.write(this.top + "/of-1234567890", "");
-		for (int i = 0; i < 4; i++) {
+		for (int i = 0; i < 5; i++) {
 			this.nodes.delete(this.top + "/item-000000000" + i);
 		}
 		byte[] backup = backUp();
 		this.nodes.delete(this.top);
 		restore(backup, "");
 		assertThat(addNumbered()).isEqualTo(this.top + "/item-0000000006");
+	}
+
+	@Test
+	void wideAndLargeZnodesAreSavedAndRestored() throws Exception {
+		this.nodes.write(this.top + "/wide", "");
+		this.nodes.addMany(this.top + "/wide/" + "n".repeat(600), 2_000);
+		for (int i = 0; i < 12; i++) {
+			this.nodes.write(this.top + "/large/" + i, "x".repeat(1_000_000));
+		}
+		byte[] backup = backUp();
+		assertThat(backup).hasSizeGreaterThan(13_000_000);
+		this.nodes.delete(this.top + "/large");
+		assertThat(restore(backup, "").at("/created/count").asInt()).isEqualTo(13);
+		assertThat(restore(backup, "").at("/changed/count").asInt()).isZero();
+		this.nodes.delete(this.top + "/large");
+		this.nodes.deleteMany(this.top + "/wide/" + "n".repeat(600), 2_000);
+	}
+
+	@Test
+	void theDryRunAndTheRestoreAgreeOnReadOnlyParents() throws Exception {
+		int readOnly = Perms.READ | Perms.ADMIN;
+		this.nodes.write(this.top + "/lost/a", "1");
+		this.nodes.write(this.top + "/there/a/deep", "1");
+		this.nodes.permit(this.top + "/lost", readOnly);
+		byte[] backup = backUp();
+		this.nodes.permit(this.top + "/lost", Perms.ALL);
+		this.nodes.delete(this.top + "/lost");
+		this.nodes.delete(this.top + "/there/a");
+		this.nodes.permit(this.top + "/there", readOnly);
+
+		JsonNode plan = restore(backup, "?dryRun=true&path=" + this.top);
+		assertThat(plan.at("/refused/paths")).extracting(JsonNode::asString)
+			.containsExactly(this.top + "/there/a", this.top + "/there/a/deep");
+		assertThat(this.nodes.exists(this.top + "/lost")).isFalse();
+		assertThat(restore(backup, "?path=" + this.top)).isEqualTo(plan);
+		assertThat(read(this.top + "/lost/a")).isEqualTo("1");
+		assertThatExceptionOfType(NoAuthException.class).isThrownBy(() -> this.nodes.write(this.top + "/lost/b", ""));
+	}
+
+	@Test
+	void aLockInUseKeepsItsKindAndNoLeaseComesBack() throws Exception {
+		String lock = "/locks" + this.top;
+		String lease = "/_c_" + UUID.randomUUID() + "-lock-0000000000";
+		String semaphore = "{\"kind\":\"SEMAPHORE\",\"permits\":3}";
+		this.nodes.write(lock, semaphore);
+		this.nodes.write(this.top + "/locks/job" + lease, "{}");
+		this.nodes.write(this.top + "/staging/roster/events", "");
+		byte[] backup = backUp();
+		this.nodes.delete(this.top);
+		this.nodes.write(lock, "{\"kind\":\"MUTEX\"}");
+		this.nodes.write(lock + lease, "{}");
+
+		for (String query : List.of("?dryRun=true", "")) {
+			JsonNode result = restore(backup, query);
+			assertThat(result.get("reasons").get(lock).asString()).contains("in use");
+			assertThat(result.get("installations")).extracting(JsonNode::asString).contains(this.top + "/staging");
+		}
+		assertThat(read(lock)).contains("MUTEX");
+		assertThat(this.nodes.exists(this.top + "/locks/job" + lease)).isFalse();
+
+		this.nodes.delete(lock + lease);
+		restore(backup, "");
+		assertThat(read(lock)).isEqualTo(semaphore);
+	}
+
+	@Test
+	void anInstanceWithACheckComesBackOnce() throws Exception {
+		String instances = "/api/v1/services/postgres/instances";
+		String body = "{\"address\":\"127.0.0.1\",\"port\":" + port() + ",\"check\":{\"tcp\":true}}";
+		String id = ApiClient.json(this.api.send("POST", instances, body)).get("id").asString();
+		byte[] backup = backUp();
+		assertThat(this.api.send("DELETE", instances + "/" + id).statusCode()).isEqualTo(204);
+
+		assertThat(restore(backup, "?dryRun=true").at("/created/paths")).extracting(JsonNode::asString)
+			.containsExactly("/servers/" + id);
+		restore(backup, "");
+		await().atMost(Duration.ofSeconds(30))
+			.untilAsserted(
+					() -> assertThat(this.api.json("/api/v1/services/postgres").toString()).contains(id, "\"UP\""));
+		assertThat(this.api.send("DELETE", instances + "/" + id).statusCode()).isEqualTo(204);
+
+		String again = ApiClient.json(this.api.send("POST", instances, body)).get("id").asString();
+		assertThat(restore(backup, "").at("/created/count").asInt()).isZero();
+		this.api.send("DELETE", instances + "/" + again);
+	}
+
+	@Test
+	void aMembersSnapshotCountsOnlyWithItsTransactionLog(@TempDir Path folder) throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1, folder, LocalEnsemble.FAST);
+				Nodes other = new Nodes(ensemble.connectString())) {
+			other.write(this.top + "/price", "only in the log");
+		}
+		HttpResponse<String> refusal = send(Files.readAllBytes(folder.resolve("member-1/version-2/snapshot.0")), "");
+		Problems.assertProblem(refusal, 409, "backup-partial");
+
+		Process tar = new ProcessBuilder("tar", "-czf", "-", "member-1").directory(folder.toFile()).start();
+		assertThat(restore(tar.getInputStream().readAllBytes(), "").get("tokensRaised").asBoolean()).isTrue();
+		assertThat(read(this.top + "/price")).isEqualTo("only in the log");
 	}
 
 	private String addNumbered() throws Exception {
@@ -147,11 +254,11 @@ class BackupTests extends ServerTest {
 	}
 
 	private byte[] backUp() throws IOException, InterruptedException {
-		return get().body();
+		return get("").body();
 	}
 
-	private HttpResponse<byte[]> get() throws IOException, InterruptedException {
-		HttpResponse<byte[]> answer = this.http.send(HttpRequest.newBuilder(uri("/backup")).build(),
+	private HttpResponse<byte[]> get(String query) throws IOException, InterruptedException {
+		HttpResponse<byte[]> answer = this.http.send(HttpRequest.newBuilder(uri("/backup" + query)).build(),
 				BodyHandlers.ofByteArray());
 		assertThat(answer.statusCode()).isEqualTo(200);
 		return answer;

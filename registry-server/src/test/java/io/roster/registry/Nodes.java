@@ -3,11 +3,14 @@ package io.roster.registry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -63,6 +66,22 @@ final class Nodes implements AutoCloseable {
 	/** Deletes a znode and all below it. */
 	void delete(String path) throws Exception {
 		this.client.delete().deletingChildrenIfNeeded().forPath(path);
+	}
+
+	void addMany(String prefix, int count) throws Exception {
+		inTransactions(count, (i) -> Op.create(prefix + i, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+	}
+
+	void deleteMany(String prefix, int count) throws Exception {
+		inTransactions(count, (i) -> Op.delete(prefix + i, -1));
+	}
+
+	private void inTransactions(int count, IntFunction<Op> change) throws Exception {
+		for (int from = 0; from < count; from += 500) {
+			this.client.getZookeeperClient()
+				.getZooKeeper()
+				.multi(IntStream.range(from, Math.min(count, from + 500)).mapToObj(change).toList());
+		}
 	}
 
 	boolean exists(String path) throws Exception {

@@ -6,32 +6,22 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
 import org.apache.zookeeper.KeeperException;
 
 /** Waits for the answers of the ensemble, on the thread of a call. */
 final class Answers {
 
-	/**
-	 * So many requests are sent before the first answer is taken. If large znodes follow
-	 * small ones, their data must still fit into the memory.
-	 */
-	private static final int MOST_AT_ONCE = 200;
+	/** So many requests are sent before the first answer is taken. */
+	static final int MOST_AT_ONCE = 200;
 
-	/** All their data should fit into so many bytes. */
-	private static final int MOST_BYTES = 8 * 1024 * 1024;
+	/** The data of the requests and answers on their way. */
+	static final int MOST_BYTES = 4 * 1024 * 1024;
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 
 	private Answers() {
-	}
-
-	/**
-	 * How many znodes to ask for together.
-	 * @param largest the most bytes that one of them is expected to have
-	 */
-	static int together(int largest) {
-		return Math.min(MOST_AT_ONCE, Math.max(1, MOST_BYTES / Math.max(1, largest)));
 	}
 
 	/** The answer, or what the ensemble says instead. */
@@ -45,6 +35,19 @@ final class Answers {
 			}
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	/** The reply to a request, unless the connection was lost. */
+	static Reply decided(CompletableFuture<Reply> asked)
+			throws KeeperException, TimeoutException, InterruptedException {
+		return decided(await(asked));
+	}
+
+	static Reply decided(Reply reply) throws KeeperException {
+		if (reply.outcome() == Outcome.LOST && reply.failure() != null) {
+			throw reply.failure();
+		}
+		return reply;
 	}
 
 	/** The reply to a request that must have been done. */

@@ -6,127 +6,184 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
+import io.roster.registry.ZnodeRoots;
+import io.roster.registry.problem.Problem;
+import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
-import org.jspecify.annotations.Nullable;
+import org.apache.zookeeper.data.Stat;
 
 /**
  * Reads all znodes of an ensemble that stay, with many requests on their way. Each znode
- * is as it was at some moment in between.
+ * is as it was at some moment in between. The stats come first, so that the answers on
+ * their way fit into the memory.
  */
 final class EnsembleReader {
 
 	/** What ZooKeeper shows for a password to those who may not change the ACL. */
 	private static final String MASKED = ":x";
 
+	/** The expected bytes for a name in a list. */
+	private static final int NAME = 200;
+
+	/** From here on, a list may be the cause of a lost connection. */
+	private static final int WIDE = 10_000;
+
+	private final SeparateSession session;
+
 	private final Znodes znodes;
+
+	private final ZnodeRoots roots;
 
 	private final SnapshotWriter target;
 
 	private final Deque<String> unread = new ArrayDeque<>(List.of("/"));
 
-	/** The size of a large znode among the last ones. */
-	private int largest = 1024 * 1024;
+	private final PathList missing = new PathList(20);
 
-	private int hidden;
+	private Set<String> teams = Set.of();
 
-	EnsembleReader(Znodes znodes, SnapshotWriter target) {
-		this.znodes = znodes;
+	EnsembleReader(SeparateSession session, ZnodeRoots roots, SnapshotWriter target) {
+		this.session = session;
+		this.znodes = session.znodes();
+		this.roots = roots;
 		this.target = target;
 	}
 
 	/**
 	 * Reads. Blocks until all is read.
-	 * @return how many znodes this process may not read. They are left out, with all
-	 * below them
+	 * @return the znodes that this process may not read, or that are too large. They are
+	 * left out, with all below them
 	 */
-	int readAll() throws KeeperException, IOException, TimeoutException, InterruptedException {
-		Answers.await(this.znodes.sync());
+	PathList readAll() throws KeeperException, IOException, TimeoutException, InterruptedException {
+		Answers.done(this.znodes.sync());
+		this.teams = Answers.decided(this.znodes.list(ZnodeRoots.TEAMS))
+			.nodes()
+			.stream()
+			.map((team) -> "/" + team.name())
+			.collect(Collectors.toSet());
 		while (!this.unread.isEmpty()) {
-			List<CompletableFuture<Found>> asked = new ArrayList<>();
-			for (int left = Answers.together(this.largest); left > 0 && !this.unread.isEmpty(); left--) {
+			List<Asked> stats = new ArrayList<>();
+			while (stats.size() < Answers.MOST_AT_ONCE && !this.unread.isEmpty()) {
 				// The last first, so that few names wait.
-				asked.add(read(this.unread.removeLast()));
+				String path = this.unread.removeLast();
+				stats.add(new Asked(path, this.session.stat(path)));
 			}
-			this.largest /= 2;
-			// One wait for all of them.
-			Answers.await(asked.get(asked.size() - 1));
-			for (CompletableFuture<Found> found : asked) {
-				take(Answers.await(found));
-			}
+			read(stats);
 		}
-		return this.hidden;
+		return this.missing;
 	}
 
-	private CompletableFuture<Found> read(String path) {
-		CompletableFuture<Reply> data = this.znodes.read(path);
-		List<ACL> acl = new ArrayList<>();
-		return this.znodes.readAcl(path, acl::addAll).thenCompose((reply) -> {
-			Reply read = reply.isDone() ? data.join() : reply;
-			if (!read.isDone() || acl.stream().map(ACL::getId).anyMatch(EnsembleReader::isMasked)) {
-				return CompletableFuture.completedFuture(new Found(read, null, List.of()));
+	private void read(List<Asked> stats) throws KeeperException, IOException, TimeoutException, InterruptedException {
+		List<Reading> readings = new ArrayList<>();
+		long bytes = 0;
+		for (Asked asked : stats) {
+			Reply reply = Answers.decided(asked.stat());
+			if (!isThere(asked.path(), reply)) {
+				continue;
 			}
-			return (Objects.requireNonNull(read.node().stat()).getNumChildren() == 0)
-					? CompletableFuture.completedFuture(Found.of(read, acl, List.of())) : readParent(path, acl);
-		});
+			Stat stat = Objects.requireNonNull(reply.node().stat());
+			if (stat.getDataLength() > BinaryInputArchive.maxBuffer) {
+				this.missing.add(asked.path() + " (more data than jute.maxbuffer of this server)");
+				continue;
+			}
+			long size = stat.getDataLength() + (long) NAME * stat.getNumChildren();
+			if (bytes + size > Answers.MOST_BYTES) {
+				takeAll(readings);
+				bytes = 0;
+			}
+			bytes += size;
+			readings.add(read(asked.path(), stat.getNumChildren()));
+		}
+		takeAll(readings);
 	}
 
 	/**
-	 * Reads the znode again after its list. Its stat must count all listed znodes, or
-	 * ZooKeeper would give their sequence numbers again after a restore.
+	 * Reads the znode after its list. Its stat must count all listed znodes, or ZooKeeper
+	 * would give their sequence numbers again after a restore.
 	 */
-	private CompletableFuture<Found> readParent(String path, List<ACL> acl) {
-		return this.znodes.list(path)
-			.thenCombine(this.znodes.read(path), (below, read) -> (below.isDone() && read.isDone())
-					? Found.of(read, acl, below.nodes()) : new Found(below.isDone() ? read : below, null, List.of()));
+	private Reading read(String path, int children) {
+		List<ACL> acl = new ArrayList<>();
+		return new Reading(path, children, acl, this.znodes.readAcl(path, acl::addAll),
+				(children > 0) ? this.znodes.list(path) : CompletableFuture.completedFuture(Reply.done(List.of())),
+				this.znodes.read(path));
 	}
 
-	private static boolean isMasked(Id user) {
-		return user.getScheme().equals("digest") && user.getId().endsWith(MASKED);
-	}
-
-	private void take(Found found) throws IOException, KeeperException {
-		KeeperException failure = found.reply().failure();
-		if (found.reply().outcome() == Outcome.LOST && failure != null) {
-			throw failure;
+	private void takeAll(List<Reading> readings)
+			throws KeeperException, IOException, TimeoutException, InterruptedException {
+		for (Reading reading : readings) {
+			take(reading);
 		}
-		if (found.reply().outcome() == Outcome.NO_NODE) {
+		readings.clear();
+	}
+
+	private void take(Reading reading) throws KeeperException, IOException, TimeoutException, InterruptedException {
+		String path = reading.path();
+		if (reading.children() >= WIDE && Answers.await(reading.list()).outcome() == Outcome.LOST) {
+			throw Problem.BACKUP_IMPOSSIBLE
+				.exception(("The connection was lost at the list of '%s'. It has %d children, "
+						+ "and their names must fit into %d MB.")
+					.formatted(path, reading.children(), Backups.LARGEST_ANSWER >> 20));
+		}
+		Reply list = Answers.decided(reading.list());
+		Reply data = Answers.decided(reading.data());
+		if (!isThere(path, Answers.decided(reading.permission())) || !isThere(path, list) || !isThere(path, data)) {
 			return;
 		}
-		StoredZnode znode = found.znode();
-		if (znode == null) {
-			this.hidden++;
+		// No restore writes these two, so their ACLs do not matter.
+		if (!path.equals("/") && !path.equals("/zookeeper")
+				&& reading.acl().stream().anyMatch(EnsembleReader::isMasked)) {
+			hide(path);
+			return;
 		}
-		else if (znode.stays()) {
+		Node node = data.node();
+		StoredZnode znode = StoredZnode.of(path, node.data(), reading.acl(), Objects.requireNonNull(node.stat()));
+		if (znode.stays()) {
 			this.target.write(znode);
-			this.largest = Math.max(this.largest, znode.size());
-			found.below().forEach((node) -> this.unread.add(node.path()));
+			list.nodes().forEach((child) -> this.unread.add(child.path()));
 		}
 	}
 
-	/**
-	 * A znode as it was found.
-	 *
-	 * @param reply the last reply about it
-	 * @param znode the znode, {@code null} if this process may not read all of it
-	 * @param below what is directly below it
-	 */
-	private record Found(Reply reply, @Nullable StoredZnode znode, List<Node> below) {
+	private static boolean isMasked(ACL entry) {
+		return entry.getId().getScheme().equals("digest") && entry.getId().getId().endsWith(MASKED);
+	}
 
-		static Found of(Reply read, List<ACL> acl, List<Node> below) {
-			Node node = read.node();
-			return new Found(read, StoredZnode.of(node.path(), node.data(), acl, Objects.requireNonNull(node.stat())),
-					below);
+	private boolean isThere(String path, Reply reply) {
+		if (reply.outcome() == Outcome.REFUSED) {
+			hide(path);
 		}
+		return reply.isDone();
+	}
 
+	/** Teams back up their own znodes, and no restore writes what applications hold. */
+	private void hide(String path) {
+		if (path.equals("/") || path.equals(ZnodeRoots.ROSTER)) {
+			throw Problem.BACKUP_IMPOSSIBLE.exception(this.znodes.access().refusalOf(path) + ".");
+		}
+		boolean isLive = List.of(this.roots.instances(), this.roots.services(), this.roots.locks(), ZnodeRoots.REFUSALS)
+			.stream()
+			.anyMatch((root) -> path.startsWith(root + "/"));
+		if (!isLive && this.teams.stream().noneMatch((team) -> path.startsWith(team + "/"))) {
+			this.missing.add(path);
+		}
+	}
+
+	private record Asked(String path, CompletableFuture<Reply> stat) {
+	}
+
+	/** The requests for one znode. The ACL is filled before its reply. */
+	private record Reading(String path, int children, List<ACL> acl, CompletableFuture<Reply> permission,
+			CompletableFuture<Reply> list, CompletableFuture<Reply> data) {
 	}
 
 }

@@ -1,9 +1,14 @@
 package io.roster.registry.backup;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.locks.queue.FencingFloor;
+import io.roster.locks.queue.LockConfig;
 import io.roster.registry.ZnodeRoots;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +22,14 @@ final class RestoreScope {
 
 	private static final String QUOTAS = "/zookeeper/quota";
 
-	/**
-	 * What raises the fencing tokens, beside the locks, with a number of seconds behind
-	 * it. {@code FencingTokens} in the module of the locks reads it.
-	 */
-	static final String FENCING_BASE = "/ fencing-base-";
+	/** Znodes that only Roster makes, below the root of each installation. */
+	private static final Pattern MARK = Pattern
+		.compile("(.+)/roster/(changes|events|replicas|registrations|elections|audit)");
 
-	/** A znode that only Roster makes, below the root of each installation. */
-	private static final String MARK = ZnodeRoots.ROSTER + "/changes";
+	/** A lease, below any root. It may have been released since. */
+	private static final Pattern LEASE = Pattern.compile("_c_[0-9a-f-]{36}-(lock-|__READ__|__WRIT__)-?\\d{10}$");
+
+	private static final Pattern NUMBERED_TOP = Pattern.compile("/[^/]*\\d{10}");
 
 	private final ZnodeRoots roots;
 
@@ -37,6 +42,8 @@ final class RestoreScope {
 
 	/** The znodes of the teams that have a record. */
 	private final Set<String> addedTeams = new HashSet<>();
+
+	private boolean hasNumberedTop;
 
 	/**
 	 * A scope.
@@ -56,9 +63,16 @@ final class RestoreScope {
 		if (isBelow(znode.path(), ZnodeRoots.TEAMS)) {
 			this.addedTeams.add(znode.path().substring(ZnodeRoots.TEAMS.length()));
 		}
-		if (znode.path().endsWith(MARK) && !znode.path().equals(MARK)) {
-			this.teams.add(znode.path().substring(0, znode.path().length() - MARK.length()));
+		Matcher mark = MARK.matcher(znode.path());
+		if (mark.matches() && !isConfiguration(znode.path()) && !isIn(znode.path(), ZnodeRoots.ROSTER)) {
+			this.teams.add(mark.group(1));
 		}
+		this.hasNumberedTop |= NUMBERED_TOP.matcher(znode.path()).matches();
+	}
+
+	/** The other installations in the backup. Their own servers restore them. */
+	List<String> installations() {
+		return this.teams.stream().filter(this::isChosen).sorted().toList();
 	}
 
 	/** Refuses a path with a mistake in it. */
@@ -77,7 +91,7 @@ final class RestoreScope {
 		if (!isTeam(path) && this.teams.stream().anyMatch((team) -> isIn(path, team))) {
 			return false;
 		}
-		if (isIn(path, "/zookeeper") && !isBelow(path, QUOTAS)) {
+		if ((isIn(path, "/zookeeper") && !isBelow(path, QUOTAS)) || LEASE.matcher(path).find()) {
 			return false;
 		}
 		if (isBelow(path, this.roots.instances()) || isBelow(path, this.roots.services())
@@ -87,15 +101,27 @@ final class RestoreScope {
 		return this.chosen == null || isIn(path, this.chosen) || isIn(this.chosen, path);
 	}
 
-	/** Others need no znode until somebody takes them. */
-	private boolean isDeclaredLock(StoredZnode znode) {
-		byte[] data = znode.data();
-		return !isFencingBase(znode.path()) && znode.path().indexOf('/', this.roots.locks().length() + 1) < 0
-				&& data != null && data.length > 2;
+	boolean isChosen(String path) {
+		return this.chosen == null || isIn(path, this.chosen);
 	}
 
-	boolean isFencingBase(String path) {
-		return path.startsWith(this.roots.locks() + FENCING_BASE);
+	/**
+	 * Whether somebody may have had the children of a znode numbered, and keep the
+	 * numbers.
+	 */
+	boolean hasNumbers(StoredZnode parent) {
+		String path = parent.path();
+		if (!isChosen(path) || path.equals("/")) {
+			return isChosen(path) && this.hasNumberedTop;
+		}
+		return includes(parent) && (path.equals(this.roots.instances()) || !(isShared(path) || isConfiguration(path)
+				|| isTeam(path) || isOfTeamRecords(path) || isBelow(path, QUOTAS)));
+	}
+
+	/** Others need no znode until somebody takes them. */
+	private boolean isDeclaredLock(StoredZnode znode) {
+		String name = znode.path().substring(this.roots.locks().length() + 1);
+		return !FencingFloor.isStoredIn(name) && name.indexOf('/') < 0 && LockConfig.parse(znode.data()).declared();
 	}
 
 	/**

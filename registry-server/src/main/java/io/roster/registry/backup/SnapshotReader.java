@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -19,6 +19,7 @@ import io.roster.http.problem.InvalidRequestException;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Index;
 import org.apache.jute.InputArchive;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.ACL;
@@ -41,9 +42,11 @@ final class SnapshotReader {
 	 * snapshot is known only then: read it twice.
 	 * @param file the snapshot
 	 * @param visitor takes each znode
+	 * @return whether a ZooKeeper server has written it: a server adds its sessions, and
+	 * a digest behind the checksum
 	 * @throws InvalidRequestException if the file is damaged, or no snapshot
 	 */
-	static void read(Path file, Consumer<StoredZnode> visitor) {
+	static boolean read(Path file, Visitor visitor) throws KeeperException, TimeoutException, InterruptedException {
 		try (InputStream content = open(file)) {
 			CheckedInputStream checked = new CheckedInputStream(content, new Adler32());
 			InputArchive archive = BinaryInputArchive.getArchive(checked);
@@ -52,18 +55,20 @@ final class SnapshotReader {
 			}
 			archive.readInt("version");
 			archive.readLong("dbid");
-			for (int sessions = archive.readInt("sessions"); sessions > 0; sessions--) {
+			int sessions = archive.readInt("sessions");
+			for (int left = sessions; left > 0; left--) {
 				archive.readLong("id");
 				archive.readInt("timeout");
 			}
 			Map<Long, List<ACL>> acls = readAcls(archive);
 			for (String path = archive.readString("path"); !"/".equals(path); path = archive.readString("path")) {
-				visitor.accept(readZnode(path, archive, acls));
+				visitor.visit(readZnode(path, archive, acls));
 			}
 			long checksum = checked.getChecksum().getValue();
 			if (archive.readLong("val") != checksum || !"/".equals(archive.readString("path"))) {
 				throw damaged("its checksum is wrong");
 			}
+			return sessions > 0 || content.read() >= 0;
 		}
 		catch (EOFException ex) {
 			throw damaged("it ends in the middle");
@@ -73,7 +78,7 @@ final class SnapshotReader {
 		}
 	}
 
-	private static InputStream open(Path file) throws IOException {
+	static InputStream open(Path file) throws IOException {
 		InputStream content = new BufferedInputStream(Files.newInputStream(file));
 		content.mark(2);
 		int magic = content.read() << Byte.SIZE | content.read();
@@ -115,6 +120,14 @@ final class SnapshotReader {
 
 	private static InvalidRequestException damaged(String how) {
 		return new InvalidRequestException("body", "The backup is damaged: " + how + ".");
+	}
+
+	/** Takes a znode, and may ask the ensemble. */
+	@FunctionalInterface
+	interface Visitor {
+
+		void visit(StoredZnode znode) throws KeeperException, TimeoutException, InterruptedException;
+
 	}
 
 }

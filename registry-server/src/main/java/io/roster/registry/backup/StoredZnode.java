@@ -21,6 +21,9 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	/** The owner of a znode that ZooKeeper deletes when it is empty. */
 	private static final long CONTAINER = Long.MIN_VALUE;
 
+	/** The first three bytes of the owner of a znode with a TTL. */
+	private static final long WITH_TTL = 0xff0000;
+
 	/** A znode as it is now. */
 	static StoredZnode of(String path, byte @Nullable [] data, List<ACL> acl, Stat now) {
 		return new StoredZnode(path, data, acl,
@@ -41,9 +44,14 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 		return (this.data != null) ? this.data.length : 0;
 	}
 
-	/** Whether it ends neither with a session nor after a time. */
+	boolean hasHadChildren() {
+		return this.stat.getCversion() > 0;
+	}
+
+	/** Whether it does not end with a session. */
 	boolean stays() {
-		return this.stat.getEphemeralOwner() == 0 || this.stat.getEphemeralOwner() == CONTAINER;
+		long owner = this.stat.getEphemeralOwner();
+		return owner == 0 || owner == CONTAINER || owner >>> 40 == WITH_TTL;
 	}
 
 }

@@ -103,11 +103,13 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 				: ClientData.of(said);
 		String id = id();
 		List<Op> ops = new ArrayList<>();
-		ops.add(this.nodes.createInstance(said.service(),
-				InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()))));
+		boolean isOfOwnApi = RegistrationKey.clientOf(id).equals(RegistrationKey.REST);
+		byte[] data = InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()));
+		ops.add(isOfOwnApi ? this.nodes.createInstance(said.service(), id, data)
+				: this.nodes.createInstance(said.service(), data));
 		// If an operator has said something meanwhile, it is read first.
 		ops.addAll(deletion(Registration::version));
-		boolean saysNoMore = RegistrationKey.clientOf(id).equals(RegistrationKey.REST) && said.checks().isEmpty();
+		boolean saysNoMore = isOfOwnApi && said.checks().isEmpty();
 		ops.add(this.nodes.createRecord(String.valueOf(this.recordPath),
 				new RegistrationRecord(said.ttl().toMillis(), principal, saysNoMore ? null : client)));
 		return ops;

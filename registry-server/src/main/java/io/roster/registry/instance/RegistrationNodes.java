@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrationNodes implements AutoCloseable {
 
+	private static final int FIRST_RANDOM = 1_000_000_000;
+
 	private final Mirror instances;
 
 	private final Mirror records;
@@ -197,6 +199,17 @@ final class RegistrationNodes implements AutoCloseable {
 	Op createInstance(String service, byte[] data) {
 		return znodes().creation(this.instances.child(service), data, ZnodeGrant.READABLE,
 				CreateMode.PERSISTENT_SEQUENTIAL);
+	}
+
+	/**
+	 * The id of an instance of Roster's own API is all that its heartbeats show.
+	 * ZooKeeper would give the same ids again after a loss of data. So their numbers are
+	 * random, and above those that ZooKeeper gives.
+	 */
+	Op createInstance(String service, String randomId, byte[] data) {
+		int number = FIRST_RANDOM + Math.floorMod(randomId.hashCode(), FIRST_RANDOM);
+		return znodes().creation(this.instances.child(service) + number, data, ZnodeGrant.READABLE,
+				CreateMode.PERSISTENT);
 	}
 
 	Op createRecord(String path, RegistrationRecord record) {

@@ -210,7 +210,10 @@ public final class Registrations {
 		if (!said.checks().isEmpty() && znodes.session() != 0) {
 			endIfUnconfirmed(recordPath, registered);
 		}
-		return registered;
+		// Another instance has the random number.
+		return Tasks.withCause(
+				registered.exceptionallyCompose((failure) -> (failure instanceof KeeperException.NodeExistsException)
+						? register(said, caller) : CompletableFuture.failedFuture(failure)));
 	}
 
 	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {

@@ -117,6 +117,20 @@ public enum Problem implements ProblemType {
 	TEAM_PARTLY_REMOVED(HttpStatus.CONFLICT, "The team is only partly removed",
 			"Until then, the team has the state REMOVING."),
 
+	/** A part is missing, and the caller may accept that. */
+	BACKUP_PARTIAL(HttpStatus.CONFLICT, "A part of the backup is missing",
+			"To go on without it, add --partial, or partial=true."),
+
+	/** No backup can be made. */
+	BACKUP_IMPOSSIBLE(HttpStatus.CONFLICT, "No backup can be made", "Keep the last backup."),
+
+	/** The connection was lost during a restore. */
+	RESTORE_INTERRUPTED(HttpStatus.SERVICE_UNAVAILABLE, "The restore is only partly done",
+			"Repeat the same restore: it writes the rest."),
+
+	/** The floor of the fencing tokens cannot be written. */
+	TOKENS_NOT_RAISED(HttpStatus.CONFLICT, "The fencing tokens cannot be raised", "They may be lower than before."),
+
 	/** Larger than what ZooKeeper takes. */
 	TOO_LARGE_FOR_ZOOKEEPER(HttpStatus.CONTENT_TOO_LARGE, "ZooKeeper does not take so much at once",
 			"Its jute.maxbuffer is the limit, and nothing was changed."),

@@ -1,9 +1,12 @@
 package io.roster.command;
 
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +16,7 @@ import java.util.concurrent.Callable;
 import com.grack.nanojson.JsonObject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -30,6 +34,9 @@ final class BackupCommand implements Callable<Integer> {
 	@Parameters(index = "0", paramLabel = "FILE", description = "The new file, or - for the standard output.")
 	String file = "";
 
+	@Option(names = "--partial", description = "Save the backup also if Roster may not read some znodes.")
+	boolean partial;
+
 	BackupCommand(Roster roster) {
 		this.roster = roster;
 	}
@@ -39,8 +46,8 @@ final class BackupCommand implements Callable<Integer> {
 		Path target = this.file.equals(STREAM) ? null : target();
 		Path part = create(target);
 		try {
-			JsonObject saved = this.roster.server.api()
-				.transfer("GET", "/ensemble/backup", (connection) -> SnapshotFile.receive(connection, part));
+			part.toFile().deleteOnExit();
+			JsonObject saved = receive(part, false);
 			move(part, target);
 			print(saved);
 			return 0;
@@ -50,10 +57,88 @@ final class BackupCommand implements Callable<Integer> {
 		}
 	}
 
+	/** Opens a backup, which may come from a pipe. */
+	static InputStream open(String file) {
+		try {
+			return file.equals(STREAM) ? System.in : new FileInputStream(file);
+		}
+		catch (IOException ex) {
+			throw new Failure(Failure.USAGE, "%s cannot be read: %s".formatted(file, ex.getMessage()));
+		}
+	}
+
+	/** The first call never accepts a part, because its refusal names what is missing. */
+	private JsonObject receive(Path part, boolean isPartial) {
+		JsonObject saved = this.roster.server.api()
+			.transfer("GET", "/ensemble/backup" + (isPartial ? "?partial=true" : ""),
+					(connection) -> receive(connection, part));
+		if (saved.has("missing") && !isPartial) {
+			this.roster.terminal.err.println("roster: " + Terminal.shown(saved.getString("missing")));
+			return receive(part, true);
+		}
+		// A server of an earlier release refuses nothing.
+		if (saved.getInt("znodes") == 0 || (saved.getInt("leftOut") > 0 && !this.partial)) {
+			throw new Failure(Failure.REFUSED, "Roster's ZooKeeper user may not read all znodes. Check its password. "
+					+ "To go on without them, add --partial");
+		}
+		return saved;
+	}
+
+	private JsonObject receive(HttpURLConnection connection, Path part) throws IOException {
+		JsonObject saved = new JsonObject();
+		if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+			Api.Answer answer = Api.Answer.read(connection);
+			try {
+				return answer.require();
+			}
+			catch (Failure ex) {
+				if (!this.partial || !answer.body().contains("urn:roster:problem:backup-partial")) {
+					throw ex;
+				}
+				saved.put("missing", String.valueOf(ex.getMessage()).replaceFirst(" To go on without.*", ""));
+				return saved;
+			}
+		}
+		try (InputStream in = connection.getInputStream()) {
+			save(in, part);
+		}
+		try (InputStream in = Files.newInputStream(part)) {
+			saved.put("bytes", Files.size(part));
+			saved.put("znodes", SnapshotFile.read(in, (path, bytes) -> {
+			}).znodes());
+		}
+		saved.put("leftOut", connection.getHeaderFieldInt("Roster-Left-Out", 0));
+		return saved;
+	}
+
+	/**
+	 * The data is on the disk before it replaces a file. A full disk is no fault of the
+	 * server.
+	 */
+	private void save(InputStream in, Path part) throws IOException {
+		byte[] buffer = new byte[64 * 1024];
+		try (FileOutputStream out = new FileOutputStream(part.toFile())) {
+			for (int read = 0; read >= 0;) {
+				read = in.read(buffer);
+				try {
+					if (read >= 0) {
+						out.write(buffer, 0, read);
+					}
+					else {
+						out.getFD().sync();
+					}
+				}
+				catch (IOException ex) {
+					throw unwritable(ex);
+				}
+			}
+		}
+	}
+
 	/** Not a link to it, which would be replaced. */
 	private Path target() {
 		Path target = Path.of(this.file).toAbsolutePath();
-		if (Files.exists(target) && !Files.isRegularFile(target)) {
+		if (this.file.endsWith("/") || (Files.exists(target) && !Files.isRegularFile(target))) {
 			throw new Failure(Failure.USAGE, this.file + " is no file");
 		}
 		try {
@@ -79,7 +164,7 @@ final class BackupCommand implements Callable<Integer> {
 	private void move(Path part, @Nullable Path target) {
 		try {
 			if (target != null) {
-				Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+				Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
 				return;
 			}
 			try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
@@ -96,14 +181,8 @@ final class BackupCommand implements Callable<Integer> {
 	}
 
 	private void print(JsonObject saved) {
-		int leftOut = saved.getInt("leftOut");
-		if (leftOut > 0) {
-			this.roster.terminal.err.println(("roster: %d znodes and all below them are not in the backup, because "
-					+ "Roster's ZooKeeper user may not read them")
-				.formatted(leftOut));
-		}
-		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB).", saved.getInt("znodes"),
-				saved.getLong("bytes") / 1024 + 1);
+		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB)%s.", saved.getInt("znodes"),
+				saved.getLong("bytes") / 1024 + 1, (saved.getInt("leftOut") > 0) ? ", a part of the ensemble" : "");
 		if (this.file.equals(STREAM)) {
 			this.roster.terminal.err.println(text);
 		}

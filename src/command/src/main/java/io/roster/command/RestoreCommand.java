@@ -1,7 +1,9 @@
 package io.roster.command;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.Locale;
 import java.util.Scanner;
 import java.util.concurrent.Callable;
 
+import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,13 +23,14 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "restore",
 		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays.",
-		footer = "Instances and held locks stay as they are, and fencing tokens never fall. An interrupted restore "
+		footer = "Instances and held locks stay as they are, and the fencing tokens are raised. An interrupted restore "
 				+ "can be repeated.")
 final class RestoreCommand implements Callable<Integer> {
 
 	private final Roster roster;
 
-	@Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for the standard input.")
+	@Parameters(index = "0", paramLabel = "FILE",
+			description = "The backup, a tar archive of a ZooKeeper member's data, or - for the standard input.")
 	String file = "";
 
 	@Parameters(index = "1", arity = "0..1", paramLabel = "PATH",
@@ -36,11 +40,14 @@ final class RestoreCommand implements Callable<Integer> {
 	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
 	@Nullable String why;
 
-	@Option(names = "--dry-run", description = "Only say what would change.")
+	@Option(names = "--dry-run", description = "Only list all that would change.")
 	boolean dryRun;
 
 	@Option(names = "--yes", description = "Do not ask.")
 	boolean yes;
+
+	@Option(names = "--partial", description = "Accept a member's snapshot without its transaction log.")
+	boolean partial;
 
 	RestoreCommand(Roster roster) {
 		this.roster = roster;
@@ -56,53 +63,87 @@ final class RestoreCommand implements Callable<Integer> {
 		if (this.file.equals(BackupCommand.STREAM) && !this.yes && !this.dryRun) {
 			throw new Failure(Failure.USAGE, "the backup takes the place of your answer. Add --dry-run, or --yes");
 		}
-		Path backup = this.file.equals(BackupCommand.STREAM) ? readInput() : Path.of(this.file);
+		if (Files.isDirectory(Path.of(this.file))) {
+			throw new Failure(Failure.USAGE, this.file + " is a folder. Restore a member's data as a tar archive");
+		}
+		boolean isFile = !this.file.equals(BackupCommand.STREAM) && Files.isRegularFile(Path.of(this.file))
+				&& Files.isReadable(Path.of(this.file));
+		Path backup = isFile ? Path.of(this.file) : copyOfPipe();
 		try {
-			if (!Files.isReadable(backup) || Files.isDirectory(backup)) {
-				throw new Failure(Failure.USAGE, this.file + " cannot be read");
-			}
-			JsonObject plan = this.yes && !this.dryRun ? null : send(api, backup, true);
-			if (plan != null) {
-				if (this.dryRun || !changes(plan)) {
-					print(plan, "would be");
-					return 0;
-				}
-				ask(plan);
-			}
-			JsonObject result = send(api, backup, false);
-			print(result, "were");
-			return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
+			JsonObject result = (this.yes && !this.dryRun) ? restore(api, backup) : plan(api, backup);
+			return (this.dryRun || count(result, "refused") == 0) ? 0 : Failure.REFUSED;
 		}
 		finally {
-			if (this.file.equals(BackupCommand.STREAM)) {
+			if (!isFile) {
 				backup.toFile().delete();
 			}
 		}
 	}
 
-	private static Path readInput() {
-		try {
+	/** A backup is sent twice, and a pipe can be read once. */
+	private Path copyOfPipe() {
+		try (InputStream in = BackupCommand.open(this.file)) {
 			Path backup = Files.createTempFile("roster-", ".snapshot");
+			backup.toFile().deleteOnExit();
 			// Only its owner may read this file. Files.copy would replace it.
 			try (OutputStream out = Files.newOutputStream(backup)) {
-				System.in.transferTo(out);
+				in.transferTo(out);
 			}
 			return backup;
 		}
 		catch (IOException ex) {
-			throw new Failure(Failure.REFUSED, "the standard input cannot be read: " + ex);
+			throw new Failure(Failure.REFUSED, "%s cannot be copied: %s".formatted(this.file, ex));
+		}
+	}
+
+	private JsonObject plan(Api api, Path backup) {
+		JsonObject plan = send(api, backup, true);
+		if (this.dryRun || !(raisesTokens(plan) || writes(plan))) {
+			print(plan, "would be");
+			return plan;
+		}
+		ask(plan);
+		return restore(api, backup);
+	}
+
+	private JsonObject restore(Api api, Path backup) {
+		try {
+			JsonObject result = send(api, backup, false);
+			print(result, "were");
+			return result;
+		}
+		catch (Failure ex) {
+			String message = String.valueOf(ex.getMessage());
+			throw (ex.exitCode() != Failure.UNAVAILABLE || message.contains("broke off")) ? ex
+					: new Failure(ex.exitCode(), message.replaceFirst("\\.$", "")
+							+ ". The restore may be partly done. Repeat the same restore: it writes the rest.");
 		}
 	}
 
 	private JsonObject send(Api api, Path backup, boolean isDryRun) {
-		String call = "/ensemble/restore?dryRun=" + isDryRun
-				+ ((this.path != null) ? Api.path("&path=%s", this.path) : "")
+		String call = "/ensemble/restore?dryRun=" + isDryRun + (this.dryRun ? "&all=true" : "")
+				+ (this.partial ? "&partial=true" : "") + ((this.path != null) ? Api.path("&path=%s", this.path) : "")
 				+ ((this.why != null) ? Api.path("&reason=%s", this.why) : "");
-		return api.transfer("POST", call, (connection) -> SnapshotFile.send(connection, backup));
+		return api.transfer("POST", call, (connection) -> send(connection, backup));
 	}
 
-	private static boolean changes(JsonObject plan) {
-		return count(plan, "created") + count(plan, "changed") > 0 || plan.getBoolean("otherEnsemble");
+	private static JsonObject send(HttpURLConnection connection, Path backup) throws IOException {
+		connection.setRequestProperty("Content-Type", "application/octet-stream");
+		connection.setDoOutput(true);
+		connection.setFixedLengthStreamingMode(Files.size(backup));
+		try (OutputStream out = connection.getOutputStream()) {
+			Files.copy(backup, out);
+		}
+		return Api.Answer.read(connection).require();
+	}
+
+	private static boolean writes(JsonObject plan) {
+		return count(plan, "created") + count(plan, "changed") > 0;
+	}
+
+	/** A server of an earlier release raises them only for another ensemble. */
+	private static boolean raisesTokens(JsonObject plan) {
+		return plan.getBoolean("tokensRaised", plan.getBoolean("otherEnsemble"));
 	}
 
 	private static int count(JsonObject plan, String znodes) {
@@ -129,28 +170,35 @@ final class RestoreCommand implements Callable<Integer> {
 		this.roster.terminal
 			.print(String.format(Locale.ROOT, "The backup has %,d znodes. The newest was written at %s.",
 					result.getInt("znodes"), Terminal.time(result.getString("lastChange"))));
-		if (result.getBoolean("otherEnsemble")) {
-			this.roster.terminal.print("It is of another ensemble, so the fencing tokens %s raised.".formatted(tense));
+		if (raisesTokens(result)) {
+			this.roster.terminal.print("The fencing tokens %s raised.".formatted(tense));
 		}
-		list(result.getObject("created"), tense + " created");
-		list(result.getObject("changed"), tense + " changed, and lose what was written since");
-		list(result.getObject("refused"), "cannot be written, because Roster's ZooKeeper user may not");
-		if (!changes(result) && count(result, "refused") == 0) {
-			this.roster.terminal.print("All of them are as in the backup.");
+		result.getArray("installations", new JsonArray())
+			.forEach((path) -> this.roster.terminal.print(
+					Terminal.shown(path + " is another installation. Its own server backs it up, and restores it.")));
+		list(result, "created", tense + " created");
+		list(result, "changed", tense + " changed, and lose what was written since");
+		list(result, "refused", "cannot be restored");
+		if (!writes(result) && count(result, "refused") == 0) {
+			this.roster.terminal.print("No znode needs to be written.");
 		}
 	}
 
-	private void list(JsonObject znodes, String what) {
-		int count = znodes.getInt("count");
-		if (count > 0) {
-			this.roster.terminal.print(String.format(Locale.ROOT, "%,d %s:", count, what));
-			znodes.getArray("paths")
-				.stream()
-				.limit(count > 20 ? 10 : 20)
-				.forEach((path) -> this.roster.terminal.print("  " + Terminal.shown(path.toString())));
-			if (count > 20) {
-				this.roster.terminal.print("  …");
-			}
+	private void list(JsonObject result, String znodes, String what) {
+		int count = count(result, znodes);
+		if (count == 0) {
+			return;
+		}
+		this.roster.terminal.print(String.format(Locale.ROOT, "%,d %s:", count, what));
+		JsonArray paths = result.getObject(znodes).getArray("paths");
+		JsonObject reasons = result.getObject("reasons", new JsonObject());
+		int shown = Math.min(paths.size(), (this.dryRun || znodes.equals("refused")) ? count : 20);
+		for (Object path : paths.subList(0, shown)) {
+			String reason = znodes.equals("refused") ? reasons.getString(path.toString()) : null;
+			this.roster.terminal.print("  " + Terminal.shown(path + ((reason != null) ? ": " + reason : "")));
+		}
+		if (shown < count) {
+			this.roster.terminal.print("  … --dry-run lists all");
 		}
 	}
 

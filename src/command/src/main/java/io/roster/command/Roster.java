@@ -45,6 +45,8 @@ public final class Roster {
 		COMMANDS.put("config", ConfigCommand::new);
 		COMMANDS.put("backup", BackupCommand::new);
 		COMMANDS.put("restore", RestoreCommand::new);
+		COMMANDS.put("inspect", InspectCommand::new);
+		COMMANDS.put("raise-tokens", RaiseTokensCommand::new);
 		COMMANDS.put("teams", TeamsCommand::new);
 		COMMANDS.put("doctor", DoctorCommand::new);
 		COMMANDS.put("completion", CompletionCommand::new);

@@ -1,94 +1,105 @@
 package io.roster.command;
 
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.function.ObjIntConsumer;
 import java.util.zip.Adler32;
-
-import com.grack.nanojson.JsonObject;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.GZIPInputStream;
 
 /**
- * A backup on its way from a server, or to one.
+ * What a backup contains. It is a snapshot in ZooKeeper's format ({@code FileSnap}), and
+ * may be compressed with gzip.
+ *
+ * @param znodes how many znodes it has
+ * @param lastChange when the newest one was written
+ * @param isOfServer whether a ZooKeeper server has written it, beside a transaction log
  */
-final class SnapshotFile {
+record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 
-	/** What a snapshot ends with: the checksum, and the text "/" with its length. */
-	private static final int SEAL = Long.BYTES + Integer.BYTES + 1;
+	/** "ZKSN" */
+	private static final int MAGIC = 0x5a4b534e;
 
-	private static final int BUFFER = 64 * 1024;
+	private static final int GZIP = 0x1f8b;
 
-	private SnapshotFile() {
-	}
+	/** A longer path is a damaged length. */
+	private static final int LONGEST_PATH = 1 << 20;
 
 	/**
-	 * Receives a backup, and checks that it is whole.
-	 * @param connection the call
-	 * @param file where the backup goes
-	 * @return what is known of it
+	 * Reads a backup to its end, and checks it.
+	 * @param listener takes the path of each znode, and the bytes of its data
+	 * @throws IOException if the backup is damaged
 	 */
-	static JsonObject receive(HttpURLConnection connection, Path file) throws IOException {
-		if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-			return Api.Answer.read(connection).require();
-		}
-		JsonObject known = new JsonObject();
-		try (InputStream in = connection.getInputStream(); OutputStream out = Files.newOutputStream(file)) {
-			known.put("bytes", copy(in, out, file));
-		}
-		known.put("znodes", connection.getHeaderFieldInt("Roster-Znodes", 0));
-		known.put("leftOut", connection.getHeaderFieldInt("Roster-Left-Out", 0));
-		return known;
-	}
-
-	private static long copy(InputStream in, OutputStream out, Path file) throws IOException {
-		Adler32 checksum = new Adler32();
-		byte[] buffer = new byte[BUFFER];
-		long size = 0;
-		int held = 0;
-		for (int read = in.read(buffer); read >= 0; read = in.read(buffer, held, BUFFER - held)) {
-			int all = held + read;
-			// The last bytes may be the seal.
-			int done = Math.max(0, all - SEAL);
-			checksum.update(buffer, 0, done);
-			write(buffer, done, out, file);
-			held = all - done;
-			System.arraycopy(buffer, done, buffer, 0, held);
-			size += done;
-		}
-		if (held < SEAL || ByteBuffer.wrap(buffer).getLong() != checksum.getValue()) {
-			throw new IOException("the backup has ended in the middle");
-		}
-		write(buffer, held, out, file);
-		return size + held;
-	}
-
-	/** A full disk here is no fault of the server. */
-	private static void write(byte[] buffer, int length, OutputStream out, Path file) {
+	static SnapshotFile read(InputStream file, ObjIntConsumer<String> listener) throws IOException {
 		try {
-			out.write(buffer, 0, length);
+			return read(new CheckedInputStream(uncompressed(file), new Adler32()), listener);
 		}
-		catch (IOException ex) {
-			throw new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(file.getParent(), ex.getMessage()));
+		catch (EOFException ex) {
+			throw new IOException("the backup has ended in the middle", ex);
 		}
 	}
 
-	/**
-	 * Sends a backup.
-	 * @param connection the call
-	 * @param file the backup
-	 * @return the answer
-	 */
-	static JsonObject send(HttpURLConnection connection, Path file) throws IOException {
-		connection.setRequestProperty("Content-Type", "application/octet-stream");
-		connection.setDoOutput(true);
-		connection.setFixedLengthStreamingMode(Files.size(file));
-		try (OutputStream out = connection.getOutputStream()) {
-			Files.copy(file, out);
+	private static InputStream uncompressed(InputStream file) throws IOException {
+		InputStream in = new BufferedInputStream(file);
+		in.mark(2);
+		int magic = in.read() << Byte.SIZE | in.read();
+		in.reset();
+		return (magic == GZIP) ? new BufferedInputStream(new GZIPInputStream(in)) : in;
+	}
+
+	private static SnapshotFile read(CheckedInputStream checked, ObjIntConsumer<String> listener) throws IOException {
+		DataInputStream in = new DataInputStream(checked);
+		if (in.readInt() != MAGIC) {
+			throw new IOException("it does not begin as a snapshot of ZooKeeper");
 		}
-		return Api.Answer.read(connection).require();
+		// The version and the id of the database.
+		in.skipNBytes(Integer.BYTES + Long.BYTES);
+		int sessions = in.readInt();
+		in.skipNBytes((long) sessions * (Long.BYTES + Integer.BYTES));
+		skipAcls(in);
+		int znodes = 0;
+		long lastChange = 0;
+		for (String path = text(in); !path.equals("/"); path = text(in)) {
+			int size = Math.max(0, in.readInt());
+			// The data, the number of the ACL, czxid, mzxid and ctime.
+			in.skipNBytes(size + 4L * Long.BYTES);
+			lastChange = Math.max(lastChange, in.readLong());
+			// Three versions, the owner and pzxid.
+			in.skipNBytes(3 * Integer.BYTES + 2 * Long.BYTES);
+			listener.accept(path.isEmpty() ? "/" : path, size);
+			znodes++;
+		}
+		long checksum = checked.getChecksum().getValue();
+		if (in.readLong() != checksum || !text(in).equals("/")) {
+			throw new IOException("its checksum is wrong");
+		}
+		return new SnapshotFile(znodes, Instant.ofEpochMilli(lastChange), sessions > 0 || in.read() >= 0);
+	}
+
+	private static void skipAcls(DataInputStream in) throws IOException {
+		for (int acls = in.readInt(); acls > 0; acls--) {
+			in.readLong();
+			for (int entries = in.readInt(); entries > 0; entries--) {
+				in.readInt();
+				text(in);
+				text(in);
+			}
+		}
+	}
+
+	private static String text(DataInputStream in) throws IOException {
+		int length = in.readInt();
+		if (length > LONGEST_PATH) {
+			throw new IOException("it has a name of " + length + " bytes");
+		}
+		byte[] bytes = new byte[Math.max(0, length)];
+		in.readFully(bytes);
+		return new String(bytes, StandardCharsets.UTF_8);
 	}
 
 }

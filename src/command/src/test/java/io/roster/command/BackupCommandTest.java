@@ -2,6 +2,7 @@ package io.roster.command;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,8 +31,8 @@ class BackupCommandTest {
 	@Test
 	void aWholeBackupIsSaved() throws Exception {
 		Path file = this.folder.resolve("backup");
-		this.server.answer(CALL, 200, snapshot(), Map.of("Roster-Znodes", "42"));
-		assertThat(this.server.run("backup", file.toString(), "--json").json()).containsEntry("znodes", 42);
+		this.server.answer(CALL, 200, snapshot(), Map.of());
+		assertThat(this.server.run("backup", file.toString(), "--json").json()).containsEntry("znodes", 1);
 		assertThat(file).hasBinaryContent(snapshot());
 		assertThat(this.folder.toFile().list()).containsExactly("backup");
 	}
@@ -53,18 +54,63 @@ class BackupCommandTest {
 		assertThat(this.folder).isEmptyDirectory();
 	}
 
-	/** More data than one buffer, then the checksum and the text "/". */
+	@Test
+	void aPartIsSavedOnlyOnRequestAndNamesWhatIsMissing() throws IOException {
+		Path file = Files.writeString(this.folder.resolve("backup"), "old");
+		this.server.answer(CALL, 409, "{'type':'urn:roster:problem:backup-partial','detail':'Cannot read /billing.'}");
+		this.server.answer(CALL + "?partial=true", 200, snapshot(), Map.of("Roster-Left-Out", "1"));
+		this.server.run("backup", file.toString()).assertFailed(1, "/billing");
+		assertThat(file).hasContent("old");
+		Run partial = this.server.run("backup", "--partial", file.toString());
+		assertThat(partial.code()).isZero();
+		assertThat(partial.err()).contains("/billing");
+		assertThat(file).hasBinaryContent(snapshot());
+	}
+
+	@Test
+	void aPartFromAnEarlierServerDoesNotReplaceTheOldFile() throws IOException {
+		Path file = Files.writeString(this.folder.resolve("backup"), "old");
+		this.server.answer(CALL, 200, snapshot(), Map.of("Roster-Left-Out", "1"));
+		this.server.run("backup", file.toString()).assertFailed(1, "--partial");
+		assertThat(file).hasContent("old");
+	}
+
+	@Test
+	void aBackupIsCheckedAndListedWithoutAServer() throws IOException {
+		byte[] backup = snapshot();
+		Path file = Files.write(this.folder.resolve("backup"), backup);
+		assertThat(this.server.run("inspect", "--list", file.toString()).out()).contains("150000  /a\\u001b",
+				"1 znodes");
+		backup[1000] ^= 1;
+		Files.write(file, backup);
+		this.server.run("inspect", file.toString()).assertFailed(1, "checksum is wrong");
+	}
+
+	@Test
+	void aRestoreThatBreaksOffSaysHowToGoOn() throws IOException {
+		Path file = Files.write(this.folder.resolve("backup"), snapshot());
+		this.server.answer("GET /caller", 200, "{'role':'operator'}");
+		this.server.answer("POST /ensemble/restore?dryRun=false", 503, "{'detail':'The connection was lost.'}");
+		this.server.run("restore", "--yes", file.toString()).assertFailed(69, "Repeat the same restore");
+	}
+
+	/** One znode with more data than a buffer, then the checksum and the text "/". */
 	private static byte[] snapshot() {
 		byte[] data = new byte[150_000];
 		new Random(1).nextBytes(data);
-		Adler32 checksum = new Adler32();
-		checksum.update(data);
-		return ByteBuffer.allocate(data.length + 13)
+		ByteBuffer all = ByteBuffer.allocate(data.length + 200);
+		all.put("ZKSN".getBytes(StandardCharsets.UTF_8)).putInt(2).putLong(-1).putInt(0).putInt(0);
+		all.putInt(3)
+			.put("/a\u001b".getBytes(StandardCharsets.UTF_8))
+			.putInt(data.length)
 			.put(data)
-			.putLong(checksum.getValue())
-			.putInt(1)
-			.put((byte) '/')
-			.array();
+			.putLong(-1)
+			.put(new byte[60]);
+		all.putInt(1).put((byte) '/');
+		Adler32 checksum = new Adler32();
+		checksum.update(all.array(), 0, all.position());
+		all.putLong(checksum.getValue()).putInt(1).put((byte) '/');
+		return Arrays.copyOf(all.array(), all.position());
 	}
 
 }

@@ -10,20 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryNTimes;
+import io.roster.coordination.znode.SeparateSession;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.ZKConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
@@ -44,15 +39,15 @@ public final class SubtreeRemoval implements AutoCloseable {
 	/** The names below one znode may need more than ZooKeeper's default of 1 MB. */
 	private static final int LARGEST_LIST = 64 << 20;
 
-	private final CuratorFramework client;
+	private final SeparateSession session;
 
 	private final ZooKeeper handle;
 
 	private final List<ACL> closed;
 
-	private SubtreeRemoval(CuratorFramework client, ZooKeeper handle, ZnodeAccess access) {
-		this.client = client;
-		this.handle = handle;
+	private SubtreeRemoval(SeparateSession session, ZnodeAccess access) {
+		this.session = session;
+		this.handle = session.handle();
 		// ZooKeeper's client asks whether the list contains null.
 		this.closed = access.own()
 			.stream()
@@ -70,40 +65,7 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 */
 	public static SubtreeRemoval open(Coordination coordination, List<DigestCredentials> owners)
 			throws KeeperException, InterruptedException {
-		CuratorFramework client = client(coordination, owners);
-		try {
-			client.start();
-			if (client.blockUntilConnected(BOUND_MS, TimeUnit.MILLISECONDS)) {
-				return new SubtreeRemoval(client, client.getZookeeperClient().getZooKeeper(), coordination.access());
-			}
-		}
-		catch (InterruptedException ex) {
-			client.close();
-			throw ex;
-		}
-		catch (Exception ex) {
-			client.close();
-			throw new IllegalStateException("The session for a removal cannot be opened", ex);
-		}
-		client.close();
-		throw new KeeperException.ConnectionLossException();
-	}
-
-	private static CuratorFramework client(Coordination coordination, List<DigestCredentials> owners) {
-		ZKClientConfig config = new ZKClientConfig();
-		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(LARGEST_LIST));
-		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
-			.connectString(coordination.client().getZookeeperClient().getCurrentConnectionString())
-			.sessionTimeoutMs(BOUND_MS)
-			.retryPolicy(new RetryNTimes(0, 0))
-			.ensembleTracker(false)
-			.zkClientConfig(config);
-		new ZnodeAccess(coordination.access().own(), owners, List.of()).applyTo(builder);
-		ClientTls tls = coordination.tls();
-		if (tls != null) {
-			tls.applyTo(builder);
-		}
-		return builder.build();
+		return new SubtreeRemoval(SeparateSession.open(coordination, owners, LARGEST_LIST), coordination.access());
 	}
 
 	/**
@@ -229,7 +191,7 @@ public final class SubtreeRemoval implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.client.close();
+		this.session.close();
 	}
 
 	/**

@@ -1,0 +1,198 @@
+package io.roster.registry.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.roster.coordination.Coordination;
+import io.roster.ensemble.LocalEnsemble;
+import io.roster.locks.LockKind;
+import io.roster.locks.replica.ClockedLocks;
+import io.roster.locks.replica.ZooKeeperLocks;
+import io.roster.registry.ZnodeRoots;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.FileSystemUtils;
+
+/** A real ensemble with two replicas of the locks, and what an operator does to them. */
+final class Site implements AutoCloseable {
+
+	private static final ZnodeRoots ROOTS = new ZnodeRoots("/servers", "/services", "/locks", "/config");
+
+	/** A rebuilt ensemble refuses a client until its session has ended. */
+	private static final Duration SESSION = Duration.ofSeconds(2);
+
+	private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-12-01T00:00:00Z"));
+
+	private final Clock clock = new Clock() {
+
+		@Override
+		public Instant instant() {
+			return Objects.requireNonNull(Site.this.now.get());
+		}
+
+		@Override
+		public ZoneId getZone() {
+			return ZoneOffset.UTC;
+		}
+
+		@Override
+		public Clock withZone(ZoneId zone) {
+			return this;
+		}
+
+	};
+
+	private final Path folder;
+
+	private final LocalEnsemble ensemble;
+
+	private final List<Coordination> connections = new ArrayList<>();
+
+	private final List<ZooKeeperLocks> replicas = new ArrayList<>();
+
+	Site(Path folder) throws IOException {
+		this.folder = folder;
+		this.ensemble = LocalEnsemble.start(1, Files.createDirectory(folder.resolve("ensemble")), LocalEnsemble.FAST);
+	}
+
+	/** Repeats a call while sessions end and begin, as a client does. */
+	static <T> T patiently(Callable<T> call) {
+		return Awaitility.await()
+			.pollInSameThread()
+			.pollDelay(Duration.ZERO)
+			.pollInterval(Duration.ofMillis(50))
+			.atMost(Duration.ofMinutes(1))
+			.ignoreExceptions()
+			.until(call, (result) -> true);
+	}
+
+	void pass(Duration time) {
+		this.now.updateAndGet((before) -> before.plus(time));
+	}
+
+	ZooKeeperLocks replica(int number) {
+		return this.replicas.get(number);
+	}
+
+	void startReplicas(int fencingEpoch) {
+		stopReplicas();
+		for (int i = 0; i < 2; i++) {
+			Coordination connection = Coordination.connect(this.ensemble.connectString(), SESSION);
+			this.connections.add(connection);
+			this.replicas.add(ClockedLocks.over(connection, fencingEpoch, this.clock));
+		}
+		awaitReplicas();
+	}
+
+	/** A declaration follows a sync, and all that the replica has sent before. */
+	void awaitReplicas() {
+		for (int round = 0; round < 2; round++) {
+			this.replicas.forEach((replica) -> patiently(() -> replica.declare("barrier", LockKind.MUTEX).get()));
+		}
+	}
+
+	void stopReplicas() {
+		this.replicas.forEach(ZooKeeperLocks::close);
+		this.connections.forEach(Coordination::close);
+		this.replicas.clear();
+		this.connections.clear();
+	}
+
+	Path copyVolume() throws IOException {
+		Path copy = Files.createTempDirectory(this.folder, "volume");
+		this.ensemble.stop(1);
+		FileSystemUtils.copyRecursively(volume(), copy);
+		this.ensemble.start(1, false);
+		return copy;
+	}
+
+	/** The volume comes back from a copy, or empty. */
+	void loseVolume(@Nullable Path copy) throws IOException {
+		this.ensemble.stop(1);
+		if (copy != null) {
+			FileSystemUtils.deleteRecursively(volume());
+			FileSystemUtils.copyRecursively(copy, volume());
+		}
+		this.ensemble.start(1, copy == null);
+	}
+
+	private Path volume() {
+		return this.folder.resolve("ensemble/member-1");
+	}
+
+	Path backUp() throws Exception {
+		Path file = Files.createTempFile(this.folder, "backup", ".snapshot");
+		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
+			connected((connection) -> new Backups(connection, ROOTS, this.clock).backUp(snapshot, false));
+			snapshot.transferTo(out);
+		}
+		return file;
+	}
+
+	RestoreView restore(Path backup, boolean isDryRun) throws Exception {
+		return connected((connection) -> new Backups(connection, ROOTS, this.clock).restore(backup,
+				new Backups.Request(null, false, true), isDryRun ? null : record()));
+	}
+
+	void raiseTokens() throws Exception {
+		connected((connection) -> {
+			new Backups(connection, ROOTS, this.clock).raiseTokens(record());
+			return true;
+		});
+	}
+
+	private static Op record() {
+		return Op.create("/roster/changes/change-", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+	}
+
+	/** Has ZooKeeper number a znode, and deletes it, as a generator of ids does. */
+	int takeNumber() throws Exception {
+		return connected((connection) -> {
+			String path = connection.client()
+				.create()
+				.creatingParentsIfNeeded()
+				.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
+				.forPath("/orders/n");
+			connection.client().delete().forPath(path);
+			return Integer.parseInt(path.substring("/orders/n".length()));
+		});
+	}
+
+	private <T> T connected(Task<T> task) throws Exception {
+		try (Coordination connection = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(30))) {
+			if (!connection.awaitConnected(Duration.ofMinutes(1))) {
+				throw new AssertionError("no connection");
+			}
+			return task.with(connection);
+		}
+	}
+
+	@Override
+	public void close() {
+		stopReplicas();
+		this.ensemble.close();
+	}
+
+	private interface Task<T> {
+
+		T with(Coordination connection) throws Exception;
+
+	}
+
+}

@@ -1,0 +1,80 @@
+package io.roster.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+import com.grack.nanojson.JsonArray;
+import com.grack.nanojson.JsonObject;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Checks a backup, without a server.
+ */
+@Command(name = "inspect", description = "Check a backup, and list its znodes. Needs no server.")
+final class InspectCommand implements Callable<Integer> {
+
+	private final Roster roster;
+
+	private final JsonArray paths = new JsonArray();
+
+	@Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for the standard input.")
+	String file = "";
+
+	@Option(names = "--list", description = "Print the bytes and the path of each znode.")
+	boolean list;
+
+	InspectCommand(Roster roster) {
+		this.roster = roster;
+	}
+
+	@Override
+	public Integer call() {
+		SnapshotFile backup;
+		try (InputStream in = BackupCommand.open(this.file)) {
+			backup = SnapshotFile.read(in, this::take);
+		}
+		catch (IOException ex) {
+			throw new Failure(Failure.REFUSED, "%s is no whole backup: %s".formatted(this.file, ex.getMessage()));
+		}
+		if (backup.znodes() == 0) {
+			throw new Failure(Failure.REFUSED, this.file + " has no znodes: the server could not read any");
+		}
+		print(backup);
+		if (backup.isOfServer()) {
+			throw new Failure(Failure.REFUSED,
+					"this snapshot of a ZooKeeper server lacks the changes in its transaction log");
+		}
+		return 0;
+	}
+
+	private void take(String path, int bytes) {
+		if (this.list && this.roster.json) {
+			this.paths.add(path);
+		}
+		else if (this.list) {
+			this.roster.terminal.print(String.format(Locale.ROOT, "%8d  %s", bytes, Terminal.shown(path)));
+		}
+	}
+
+	private void print(SnapshotFile backup) {
+		if (this.roster.json) {
+			JsonObject all = new JsonObject();
+			all.put("znodes", backup.znodes());
+			all.put("lastChange", backup.lastChange().toString());
+			if (this.list) {
+				all.put("paths", this.paths);
+			}
+			this.roster.terminal.printJson(all);
+		}
+		else {
+			this.roster.terminal.print(String.format(Locale.ROOT,
+					"The checksum is right. The backup has %,d znodes. The newest was written at %s.", backup.znodes(),
+					Terminal.time(backup.lastChange())));
+		}
+	}
+
+}

@@ -1,0 +1,41 @@
+package io.roster.command;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Raises the floor of the fencing tokens.
+ */
+@Command(name = "raise-tokens",
+		description = "Raise the fencing tokens above all earlier ones, after ZooKeeper has lost data.",
+		footer = "A restore does this, too. Held locks keep their tokens.")
+final class RaiseTokensCommand implements Callable<Integer> {
+
+	private final Roster roster;
+
+	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
+	@Nullable String why;
+
+	RaiseTokensCommand(Roster roster) {
+		this.roster = roster;
+	}
+
+	@Override
+	public Integer call() {
+		this.roster.server.api()
+			.change("POST", "/ensemble/raise-tokens" + ((this.why != null) ? Api.path("?reason=%s", this.why) : ""),
+					Map.of());
+		if (this.roster.json) {
+			this.roster.terminal.printJson(Map.of("tokensRaised", true));
+		}
+		else {
+			this.roster.terminal.print("The fencing tokens were raised.");
+		}
+		return 0;
+	}
+
+}

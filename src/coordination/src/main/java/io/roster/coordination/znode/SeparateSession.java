@@ -1,0 +1,126 @@
+package io.roster.coordination.znode;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.roster.coordination.ClientTls;
+import io.roster.coordination.Coordination;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeAccess;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ZKConfig;
+
+/**
+ * A session for one large task. An answer that is too large costs this connection, and
+ * not that of the process.
+ */
+public final class SeparateSession implements AutoCloseable {
+
+	private static final int BOUND_MS = 30_000;
+
+	private final CuratorFramework client;
+
+	private final ZooKeeper handle;
+
+	private final Znodes znodes;
+
+	private SeparateSession(CuratorFramework client, ZooKeeper handle, ZnodeAccess access) {
+		this.client = client;
+		this.handle = handle;
+		this.znodes = new SessionZnodes(handle, access);
+	}
+
+	/**
+	 * Opens a session. Blocks for up to 30 seconds.
+	 * @param coordination names the ensemble, and the users of this process; stays open
+	 * @param others further users, whose rights the session gets
+	 * @param largestAnswer the {@code jute.maxbuffer} of the session, in bytes
+	 * @return the session, which the caller closes
+	 * @throws KeeperException if there is no connection
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public static SeparateSession open(Coordination coordination, List<DigestCredentials> others, int largestAnswer)
+			throws KeeperException, InterruptedException {
+		CuratorFramework client = client(coordination, others, largestAnswer);
+		try {
+			client.start();
+			if (client.blockUntilConnected(BOUND_MS, TimeUnit.MILLISECONDS)) {
+				return new SeparateSession(client, client.getZookeeperClient().getZooKeeper(), coordination.access());
+			}
+		}
+		catch (InterruptedException ex) {
+			client.close();
+			throw ex;
+		}
+		catch (Exception ex) {
+			client.close();
+			throw new IllegalStateException("A separate session cannot be opened", ex);
+		}
+		client.close();
+		throw new KeeperException.ConnectionLossException();
+	}
+
+	private static CuratorFramework client(Coordination coordination, List<DigestCredentials> others,
+			int largestAnswer) {
+		ZKClientConfig config = new ZKClientConfig();
+		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(largestAnswer));
+		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
+			.connectString(coordination.client().getZookeeperClient().getCurrentConnectionString())
+			.sessionTimeoutMs(BOUND_MS)
+			.retryPolicy(new RetryNTimes(0, 0))
+			.ensembleTracker(false)
+			.zkClientConfig(config);
+		new ZnodeAccess(coordination.access().own(), others, List.of()).applyTo(builder);
+		ClientTls tls = coordination.tls();
+		if (tls != null) {
+			tls.applyTo(builder);
+		}
+		return builder.build();
+	}
+
+	/**
+	 * The handle of the session.
+	 * @return the handle, which ends with the session
+	 */
+	public ZooKeeper handle() {
+		return this.handle;
+	}
+
+	/**
+	 * Reads and writes in this session.
+	 * @return the znodes
+	 */
+	public Znodes znodes() {
+		return this.znodes;
+	}
+
+	/**
+	 * Reads the stat of a znode, which tells how large its data is. Does not block.
+	 * @param path its path
+	 * @return the reply, with a znode without data
+	 */
+	public CompletableFuture<Reply> stat(String path) {
+		CompletableFuture<Reply> reply = new CompletableFuture<>();
+		this.handle.exists(path, false,
+				(rc, at, context,
+						stat) -> reply.complete((rc == Code.OK.intValue())
+								? Reply.done(List.of(new Node(path, stat.getCzxid(), stat, null)))
+								: Reply.failed(KeeperException.create(Code.get(rc), path))),
+				null);
+		return reply;
+	}
+
+	@Override
+	public void close() {
+		this.client.close();
+	}
+
+}
