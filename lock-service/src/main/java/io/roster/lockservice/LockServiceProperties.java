@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings and limits of the locks.
  *
  * @param root the znode that contains the locks
- * @param fencingEpoch the high part of each fencing token, from 0 to 32767. A greater
- * one raises the tokens, as roster raise-tokens does. A smaller one lowers nothing
+ * @param fencingEpoch the high part of each fencing token, from 0 to 32767. A greater one
+ * raises the tokens, as roster raise-tokens does. A smaller one lowers nothing
  * @param minTtl the shortest time to live of a lease
  * @param maxTtl the longest time to live of a lease
  * @param defaultTtl the time to live of a lease if the request does not specify one
