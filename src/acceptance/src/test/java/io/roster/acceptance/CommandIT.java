@@ -219,8 +219,8 @@ class CommandIT {
 				assertThat(asks.output()).contains("Type yes");
 				assertThat(asks.code()).isEqualTo(1);
 			});
-			assertThat(roster("restore", url, "--dry-run", backup.toString()).output()).contains("of another ensemble",
-					"/config/billing/rate");
+			assertThat(roster("restore", url, "--dry-run", backup.toString()).output())
+				.contains("fencing tokens would be raised", "/config/billing/rate");
 			assertThat(roster("config", "get", url, "billing", "rate").code()).isEqualTo(1);
 			Job held = job("held", "10s", url);
 			assertThat(roster("restore", url, "--yes", backup.toString()).code()).isZero();
