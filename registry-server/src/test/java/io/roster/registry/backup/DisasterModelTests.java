@@ -97,6 +97,7 @@ class DisasterModelTests {
 
 		void play() throws Exception {
 			this.site.startReplicas(0);
+			declare();
 			for (int i = 0; i < STEPS; i++) {
 				this.site.pass(Duration.ofMinutes(5));
 				step();
@@ -112,8 +113,11 @@ class DisasterModelTests {
 					this.story.add("backup");
 					this.backups.add(new Backup(this.site.backUp(), this.number));
 				}
-				case 2, 3 -> restore();
-				case 4 -> {
+				case 2, 6 -> {
+					declare();
+					restore();
+				}
+				case 3, 4 -> {
 					this.story.add("copy of the volume");
 					this.volumes.add(this.site.copyVolume());
 				}
@@ -122,7 +126,7 @@ class DisasterModelTests {
 					this.story.add("restart with epoch " + configured);
 					this.site.startReplicas(configured);
 				}
-				case 6, 7 -> declare();
+				case 7 -> declare();
 				default -> lose();
 			}
 		}
@@ -144,7 +148,7 @@ class DisasterModelTests {
 				this.site.raiseTokens();
 				return;
 			}
-			Backup backup = pick(this.backups);
+			Backup backup = oftenNewest(this.backups);
 			this.story.add("restore " + this.backups.indexOf(backup));
 			RestoreView plan = this.site.restore(backup.file(), true);
 			RestoreView done = this.site.restore(backup.file(), false);
@@ -154,7 +158,7 @@ class DisasterModelTests {
 		}
 
 		private void lose() throws Exception {
-			@Nullable Path volume = (this.volumes.isEmpty() || this.random.nextBoolean()) ? null : pick(this.volumes);
+			@Nullable Path volume = (this.volumes.isEmpty() || this.random.nextInt(3) == 0) ? null : oftenNewest(this.volumes);
 			boolean isNoticed = this.random.nextInt(4) == 0;
 			this.story.add(((volume != null) ? "old volume" : "empty ensemble") + (isNoticed ? ", noticed" : ""));
 			if (!isNoticed) {
@@ -253,6 +257,10 @@ class DisasterModelTests {
 		/** By the number of steps, so that a repeated call does not change the story. */
 		private Locks replica() {
 			return this.site.replica((this.story.size() + this.all.size()) % 2);
+		}
+
+		private <T> T oftenNewest(List<T> some) {
+			return this.random.nextBoolean() ? some.get(some.size() - 1) : pick(some);
 		}
 
 		private <T> T pick(List<T> some) {
