@@ -1,214 +1,248 @@
 package io.roster.command;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
+import io.roster.command.JobProcesses.Stat;
 import io.roster.locks.client.HeldLock;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A process that never runs for longer than its lock is held.
+ * A job that never works for longer than its lock is held. The job is a command and all
+ * processes that it starts. A {@link Watchdog} takes over if this Java process is killed
+ * or suspended.
  * <p>
- * It has a session of its own, so that everything that it has started can be ended with
- * it. This Java process may be killed or suspended. So a shell waits beside it for signs
- * of life. If they stop, the shell ends the session before the lock can pass on.
+ * Any thread may call {@link #stop}. One thread does everything else.
  */
 final class GuardedProcess {
 
 	/** A shell counts in seconds, and a short pause of a busy machine is no death. */
 	static final Duration SHORTEST_TTL = Duration.ofSeconds(10);
 
-	/** So many signs of life come in the time that the shell waits for one. */
-	private static final int SIGNS = 3;
-
 	private static final long LONGEST_GRACE_S = 5;
 
 	private static final long LOOK_MS = 100;
 
-	/**
-	 * Signals all processes of a session: programs such as {@code timeout} leave the
-	 * group. The session is the fourth field after the name.
-	 */
-	private static final String EACH = """
-			each() {
-			  for stat in /proc/[0-9]*/stat; do
-			    read -r line <"$stat" && case ${line##*) } in ?\\ *\\ *\\ "$session "*) kill "-$1" "${line%% *}" ;; esac
-			  done
-			}
-			""";
+	/** The time for finding and killing the processes. */
+	private static final Duration MARGIN = Duration.ofMillis(500);
 
-	/**
-	 * Arguments: how long it waits for a sign, how long for the end after SIGTERM, and
-	 * the FIFO at which the process waits until this shell knows it.
-	 */
-	private static final String WATCH = EACH + """
-			read -r session || { timeout 9 sh -c ': >"$0"' "$2"; rm -r "${2%/*}"; exit; }
-			echo >"$2"; rm -r "${2%/*}"
-			while timeout "$0" dd bs=1 count=1 | grep -q .; do :; done
-			each TERM; sleep "$1"; each KILL
-			""";
+	/** Processes that outlive the command for so many looks are reported. */
+	private static final int QUIET_LOOKS = 10;
 
-	private static final String GATE = "read -r go <\"$0\" && exec \"$@\"";
+	private final JobProcesses processes = new JobProcesses();
 
-	private static final String NEW_SESSION = "/usr/bin/setsid";
+	private final Queue<StopSignal> signals = new ConcurrentLinkedQueue<>();
+
+	private final Stat self = Stat.self();
 
 	private final HeldLock held;
 
-	private final Process process;
+	private final Consumer<String> messages;
 
-	private final Process watch;
-
-	/** How long the shell waits for a sign: a third of the TTL. */
+	/** How long the watchdog waits for a heartbeat: a third of the TTL. */
 	private final Duration silence;
 
+	/** The time between two heartbeats. */
+	private final Duration interval;
+
+	/** The time between SIGTERM and SIGKILL. */
 	private final Duration grace;
+
+	private final Watchdog watchdog;
+
+	private final Process command;
 
 	/** Until when the lock cannot pass on, by {@code System.nanoTime()}. */
 	private long deadline;
 
-	private long nextSign;
+	private long nextHeartbeat = System.nanoTime();
 
-	private boolean lost;
+	private String lastHeartbeat = "";
 
-	private volatile boolean stopped;
+	private int looksAfterCommand;
 
-	private GuardedProcess(HeldLock held, Process process, Process watch, Duration silence, Duration grace) {
+	private volatile @Nullable StopSignal stoppedBy;
+
+	/**
+	 * Starts a job.
+	 * @param messages gets what the user should know meanwhile
+	 * @throws IOException if this machine lacks a program of util-linux
+	 */
+	GuardedProcess(List<String> command, HeldLock held, Consumer<String> messages) throws IOException {
 		this.held = held;
-		this.process = process;
-		this.watch = watch;
-		this.silence = silence;
-		this.grace = grace;
+		this.messages = messages;
 		this.deadline = System.nanoTime() + held.remaining().toNanos();
-		this.nextSign = System.nanoTime();
-	}
-
-	/**
-	 * Starts a process.
-	 * @throws IOException if this machine lacks what that needs
-	 */
-	static GuardedProcess start(List<String> command, HeldLock held) throws IOException, InterruptedException {
-		if (!Files.isExecutable(Path.of(NEW_SESSION))) {
-			throw new IOException(NEW_SESSION + " is missing, which is in the package util-linux");
-		}
-		String gate = Files.createTempDirectory("roster-lock").resolve("gate").toString();
-		if (new ProcessBuilder("mkfifo", gate).inheritIO().start().waitFor() != 0) {
-			throw new IOException("mkfifo has failed");
-		}
 		// Whole seconds. Renewals leave two thirds of the TTL.
-		long silence = held.ttl().toSeconds() / SIGNS;
-		long grace = Math.min(LONGEST_GRACE_S, silence / 2);
-		Process watch = new ProcessBuilder(NEW_SESSION, "/bin/sh", "-c", WATCH, Long.toString(silence),
-				Long.toString(grace), gate)
-			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
-			.redirectError(ProcessBuilder.Redirect.DISCARD)
-			.start();
-		List<String> started = new ArrayList<>(List.of(NEW_SESSION, "/bin/sh", "-c", GATE, gate));
-		started.addAll(command);
-		ProcessBuilder builder = new ProcessBuilder(started).inheritIO();
-		Map<String, String> environment = builder.environment();
-		environment.put("ROSTER_LOCK", held.lock());
-		environment.put("ROSTER_FENCING_TOKEN", Long.toString(held.fencingToken()));
-		// The start script has changed it for this Java process.
-		String locale = environment.remove("ROSTER_LC_ALL");
-		if (locale != null && locale.isEmpty()) {
-			environment.remove("LC_ALL");
-		}
-		else if (locale != null) {
-			environment.put("LC_ALL", locale);
-		}
-		GuardedProcess guarded = new GuardedProcess(held, builder.start(), watch, Duration.ofSeconds(silence),
-				Duration.ofSeconds(grace));
-		guarded.tell(guarded.process.pid() + "\n");
-		return guarded;
+		this.silence = Duration.ofSeconds(held.ttl().toSeconds() / 3);
+		this.interval = this.silence.dividedBy(3);
+		this.grace = Duration.ofSeconds(Math.min(LONGEST_GRACE_S, this.silence.toSeconds() / 2));
+		ProcessBuilder builder = new ProcessBuilder(Caller.withPipes(command)).inheritIO();
+		Caller.restoreEnvironment(builder.environment());
+		builder.environment().put("ROSTER_LOCK", held.lock());
+		builder.environment().put("ROSTER_FENCING_TOKEN", Long.toString(held.fencingToken()));
+		this.watchdog = new Watchdog(this.processes.markPattern(), this.silence, this.grace);
+		this.command = this.processes.start(builder);
 	}
 
-	private void tell(String text) {
-		try {
-			OutputStream out = this.watch.getOutputStream();
-			out.write(text.getBytes(StandardCharsets.US_ASCII));
-			out.flush();
-		}
-		catch (IOException ex) {
-			// It has ended, and has ended the process.
-		}
+	/** Passes a signal on to the job. The job may take its time, under the lock. */
+	void stop(StopSignal signal) {
+		this.signals.add(signal);
+		this.stoppedBy = signal;
 	}
 
 	/**
-	 * Waits for the end of the process, and ends it if its lock is lost.
-	 * @return its exit code
+	 * Waits for the end of the job. Ends the job if the lock is lost, and before any
+	 * exception.
+	 * @throws Failure if the job has not ended under the lock
 	 */
-	int await() throws InterruptedException {
-		// Before the shell does it, which waits since the last sign.
-		Duration least = this.grace.plus(this.silence.dividedBy(SIGNS)).plusMillis(5 * LOOK_MS);
-		while (!this.process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
-			long now = System.nanoTime();
-			Duration remaining = this.held.remaining();
-			if (remaining.compareTo(least) < 0) {
-				this.lost = true;
-				end();
-				break;
-			}
-			this.deadline = now + remaining.toNanos();
-			if (now - this.nextSign >= 0 && remaining.compareTo(this.silence.plus(this.grace)) > 0) {
-				tell(".");
-				this.nextSign = now + this.silence.toNanos() / SIGNS;
-			}
-		}
-		this.watch.destroyForcibly();
-		// This Java process may have been suspended meanwhile.
-		this.lost |= !this.stopped && !this.held.isHeld();
-		return this.process.waitFor();
-	}
-
-	boolean isLost() {
-		return this.lost;
-	}
-
-	/** Ends the process, and what it has started. */
-	private void end() throws InterruptedException {
-		members().forEach(ProcessHandle::destroy);
-		long at = Math.min(this.deadline, System.nanoTime() + this.grace.toNanos());
-		while (!members().isEmpty() && System.nanoTime() - at < 0) {
-			Thread.sleep(LOOK_MS);
-		}
-		members().forEach(ProcessHandle::destroyForcibly);
-	}
-
-	private List<ProcessHandle> members() {
-		String session = Long.toString(this.process.pid());
-		return ProcessHandle.allProcesses().filter((each) -> {
+	void await() throws IOException, InterruptedException {
+		try (this.watchdog) {
+			boolean ended = false;
 			try {
-				String stat = Files.readString(Path.of("/proc/" + each.pid() + "/stat"), StandardCharsets.ISO_8859_1);
-				String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 5);
-				return !fields[0].equals("Z") && fields[3].equals(session);
+				ended = supervise();
 			}
-			catch (IOException ex) {
-				// It has ended.
+			finally {
+				if (!ended) {
+					end();
+				}
+			}
+			// Also after the job's end: this process may have been suspended meanwhile.
+			if (!this.watchdog.isWatching()) {
+				throw new Failure(LockCommand.LOST,
+						"the command was ended, because roster was suspended or its watchdog was killed");
+			}
+			if (!ended || !this.held.isHeld()) {
+				throw new Failure(LockCommand.LOST,
+						"the lock %s was lost, and the command was ended".formatted(this.held.lock()));
+			}
+		}
+	}
+
+	/** A job that was stopped has not succeeded, even if its command exits with 0. */
+	int exitCode() {
+		StopSignal signal = this.stoppedBy;
+		return (signal != null) ? signal.exitCode() : this.command.exitValue();
+	}
+
+	/** Returns {@code true} at the end of the job, {@code false} if the job must end. */
+	private boolean supervise() throws IOException, InterruptedException {
+		while (this.command.isAlive() || hasProcessesLeft() || !this.signals.isEmpty()) {
+			for (StopSignal signal = this.signals.poll(); signal != null; signal = this.signals.poll()) {
+				forward(signal);
+			}
+			if (!this.watchdog.isWatching() || !heartbeat()) {
 				return false;
 			}
-		}).toList();
+			if (this.command.isAlive()) {
+				this.command.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+			}
+			else {
+				Thread.sleep(LOOK_MS);
+			}
+		}
+		return true;
+	}
+
+	/** Returns {@code false} if the lock is lost, or is about to be lost. */
+	private boolean heartbeat() {
+		String pids = pids(this.processes.known());
+		long now = System.nanoTime();
+		Duration remaining = this.held.remaining();
+		// Before the watchdog fires, which waits since the last heartbeat.
+		if (remaining.compareTo(this.grace.plus(this.interval).plus(MARGIN)) < 0) {
+			return false;
+		}
+		this.deadline = now + remaining.toNanos();
+		boolean isDue = now - this.nextHeartbeat >= 0 || !pids.equals(this.lastHeartbeat);
+		if (isDue && remaining.compareTo(this.silence.plus(this.grace).plus(MARGIN)) > 0) {
+			this.watchdog.heartbeat(pids);
+			this.lastHeartbeat = pids;
+			this.nextHeartbeat = now + this.interval.toNanos();
+		}
+		return true;
+	}
+
+	private boolean hasProcessesLeft() {
+		List<Stat> left = awaited(this.processes.known());
+		if (left.isEmpty()) {
+			left = awaited(this.processes.search());
+		}
+		if (!left.isEmpty() && ++this.looksAfterCommand == QUIET_LOOKS) {
+			this.messages.accept("holds the lock until these processes end: " + pids(left));
+		}
+		return !left.isEmpty();
 	}
 
 	/**
-	 * This Java process was asked to end, and so is the other one. It may take its time:
-	 * {@link #await()} still sees whether the lock is lost.
+	 * A command that ends by itself may leave a daemon in another session, such as
+	 * gpg-agent. A daemon would hold the lock for ever.
 	 */
-	void stop() {
-		this.stopped = true;
-		members().forEach(ProcessHandle::destroy);
-		try {
-			this.process.waitFor();
+	private List<Stat> awaited(List<Stat> job) {
+		List<Stat> awaited = new ArrayList<>();
+		for (Stat process : job) {
+			if (this.stoppedBy != null || process.session() == this.self.session()) {
+				awaited.add(process);
+			}
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+		return awaited;
+	}
+
+	private void forward(StopSignal signal) throws IOException, InterruptedException {
+		List<Stat> job = new ArrayList<>(this.processes.search());
+		if (this.looksAfterCommand >= QUIET_LOOKS) {
+			// What a script starts in the background ignores SIGINT.
+			kill("TERM", job);
+			return;
 		}
+		if (signal == StopSignal.INT && Stat.self().foreground() == this.self.group()) {
+			// The terminal has sent Ctrl-C to the whole group.
+			job.removeIf((process) -> process.group() == this.self.group());
+		}
+		kill(signal.name(), job);
+	}
+
+	/** Returns when no process of the job is left. */
+	private void end() throws InterruptedException {
+		for (Stat process : this.processes.search()) {
+			ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
+		}
+		long now = System.nanoTime();
+		long killAt = now + Math.min(this.grace.toNanos(), this.deadline - now - MARGIN.toNanos());
+		int kills = 0;
+		for (List<Stat> job = this.processes.search(); !job.isEmpty(); job = this.processes.search()) {
+			if (System.nanoTime() - killAt >= 0) {
+				for (Stat process : job) {
+					ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
+				}
+				if (++kills == QUIET_LOOKS) {
+					this.messages.accept("cannot end these processes, and the lock may pass on: " + pids(job));
+				}
+			}
+			Thread.sleep(LOOK_MS);
+		}
+	}
+
+	/** Java itself sends only SIGTERM and SIGKILL. */
+	private static void kill(String signal, List<Stat> job) throws IOException, InterruptedException {
+		new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + pids(job))
+			.redirectError(ProcessBuilder.Redirect.DISCARD)
+			.start()
+			.waitFor();
+	}
+
+	private static String pids(List<Stat> job) {
+		StringJoiner pids = new StringJoiner(" ");
+		for (Stat process : job) {
+			pids.add(Long.toString(process.pid()));
+		}
+		return pids.toString();
 	}
 
 }

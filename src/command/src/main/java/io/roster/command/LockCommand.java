@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,7 +20,11 @@ import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockUnavailableException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -37,7 +42,7 @@ import picocli.CommandLine.Parameters;
 final class LockCommand implements Callable<Integer> {
 
 	/** The lock was lost. */
-	private static final int LOST = 74;
+	static final int LOST = 74;
 
 	private static final int NOT_FOUND = 404;
 
@@ -52,7 +57,7 @@ final class LockCommand implements Callable<Integer> {
 	@Parameters(index = "0", paramLabel = "LOCK", description = "The name of the lock.")
 	String lock = "";
 
-	@Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
+	@Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", parameterConsumer = CommandWords.class,
 			description = "The command with its arguments, after --.")
 	List<String> command = List.of();
 
@@ -61,12 +66,12 @@ final class LockCommand implements Callable<Integer> {
 	Duration ttl = Duration.ZERO;
 
 	@Option(names = "--wait", paramLabel = "TIME", converter = DurationConverter.class,
-			description = "How long to wait for the lock. By default, for ever.")
+			description = "How long to wait for the lock. By default for ever, and 0s with --keep.")
 	@Nullable Duration wait;
 
 	@Option(names = "--keep", paramLabel = "TIME", converter = DurationConverter.class,
 			description = "Keep others out for at least this time, up to the TTL, also if the command ends earlier. So a job that "
-					+ "several machines start at the same time runs once.")
+					+ "several machines start at the same time runs once, unless they --wait.")
 	@Nullable Duration keep;
 
 	@Option(names = "--owner", paramLabel = "NAME",
@@ -106,8 +111,11 @@ final class LockCommand implements Callable<Integer> {
 			builder.owner(this.owner);
 		}
 		LockClient client = builder.build();
+		for (StopSignal signal : StopSignal.values()) {
+			signal.handle(this::stop);
+		}
 		// Also a place in the queue is given up, or somebody would wait for its TTL.
-		Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(client)));
+		Runtime.getRuntime().addShutdownHook(new Thread(client::close));
 		try (client) {
 			return run(acquire(client)
 				.orElseThrow(() -> new Failure(Failure.LATER, "the lock " + this.lock + " is not free")));
@@ -120,19 +128,13 @@ final class LockCommand implements Callable<Integer> {
 		}
 	}
 
-	/** This process was asked to end, or has nothing left to do. */
-	private void stop(LockClient client) {
-		GuardedProcess running;
-		synchronized (this) {
-			running = this.process;
-			if (running == null) {
-				// Without the lock, nothing is started any more.
-				client.close();
-			}
+	/** Without a job, this method keeps the monitor to the end, so no job starts. */
+	private synchronized void stop(StopSignal signal) {
+		if (this.process != null) {
+			this.process.stop(signal);
 		}
-		if (running != null) {
-			running.stop();
-			client.close();
+		else {
+			System.exit(signal.exitCode());
 		}
 	}
 
@@ -173,16 +175,17 @@ final class LockCommand implements Callable<Integer> {
 	}
 
 	private Optional<HeldLock> acquire(LockClient client) throws Exception {
+		// A waiter would get a kept lock afterwards, and run the job a second time.
+		Duration byDefault = (this.keep != null) ? Duration.ZERO : AcquireOptions.FOREVER;
+		Duration maxWait = (this.wait != null) ? this.wait : byDefault;
 		CompletableFuture<Optional<HeldLock>> acquired = client.tryAcquireAsync(this.lock,
-				AcquireOptions.defaults()
-					.withTtl(this.ttl)
-					.withMaxWait((this.wait != null) ? this.wait : AcquireOptions.FOREVER));
+				AcquireOptions.defaults().withTtl(this.ttl).withMaxWait(maxWait));
 		try {
 			return acquired.copy().orTimeout(1, TimeUnit.SECONDS).join();
 		}
 		catch (CompletionException ex) {
-			if (!acquired.isDone() && !Duration.ZERO.equals(this.wait)) {
-				this.roster.terminal.err.println("roster: waits for the lock " + this.lock);
+			if (!acquired.isDone() && !maxWait.isZero()) {
+				report("waits for the lock " + this.lock);
 			}
 		}
 		try {
@@ -196,33 +199,60 @@ final class LockCommand implements Callable<Integer> {
 		}
 	}
 
-	private int run(HeldLock held) throws InterruptedException {
+	private int run(HeldLock held) throws IOException, InterruptedException {
 		if (this.keep != null) {
 			held.keepAtLeast(this.keep);
 		}
-		GuardedProcess started;
-		try {
-			started = start(held);
+		GuardedProcess job;
+		// Also a lease that was revoked is released: others wait for its end.
+		try (held) {
+			job = start(held);
+			job.await();
 		}
-		catch (IOException ex) {
-			throw new Failure(Failure.REFUSED, "the command cannot be started: " + ex.getMessage());
-		}
-		int code = started.await();
-		// Also a lease that was revoked: others wait for its end.
-		held.close();
-		if (started.isLost()) {
-			throw new Failure(LOST, "the lock %s was lost, and the command was ended".formatted(this.lock));
-		}
-		return code;
+		return job.exitCode();
 	}
 
-	private synchronized GuardedProcess start(HeldLock held) throws IOException, InterruptedException {
+	private synchronized GuardedProcess start(HeldLock held) {
 		if (!held.isHeld()) {
 			throw new Failure(LOST, "the lock %s was lost before the command began".formatted(this.lock));
 		}
-		GuardedProcess started = GuardedProcess.start(this.command, held);
-		this.process = started;
-		return started;
+		try {
+			this.process = new GuardedProcess(this.command, held, this::report);
+			return this.process;
+		}
+		catch (IOException ex) {
+			throw new Failure(Failure.REFUSED,
+					"the command cannot be started, which needs Linux with util-linux: " + ex.getMessage());
+		}
+	}
+
+	private void report(String message) {
+		this.roster.terminal.err.println("roster: " + message);
+	}
+
+	/**
+	 * Takes all words from the command on. Without {@code --}, an option among them could
+	 * be meant for the command or for roster.
+	 */
+	static final class CommandWords implements IParameterConsumer {
+
+		@Override
+		public void consumeParameters(Stack<String> rest, ArgSpec parameter, CommandSpec spec) {
+			List<String> all = spec.commandLine().getParseResult().originalArgs();
+			int first = all.size() - rest.size();
+			List<String> words = List.copyOf(all.subList(first, all.size()));
+			if (!all.subList(0, first).contains("--")) {
+				for (String word : words) {
+					if (word.matches("(?s)-[-A-Za-z].*")) {
+						throw new ParameterException(spec.commandLine(),
+								"'" + word + "' follows the command: write -- before the command");
+					}
+				}
+			}
+			rest.clear();
+			parameter.setValue(words);
+		}
+
 	}
 
 }
