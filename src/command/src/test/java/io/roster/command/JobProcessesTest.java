@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Java and the watchdog find the same processes, and no others. */
 @EnabledOnOs(OS.LINUX)
@@ -63,9 +64,7 @@ class JobProcessesTest {
 		try (Watchdog watchdog = new Watchdog(this.job.markPattern(), Duration.ofSeconds(1), Duration.ZERO)) {
 			own.shell().waitFor();
 			assertThat(watchdog.isWatching()).isFalse();
-			while (own.workers().stream().anyMatch(JobProcessesTest::runs)) {
-				Thread.sleep(20);
-			}
+			await().atMost(Duration.ofMinutes(1)).until(() -> own.workers().stream().noneMatch(JobProcessesTest::runs));
 		}
 		assertThat(other.workers()).allMatch(JobProcessesTest::runs);
 	}
