@@ -135,15 +135,15 @@ class JobUnderLockIT {
 	}
 
 	@Test
-	void theLockIsHeldForAProcessInTheBackground() throws Exception {
-		Process roster = startWorker("roster lock background --ttl 1h -- sh -c 'sh worker & exit 3'");
+	void theLockIsHeldForWhatAKilledCommandLeavesBehind() throws Exception {
+		Process roster = startWorker("roster lock background --ttl 1h -- sh -c 'sh worker & kill -s KILL $$'");
 		assertHeldUntilTheWorkerFinishes("background");
-		assertThat(exitCode(roster)).isEqualTo(3);
+		assertThat(exitCode(roster)).isEqualTo(137);
 	}
 
 	@Test
-	void aDaemonOutlivesAJobThatEndsByItself() throws Exception {
-		assertThat(exitCode(startWorker("roster lock daemon -- setsid -f sh worker"))).isZero();
+	void aServerOutlivesAJobThatEndsByItself() throws Exception {
+		assertThat(exitCode(startWorker("roster lock daemon -- sh -c 'sh worker &'"))).isZero();
 		assertThat(workerRuns()).isTrue();
 	}
 

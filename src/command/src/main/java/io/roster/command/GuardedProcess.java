@@ -181,13 +181,15 @@ final class GuardedProcess {
 	}
 
 	/**
-	 * A command that ends by itself may leave a daemon in another session, such as
-	 * gpg-agent. A daemon would hold the lock for ever.
+	 * A command that ends by itself may have started a server on purpose. One that a
+	 * signal has ended leaves its work behind. Then only daemons such as gpg-agent run
+	 * on.
 	 */
 	private List<Stat> awaited(List<Stat> job) {
+		boolean isKilled = this.command.exitValue() > 128;
 		List<Stat> awaited = new ArrayList<>();
 		for (Stat process : job) {
-			if (this.stoppedBy != null || process.session() == this.self.session()) {
+			if (this.stoppedBy != null || (isKilled && process.session() == this.self.session())) {
 				awaited.add(process);
 			}
 		}
