@@ -43,6 +43,11 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
     </dependency>
+    <!-- For the parser of durations. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-locks</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>

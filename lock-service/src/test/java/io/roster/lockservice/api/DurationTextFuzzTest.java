@@ -16,7 +16,7 @@ class DurationTextFuzzTest {
 	static Stream<byte[]> seeds() {
 		return Stream
 			.of("", "30s", "1500ms", "PT30S", "P1DT2H", "30", "-1s", "+5m", "999999999999999999d",
-					"PT9223372036854775807S", "1S", "\u0663s")
+					"PT9223372036854775807S", "1S", "1h30m", "1h 30", "0", "\u0663s")
 			.map((text) -> text.getBytes(StandardCharsets.UTF_8));
 	}
 

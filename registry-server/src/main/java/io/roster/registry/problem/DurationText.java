@@ -3,9 +3,8 @@ package io.roster.registry.problem;
 import java.time.Duration;
 import java.util.Locale;
 
+import io.roster.duration.Durations;
 import io.roster.http.problem.InvalidRequestException;
-
-import org.springframework.boot.convert.DurationStyle;
 
 /**
  * Durations as requests and answers write them.
@@ -16,27 +15,16 @@ public final class DurationText {
 	}
 
 	/**
-	 * Reads a duration such as {@code 30s}, {@code 1500ms} or {@code PT30S}.
+	 * Reads a duration such as {@code 30s}, {@code 1h30m} or {@code PT30S}.
 	 * @param field the parameter or field that it is
 	 * @param text what was sent
 	 * @return the duration
-	 * @throws InvalidRequestException if it is none; so is a number without a unit, which
-	 * would be milliseconds, and nobody means that
+	 * @throws InvalidRequestException if it is none
 	 */
 	public static Duration parse(String field, String text) {
-		if (text.matches(".*[A-Za-z]")) {
-			try {
-				return DurationStyle.detectAndParse(text);
-			}
-			catch (IllegalArgumentException | ArithmeticException ex) {
-				throw noDuration(field, text);
-			}
-		}
-		throw noDuration(field, text);
-	}
-
-	private static InvalidRequestException noDuration(String field, String text) {
-		return new InvalidRequestException(field, "'" + text + "' is no duration such as 30s or PT30S.");
+		return Durations.parse(text)
+			.orElseThrow(
+					() -> new InvalidRequestException(field, "'" + text + "' is no duration such as 30s or PT30S."));
 	}
 
 	/**

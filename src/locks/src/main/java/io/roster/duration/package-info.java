@@ -1,0 +1,8 @@
+/**
+ * Reads the durations that people write, for both HTTP APIs and the command. It is no
+ * public package, and uses nothing but Java.
+ */
+@NullMarked
+package io.roster.duration;
+
+import org.jspecify.annotations.NullMarked;
