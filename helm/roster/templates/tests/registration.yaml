@@ -36,6 +36,9 @@ for i in {1..60}; do
   sleep 0.5
 done
 [[ -n $found ]] || { cat /tmp/zkCli.log; fail "the instance was not found"; }
+# An instance that ends without this status counts as lost, and "roster status" reports that for an hour.
+[[ $answer =~ ${service}[0-9]{10} ]]
+echo "set /servers/${BASH_REMATCH[0]}" '{"address":"10.0.0.1","port":9001,"payload":{"metadata":{"instance_status":"DRAINING"}}}' >&4
 echo quit >&4
 exec 4>&-
 wait $client
