@@ -68,6 +68,8 @@ class LockController {
 			"detail":"The lock is a MUTEX. Its kind changes only while nobody holds it or waits for it, and permits \
 			become fewer only then: ask again then.","kind":"MUTEX","permits":1}""";
 
+	private static final String STALE = "The header Roster-Stale marks the answer of a replica without ZooKeeper.";
+
 	private static final int MOST_PLACES = 100_000;
 
 	private final ZooKeeperLocks locks;
@@ -80,7 +82,7 @@ class LockController {
 	private final HttpServletRequest http;
 
 	@Operation(summary = "List all locks with the number of holders and waiters",
-			description = "Ordered by name. holder is the owner of the first holder.")
+			description = "Ordered by name. holder is the owner of the first holder. " + STALE)
 	@ApiResponse(responseCode = "200", description = "The locks.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = LockList.class),
 					examples = @ExampleObject(LOCKS)))
@@ -100,15 +102,21 @@ class LockController {
 					schema = @Schema(type = "integer"),
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
 		int most = (int) NumberText.parse("limit", limit, Integer.MAX_VALUE, 1, MOST_PLACES);
+		ResponseEntity.BodyBuilder ok = ok();
 		return this.answers.answer(this.locks.locks((search != null) ? search : owner, search != null, most),
-				ResponseEntity::<Object>ok);
+				ok::<Object>body);
+	}
+
+	/** A replica without ZooKeeper answers what it knew last. */
+	private ResponseEntity.BodyBuilder ok() {
+		return this.locks.available() ? ResponseEntity.ok() : ResponseEntity.ok().header("Roster-Stale", "true");
 	}
 
 	@Operation(summary = "Get the queue of a lock",
 			description = "Returns the holders and the waiters in their order. A lock that nobody uses has an "
 					+ "empty queue. Do not use this call to find out whether you hold a lock: use the answers "
 					+ "about your lease.\n\nThe fields lease, node and fencingToken of a place are visible "
-					+ "only to its principal and to operators.")
+					+ "only to its principal and to operators. " + STALE)
 	@ApiResponse(responseCode = "200", description = "The queue.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = LockView.class),
 					examples = @ExampleObject(QUEUE)))
@@ -121,8 +129,8 @@ class LockController {
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
 		Requester requester = Requester.of(this.http);
 		int most = (int) NumberText.parse("limit", limit, Integer.MAX_VALUE, 1, MOST_PLACES);
-		return this.answers.answer(this.locks.view(lock, most),
-				(view) -> ResponseEntity.<Object>ok(requester.see(view)));
+		ResponseEntity.BodyBuilder ok = ok();
+		return this.answers.answer(this.locks.view(lock, most), (view) -> ok.<Object>body(requester.see(view)));
 	}
 
 	@Operation(summary = "Declare the kind of a lock",

@@ -3,7 +3,7 @@ package io.roster.registry.appconfig;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.changes.Author;
@@ -61,7 +61,7 @@ class ConfigController {
 			@Parameter(description = "Also return the properties of this application.",
 					example = "bikesvc") @RequestParam(required = false) @Nullable String selected) {
 		String valid = (selected != null) ? PropertyKey.validApplication(selected) : null;
-		return caughtUp(() -> this.tree.applications(valid));
+		return caughtUp((isBehind) -> this.tree.applications(valid, isBehind));
 	}
 
 	@Operation(summary = "Get the configuration of an application",
@@ -71,7 +71,7 @@ class ConfigController {
 	CompletableFuture<ResponseEntity<ApplicationView>> application(
 			@Parameter(example = "bikesvc") @PathVariable String application) {
 		String valid = PropertyKey.validApplication(application);
-		return caughtUp(() -> this.tree.application(valid));
+		return caughtUp((isBehind) -> this.tree.application(valid, isBehind));
 	}
 
 	@Operation(summary = "List the versions of a property",
@@ -83,7 +83,7 @@ class ConfigController {
 			@Parameter(example = "bikesvc") @PathVariable String application,
 			@Parameter(example = "ride.price") @PathVariable String key) {
 		PropertyKey valid = PropertyKey.valid(application, key);
-		return caughtUp(() -> this.tree.versions(valid));
+		return caughtUp((isBehind) -> this.tree.versions(valid, isBehind));
 	}
 
 	@Operation(summary = "Write a property",
@@ -127,12 +127,17 @@ class ConfigController {
 			.thenApply((written) -> ResponseEntity.noContent().build());
 	}
 
-	/** During an outage the last known is answered, and says that it is stale. */
-	private <T> CompletableFuture<ResponseEntity<T>> caughtUp(Supplier<T> view) {
+	/**
+	 * During an outage the last known is answered, and says that it is stale. The mirrors
+	 * notice a silent ensemble only later, so the view learns whether the wait has
+	 * failed.
+	 */
+	private <T> CompletableFuture<ResponseEntity<T>> caughtUp(Function<Boolean, T> view) {
 		return this.tree.caughtUp()
 			.orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS)
-			.handleAsync((done, failure) -> ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.get()),
-					this.threads::execute);
+			.handleAsync((done, failure) -> ResponseEntity.ok()
+				.cacheControl(CacheControl.noCache())
+				.body(view.apply(failure != null)), this.threads::execute);
 	}
 
 }

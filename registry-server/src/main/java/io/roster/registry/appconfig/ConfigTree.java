@@ -116,18 +116,18 @@ public class ConfigTree {
 		});
 	}
 
-	ApplicationsView applications(@Nullable String selected) {
+	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
 		Snapshot snapshot = loaded();
 		List<ApplicationsView.Application> applications = snapshot.children(root())
 			.stream()
 			.map((node) -> new ApplicationsView.Application(node.name(), nodes(snapshot, node.path()).size()))
 			.filter((application) -> application.properties() > 0)
 			.toList();
-		return new ApplicationsView(Long.toString(snapshot.revision()), this.values.stale(), age(), applications,
-				(selected != null) ? application(selected) : null);
+		return new ApplicationsView(Long.toString(snapshot.revision()), isBehind || this.values.stale(), age(),
+				applications, (selected != null) ? application(selected, isBehind) : null);
 	}
 
-	ApplicationView application(String application) {
+	ApplicationView application(String application, boolean isBehind) {
 		Snapshot snapshot = loaded();
 		Map<String, RefusalView> refused = this.refusals.of(root() + "/" + application);
 		SortedMap<String, PropertyView> properties = new TreeMap<>();
@@ -135,17 +135,17 @@ public class ConfigTree {
 			PropertyVersion version = found(node, recorded(new PropertyKey(application, key)));
 			properties.put(key, PropertyView.of(text(node), version, refused.get(key)));
 		});
-		return new ApplicationView(Long.toString(snapshot.revision()), this.values.stale(), age(), application,
-				properties);
+		return new ApplicationView(Long.toString(snapshot.revision()), isBehind || this.values.stale(), age(),
+				application, properties);
 	}
 
-	VersionsView versions(PropertyKey key) {
+	VersionsView versions(PropertyKey key, boolean isBehind) {
 		List<PropertyVersion> versions = versions(key,
 				nodes(loaded(), root() + "/" + key.application()).get(key.key()));
 		if (versions.isEmpty()) {
 			throw Problem.NO_SUCH_PROPERTY.exception(key + " is not there.");
 		}
-		return new VersionsView(key.application(), key.key(), this.values.stale(), versions);
+		return new VersionsView(key.application(), key.key(), isBehind || this.values.stale(), versions);
 	}
 
 	/** The newest first. */

@@ -84,7 +84,9 @@ class ValueRules {
 	private Map<String, String> known(String application) {
 		Map<String, String> values = new HashMap<>();
 		for (String context : List.of("application", application.split(",", 2)[0], application)) {
-			this.tree.application(context).properties().forEach((name, property) -> values.put(name, property.value()));
+			this.tree.application(context, false)
+				.properties()
+				.forEach((name, property) -> values.put(name, property.value()));
 		}
 		return values;
 	}

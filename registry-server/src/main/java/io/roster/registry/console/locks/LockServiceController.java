@@ -2,6 +2,7 @@ package io.roster.registry.console.locks;
 
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 
 import io.roster.http.problem.InvalidRequestException;
@@ -112,9 +113,9 @@ class LockServiceController {
 			.orElseThrow(() -> new LockServiceException(LocksView.Trouble.FAILED,
 					"What answers is no lock service (status %d).".formatted(answer.statusCode())));
 		ResponseEntity.BodyBuilder passed = ResponseEntity.status(answer.statusCode()).contentType(type);
-		answer.headers()
-			.firstValue(HttpHeaders.RETRY_AFTER)
-			.ifPresent((seconds) -> passed.header(HttpHeaders.RETRY_AFTER, seconds));
+		for (String name : List.of(HttpHeaders.RETRY_AFTER, "Roster-Stale")) {
+			answer.headers().firstValue(name).ifPresent((value) -> passed.header(name, value));
+		}
 		return passed.body(answer.body());
 	}
 
