@@ -3,6 +3,7 @@ package io.roster.command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -14,8 +15,16 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+
+import javax.net.ssl.SSLHandshakeException;
 
 import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
@@ -24,7 +33,9 @@ import com.grack.nanojson.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the HTTP API, at the first server that answers.
+ * Calls the HTTP API. A read goes from server to server until one has a current answer. A
+ * change is sent once, to such a server: a change that has failed may still have been
+ * made.
  */
 final class Api {
 
@@ -35,14 +46,20 @@ final class Api {
 	/** A server reads all znodes before it answers. */
 	private static final int TRANSFER_MS = 600_000;
 
+	/** Is short, and says {@code stale} unless the server has just reached ZooKeeper. */
+	static final String PROBE = "/config";
+
+	/** The server that has answered last comes first. */
 	private final List<URI> urls;
+
+	private final Set<URI> impaired = new LinkedHashSet<>();
 
 	private final @Nullable String key;
 
 	private final @Nullable TrustedCertificates trusted;
 
 	Api(List<URI> urls, @Nullable String key, @Nullable TrustedCertificates trusted) {
-		this.urls = urls;
+		this.urls = new ArrayList<>(urls);
 		this.key = key;
 		this.trusted = trusted;
 	}
@@ -56,12 +73,52 @@ final class Api {
 		return String.format(template, encoded);
 	}
 
+	/** Whether a list in an answer has an entry with this name. */
+	static boolean hasNamed(JsonObject answer, String list, String name) {
+		return answer.getArray(list).stream().anyMatch((one) -> name.equals(((JsonObject) one).getString("name")));
+	}
+
 	/**
-	 * Reads something.
-	 * @throws Failure if the server refuses, or none answers
+	 * Reads something that is current.
+	 * @throws Failure if the server refuses, or none has a current answer
 	 */
 	JsonObject get(String path) {
-		return call("GET", path, null, Map.of()).require();
+		return first((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
+	}
+
+	/**
+	 * Reads something, also if no server has a current answer.
+	 * @return the current answer or a refusal; else the least stale answer; else the
+	 * error of a server
+	 * @throws Failure if no server answers
+	 */
+	Answer read(String path) {
+		Map<URI, Answer> rejected = new LinkedHashMap<>();
+		try {
+			return first((url) -> {
+				Answer answer = exchange(open(url, "GET", path, Map.of()), null);
+				if (answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR || answer.isStale()) {
+					rejected.put(url, answer);
+					throw new Failure(Failure.UNAVAILABLE, "no current answer");
+				}
+				return answer;
+			});
+		}
+		catch (Failure ex) {
+			Map.Entry<URI, Answer> best = rejected.entrySet()
+				.stream()
+				.min(Comparator.comparingLong((each) -> each.getValue().ageMs()))
+				.orElseThrow(() -> ex);
+			prefer(best.getKey());
+			return best.getValue();
+		}
+	}
+
+	/**
+	 * The servers that have answered a read, but with stale data or an error of theirs.
+	 */
+	List<URI> impaired() {
+		return List.copyOf(this.impaired);
 	}
 
 	/**
@@ -73,34 +130,75 @@ final class Api {
 		return call(method, path, body, Map.of()).require();
 	}
 
+	/** For {@code GET}, the same as {@link #read}. */
 	Answer call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
-		return first(path, (url) -> method.equals("PATCH") ? patch(url, body, headers)
-				: exchange(open(url, method, headers), body));
+		if (method.equals("GET")) {
+			return read(path);
+		}
+		return once((url) -> method.equals("PATCH") ? patch(address(url, path), body, headers)
+				: exchange(open(url, method, path, headers), body));
 	}
 
 	/**
 	 * Sends or receives a file, which may take long.
-	 * @param transfer does it, again with another server if the first one fails
+	 * @param transfer does it. For {@code GET}, it is repeated with another server if the
+	 * first one is unavailable
 	 */
 	<T> T transfer(String method, String path, Attempt<HttpURLConnection, T> transfer) {
-		return first(path, (url) -> {
-			HttpURLConnection connection = open(url, method, Map.of());
+		Attempt<URI, T> attempt = (url) -> {
+			HttpURLConnection connection = open(url, method, path, Map.of());
 			connection.setReadTimeout(TRANSFER_MS);
 			return transfer.with(connection);
-		});
+		};
+		return method.equals("GET") ? first(attempt) : once(attempt);
 	}
 
-	private <T> T first(String path, Attempt<URI, T> attempt) {
-		StringBuilder failures = new StringBuilder();
-		for (URI url : this.urls) {
+	private <T> T first(Attempt<URI, T> attempt) {
+		StringJoiner failures = new StringJoiner("; ");
+		for (URI url : List.copyOf(this.urls)) {
 			try {
-				return attempt.with(URI.create(url + "/api/v1" + path));
+				T result = attempt.with(url);
+				prefer(url);
+				return result;
 			}
 			catch (IOException ex) {
-				failures.append(failures.isEmpty() ? "" : "; ").append(url).append(problem(ex));
+				failures.add(url + problem(ex));
+			}
+			catch (Failure ex) {
+				if (ex.exitCode() != Failure.UNAVAILABLE) {
+					throw ex;
+				}
+				this.impaired.add(url);
+				failures.add(url + ": " + String.valueOf(ex.getMessage()).replaceFirst("\\.$", ""));
 			}
 		}
 		throw new Failure(Failure.UNAVAILABLE, failures + ". For another address, use --url or $ROSTER_URL");
+	}
+
+	private <T> T once(Attempt<URI, T> change) {
+		if (this.urls.size() > 1) {
+			// Brings a server with ZooKeeper to the front.
+			read(PROBE);
+		}
+		URI url = this.urls.get(0);
+		try {
+			return change.with(url);
+		}
+		catch (IOException ex) {
+			boolean isUnsent = ex instanceof ConnectException || ex instanceof UnknownHostException
+					|| ex instanceof SSLHandshakeException;
+			throw new Failure(Failure.UNAVAILABLE, url + problem(ex) + (isUnsent ? ". Nothing was changed"
+					: ". Whether the change was made is not known: look before you repeat the command"));
+		}
+	}
+
+	private void prefer(URI url) {
+		this.urls.remove(url);
+		this.urls.add(0, url);
+	}
+
+	private static URI address(URI server, String path) {
+		return URI.create(server + "/api/v1" + path);
 	}
 
 	private static String problem(IOException failure) {
@@ -120,8 +218,9 @@ final class Api {
 				: (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
 	}
 
-	private HttpURLConnection open(URI url, String method, Map<String, String> headers) throws IOException {
-		HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
+			throws IOException {
+		HttpURLConnection connection = (HttpURLConnection) address(url, path).toURL().openConnection();
 		if (this.trusted != null) {
 			this.trusted.applyTo(connection);
 		}
@@ -136,12 +235,16 @@ final class Api {
 		return connection;
 	}
 
-	private static Answer exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
-		if (body != null) {
+	/** Makes a call, with JSON as its body or without a body. */
+	static Answer exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
+		if (!connection.getRequestMethod().equals("GET")) {
+			byte[] bytes = ((body != null) ? JsonWriter.string(body) : "").getBytes(StandardCharsets.UTF_8);
 			connection.setRequestProperty("Content-Type", "application/json");
 			connection.setDoOutput(true);
+			// Otherwise Java sends a request again if its connection breaks.
+			connection.setFixedLengthStreamingMode(bytes.length);
 			try (OutputStream out = connection.getOutputStream()) {
-				out.write(JsonWriter.string(body).getBytes(StandardCharsets.UTF_8));
+				out.write(bytes);
 			}
 		}
 		return Answer.read(connection);
@@ -190,8 +293,17 @@ final class Api {
 			InputStream in = (status < HttpURLConnection.HTTP_BAD_REQUEST) ? connection.getInputStream()
 					: connection.getErrorStream()) {
 				String text = (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
-				return new Answer(URI.create(connection.getURL().toString()), status, text, connection.getDate());
+				Answer answer = new Answer(URI.create(connection.getURL().toString()), status, text,
+						connection.getDate());
+				return (connection.getHeaderField("Roster-Stale") != null) ? answer.markedStale() : answer;
 			}
+		}
+
+		/** The lock service says in a header what the registry says in a field. */
+		private Answer markedStale() {
+			JsonObject marked = json();
+			marked.put("stale", true);
+			return new Answer(this.url, this.status, JsonWriter.string(marked), this.date);
 		}
 
 		/** By the clock of the server, if it has said so. */
@@ -207,7 +319,9 @@ final class Api {
 			if (this.status == HttpURLConnection.HTTP_NO_CONTENT) {
 				return new JsonObject();
 			}
-			JsonObject read = json();
+			// Java drops the body of this answer to a change.
+			JsonObject read = (this.status == HttpURLConnection.HTTP_UNAUTHORIZED && this.body.isEmpty())
+					? new JsonObject() : json();
 			if (this.status < HttpURLConnection.HTTP_MULT_CHOICE) {
 				return read;
 			}
@@ -218,6 +332,27 @@ final class Api {
 			throw new Failure(
 					(this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR) ? Failure.UNAVAILABLE : Failure.REFUSED,
 					read.getString("detail", read.getString("title", "status " + this.status)));
+		}
+
+		/**
+		 * The same as {@link #require()}.
+		 * @throws Failure also if the answer is stale
+		 */
+		JsonObject requireCurrent() {
+			JsonObject read = require();
+			if (read.getBoolean("stale")) {
+				throw new Failure(Failure.UNAVAILABLE, "ZooKeeper does not answer the server");
+			}
+			return read;
+		}
+
+		/** Whether the server has lost ZooKeeper, and answers what it knew last. */
+		boolean isStale() {
+			return this.status == HttpURLConnection.HTTP_OK && json().getBoolean("stale");
+		}
+
+		private long ageMs() {
+			return isStale() ? json().getLong("ageMs") : Long.MAX_VALUE;
 		}
 
 		private JsonObject json() {

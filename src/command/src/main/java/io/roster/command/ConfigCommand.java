@@ -39,16 +39,23 @@ final class ConfigCommand {
 	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
 			description = APPLICATION) @Nullable String application,
 			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
-		JsonObject found = api().get((application != null) ? Api.path("/config/%s", application) : "/config");
+		Api.Answer answer = api().read((application != null) ? Api.path("/config/%s", application) : "/config");
+		JsonObject found = answer.require();
 		if (application != null && key != null) {
 			JsonObject property = found.getObject("properties").getObject(key);
 			if (property == null) {
+				answer.requireCurrent();
 				throw new Failure(Failure.REFUSED, "%s has no property %s in Roster".formatted(application, key));
 			}
 			print(property, property.getString("value"));
+			return this.roster.exitCodeAfter(found, false);
 		}
-		else if (this.roster.json) {
+		if (this.roster.json) {
 			this.roster.terminal.printJson(found);
+		}
+		else if (application != null && found.getObject("properties").isEmpty()) {
+			answer.requireCurrent();
+			throw new Failure(Failure.REFUSED, application + " has no properties in Roster. See: roster config get");
 		}
 		else {
 			List<List<String>> rows = new ArrayList<>();
@@ -67,7 +74,7 @@ final class ConfigCommand {
 			}
 			this.roster.terminal.printTable(rows);
 		}
-		return 0;
+		return this.roster.exitCodeAfter(found, this.roster.json);
 	}
 
 	private static List<String> row(String name, JsonObject value) {
@@ -83,7 +90,7 @@ final class ConfigCommand {
 					description = "The new value. If it begins with -, put -- before the application.") String value,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why,
 			@Option(names = "--dry-run", description = "Only show the change.") boolean dryRun) {
-		return write(application, key, value, why, dryRun);
+		return write(api(), application, key, value, why, dryRun);
 	}
 
 	@Command(description = "Delete a property. Applications return to the value of their own configuration.")
@@ -91,16 +98,16 @@ final class ConfigCommand {
 			@Parameters(paramLabel = "KEY", description = KEY) String key,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why,
 			@Option(names = "--dry-run", description = "Only show the change.") boolean dryRun) {
-		return write(application, key, null, why, dryRun);
+		return write(api(), application, key, null, why, dryRun);
 	}
 
 	@Command(description = "Show the old values of a property, the latest first.")
 	int history(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key) {
-		JsonObject found = versions(application, key);
+		JsonObject found = versions(api(), application, key).require();
 		if (this.roster.json) {
 			this.roster.terminal.printJson(found);
-			return 0;
+			return this.roster.exitCodeAfter(found, true);
 		}
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("VERSION", "VALUE", "SINCE", "BY", "WHY")));
 		found.getArray("versions")
@@ -110,7 +117,7 @@ final class ConfigCommand {
 				.add(List.of(one.getString("version"), Objects.requireNonNullElse(one.getString("value"), "(deleted)"),
 						Terminal.time(one.getString("at")), one.getString("by", ""), one.getString("reason", ""))));
 		this.roster.terminal.printTable(rows);
-		return 0;
+		return this.roster.exitCodeAfter(found, false);
 	}
 
 	@Command(description = "Write an old value of a property again.")
@@ -120,7 +127,9 @@ final class ConfigCommand {
 					description = "The version, as 'roster config history' shows it. By default the one before.") @Nullable String version,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why,
 			@Option(names = "--dry-run", description = "Only show the change.") boolean dryRun) {
-		List<JsonObject> versions = versions(application, key).getArray("versions")
+		Api api = api();
+		List<JsonObject> versions = versions(api, application, key).requireCurrent()
+			.getArray("versions")
 			.stream()
 			.map(JsonObject.class::cast)
 			.toList();
@@ -130,7 +139,7 @@ final class ConfigCommand {
 			.findFirst()
 			.orElseThrow(() -> new Failure(Failure.REFUSED,
 					"there is no such version. See: roster config history %s %s".formatted(application, key)));
-		return write(application, key, wanted.getString("value"),
+		return write(api, application, key, wanted.getString("value"),
 				(why != null) ? why : "back to version " + wanted.getString("version"), dryRun);
 	}
 
@@ -138,16 +147,20 @@ final class ConfigCommand {
 		return this.roster.server.api();
 	}
 
-	private JsonObject versions(String application, String key) {
-		return api().get(Api.path("/config/%s/%s/versions", application, key));
+	private static Api.Answer versions(Api api, String application, String key) {
+		// A 404 does not say whether it is stale, so another answer chooses the server.
+		Api.Answer properties = api.read(Api.path("/config/%s", application));
+		Api.Answer versions = api.read(Api.path("/config/%s/%s/versions", application, key));
+		if (versions.status() == NOT_FOUND) {
+			properties.requireCurrent();
+		}
+		return versions;
 	}
 
 	/** Shows the change, and writes only if nobody else has written since. */
-	private int write(String application, String key, @Nullable String value, @Nullable String why, boolean dryRun) {
-		Api api = api();
-		Api.Answer known = api.call("GET", Api.path("/config/%s", application), null, Map.of());
-		JsonObject properties = (known.status() == NOT_FOUND) ? null : known.require().getObject("properties");
-		JsonObject now = (properties != null) ? properties.getObject(key) : null;
+	private int write(Api api, String application, String key, @Nullable String value, @Nullable String why,
+			boolean dryRun) {
+		JsonObject now = api.get(Api.path("/config/%s", application)).getObject("properties").getObject(key);
 		String before = (now != null) ? now.getString("value") : null;
 		if (Objects.equals(before, value)) {
 			print(new JsonObject(), "%s of %s %s already.".formatted(key, application,
@@ -197,7 +210,7 @@ final class ConfigCommand {
 			this.roster.terminal.printJson(json);
 		}
 		else {
-			this.roster.terminal.print(text);
+			this.roster.terminal.printValue(text);
 		}
 	}
 

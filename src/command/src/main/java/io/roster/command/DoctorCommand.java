@@ -8,7 +8,6 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonArray;
@@ -112,12 +111,13 @@ final class DoctorCommand implements Callable<Integer> {
 	private void server(URI url) {
 		Api api = this.roster.server.api(List.of(url));
 		try {
-			Api.Answer caller = api.call("GET", "/caller", null, Map.of());
+			Api.Answer caller = api.read("/caller");
 			clock(caller.date());
 			JsonObject who = caller.require();
 			good(who.getBoolean("credentials") ? "The server knows you as %s, with the role %s."
 				.formatted(who.getString("principal"), who.getString("role")) : "The server needs no credentials.");
 			ensemble(api);
+			data(api);
 			locks(api);
 		}
 		catch (Failure ex) {
@@ -156,18 +156,26 @@ final class DoctorCommand implements Callable<Integer> {
 		}
 	}
 
+	/** The members may be well while they refuse this server. */
+	private void data(Api api) {
+		Api.Answer answer = api.read(Api.PROBE);
+		if (answer.status() >= SERVER_ERROR || answer.isStale()) {
+			bad("The server has no current data from ZooKeeper.", "Read the log of the server.");
+		}
+	}
+
 	private void locks(Api api) {
-		Api.Answer answer = api.call("GET", "/lock-service/locks", null, Map.of());
-		if (answer.status() < SERVER_ERROR) {
+		Api.Answer answer = api.read("/lock-service/locks");
+		if (answer.status() < SERVER_ERROR && !answer.isStale()) {
 			answer.require();
 			good("The lock service answers.");
 		}
 		else {
 			try {
-				answer.require();
+				answer.requireCurrent();
 			}
 			catch (Failure ex) {
-				bad("The lock service does not answer: " + ex.getMessage(),
+				bad("The lock service does not work: " + ex.getMessage(),
 						"Check lock-service, and roster.console.lock-service of registry-server.");
 			}
 		}

@@ -52,12 +52,16 @@ final class DrainCommand implements Callable<Integer> {
 		}
 		JsonObject changed = api.change("PATCH", Api.path("/services/%s/instances/%s", service, found.getString("id")),
 				change);
+		String text = "%s %s is %s.".formatted(service, Instances.address(found), changed.getString("status"));
 		if (roster.json) {
 			roster.terminal.printJson(changed);
 		}
-		else {
-			roster.terminal
-				.print("%s %s is %s.".formatted(service, Instances.address(found), changed.getString("status")));
+		if (!status.equals(changed.getString("status"))) {
+			throw new Failure(Failure.REFUSED,
+					text + " Its own status or its health check keeps it from being " + status);
+		}
+		if (!roster.json) {
+			roster.terminal.print(Terminal.shown(text));
 		}
 		return 0;
 	}

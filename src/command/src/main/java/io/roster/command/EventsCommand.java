@@ -18,20 +18,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Tells what happened: to instances, by operators, and in the ensemble.
+ * Tells what happened: to instances and locks, by operators, and in the ensemble.
  */
 @Command(name = "events",
-		description = "Show what happened: instances that came and went, changes of operators, and elections.",
+		description = "Show what happened: instances that came and went, changes of operators, revoked locks, and elections.",
 		footer = "Equal events are one line, with the time of the last one. --json has each event.")
 final class EventsCommand implements Callable<Integer> {
 
+	/** The name of the events of the ensemble. */
+	private static final String ZOOKEEPER = "ZooKeeper";
+
 	private final Roster roster;
 
-	@Parameters(arity = "0..1", paramLabel = "NAME", description = "Only the events of this service or application.")
+	@Parameters(arity = "0..1", paramLabel = "NAME",
+			description = "Only the events of this service, application or lock.")
 	@Nullable String name;
 
 	@Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", converter = DurationConverter.class,
-			description = "How far to look back. 1h by default.")
+			description = "How far to look back, such as 1h30m. 1h by default.")
 	Duration since = Duration.ZERO;
 
 	EventsCommand(Roster roster) {
@@ -41,27 +45,54 @@ final class EventsCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Api api = this.roster.server.api();
-		Api.Answer changes = api.call("GET", "/changes?limit=1000", null, Map.of());
-		Instant begin = changes.now().minus(this.since);
-		List<Event> all = new ArrayList<>();
-		InstanceEvent.read(api, begin)
-			.forEach((event) -> all.add(new Event(event.at(), event.service(), event.address() + " " + event.text())));
-		objects(changes.require(), "changes").map(EventsCommand::change).forEach(all::add);
-		objects(api.get("/ensemble/elections"), "elections").map(EventsCommand::election).forEach(all::add);
+		// The lists of events do not say whether they are stale.
+		Api.Answer config = api.read(Api.PROBE);
+		JsonObject applications = config.require();
+		List<Event> all = read(api).filter((event) -> this.name == null || this.name.equals(event.name())).toList();
 		List<Event> events = all.stream()
-			.filter((event) -> !event.at().isBefore(begin) && (this.name == null || this.name.equals(event.name())))
+			.filter((event) -> Duration.between(event.at(), config.now()).compareTo(this.since) <= 0)
 			.sorted(Comparator.comparing(Event::at))
 			.toList();
 		if (this.roster.json) {
 			this.roster.terminal.printJson(Map.of("events", events.stream().map(Event::json).toList()));
 		}
-		else if (events.isEmpty()) {
-			this.roster.terminal.print("Nothing happened in the last %s.".formatted(Terminal.span(this.since)));
-		}
-		else {
+		else if (!events.isEmpty()) {
 			print(events);
 		}
-		return 0;
+		else if (!config.isStale()) {
+			if (all.isEmpty() && this.name != null) {
+				requireKnown(api, applications, this.name);
+			}
+			this.roster.terminal.print("Nothing happened in the last %s.".formatted(Terminal.span(this.since)));
+		}
+		return this.roster.exitCodeAfter(applications, false);
+	}
+
+	private Stream<Event> read(Api api) {
+		List<Event> all = new ArrayList<>();
+		InstanceEvent.read(api, Instant.MIN)
+			.forEach((event) -> all.add(new Event(event.at(), event.service(), event.address() + " " + event.text())));
+		objects(api.get("/changes?limit=1000"), "changes").map(EventsCommand::change).forEach(all::add);
+		objects(api.get("/ensemble/elections"), "elections").map(EventsCommand::election).forEach(all::add);
+		try {
+			AuditTrail.read(api)
+				.stream()
+				.filter((entry) -> List.of("REVOKED", "FORCED").contains(entry.getString("change")))
+				.map(EventsCommand::revocation)
+				.forEach(all::add);
+		}
+		catch (Failure ex) {
+			// The other events need neither an operator nor a lock service.
+			this.roster.terminal.printError("revocations are not shown: " + ex.getMessage());
+		}
+		return all.stream();
+	}
+
+	private static void requireKnown(Api api, JsonObject applications, String name) {
+		if (!name.equals(ZOOKEEPER) && !Api.hasNamed(applications, "applications", name)
+				&& !Api.hasNamed(api.get("/services"), "services", name)) {
+			throw new Failure(Failure.REFUSED, "no service, application or event has the name " + name);
+		}
 	}
 
 	private static Stream<JsonObject> objects(JsonObject answer, String field) {
@@ -82,8 +113,17 @@ final class EventsCommand implements Callable<Integer> {
 				what + ", by " + change.getString("by") + ((reason != null) ? " (" + reason + ")" : ""));
 	}
 
+	private static Event revocation(JsonObject entry) {
+		String text = (entry.getString("state", "").equals("WAITING") ? "waiter " : "holder ")
+				+ entry.getString("owner", entry.getString("lease", entry.getString("node", "?")))
+				+ (entry.getString("change").equals("FORCED") ? " removed by force" : " revoked")
+				+ (entry.isString("by") ? ", by " + entry.getString("by") : "")
+				+ (entry.isString("reason") ? " (" + entry.getString("reason") + ")" : "");
+		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
+	}
+
 	private static Event election(JsonObject election) {
-		return new Event(Instant.parse(election.getString("at")), "ZooKeeper", "member %d leads, before: member %d"
+		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member %d leads, before: member %d"
 			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
 	}
 

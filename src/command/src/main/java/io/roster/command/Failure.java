@@ -13,7 +13,7 @@ final class Failure extends RuntimeException {
 	 */
 	static final int USAGE = 64;
 
-	/** No server answers. */
+	/** No server answers, or none reaches ZooKeeper. */
 	static final int UNAVAILABLE = 69;
 
 	/** Something is in use now. Try again later. */

@@ -27,12 +27,11 @@ final class LocksCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Api api = this.roster.server.api();
-		JsonObject found = (this.lock != null) ? api.get(Api.path("/lock-service/locks/%s", this.lock))
-				: api.get("/lock-service/locks");
+		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
+		JsonObject found = this.roster.server.api().read(path).require();
 		if (this.roster.json) {
 			this.roster.terminal.printJson(found);
-			return 0;
+			return this.roster.exitCodeAfter(found, true);
 		}
 		List<List<String>> rows = new ArrayList<>();
 		if (this.lock != null) {
@@ -62,7 +61,7 @@ final class LocksCommand implements Callable<Integer> {
 				.print("%d of %d locks, those with the longest waits. For another one: roster locks NAME"
 					.formatted(rows.size() - 1, all.getInt("locks")));
 		}
-		return 0;
+		return this.roster.exitCodeAfter(found, false);
 	}
 
 	private static void places(JsonObject lock, String field, String word, List<List<String>> rows) {

@@ -19,6 +19,9 @@ import picocli.CommandLine.Parameters;
 		footer = "The lock passes on when the holder releases it, or when its TTL has passed.")
 final class RevokeCommand implements Callable<Integer> {
 
+	/** Marks a lease that was named, and is not in the queue. */
+	private static final String UNLISTED = "unlisted";
+
 	private final Roster roster;
 
 	@Parameters(index = "0", paramLabel = "LOCK", description = "The name of the lock.")
@@ -53,6 +56,9 @@ final class RevokeCommand implements Callable<Integer> {
 				: Api.path("/lock-service/locks/%s/places/%s", this.lock, place.getString("node", ""));
 		JsonObject answer = this.force ? api.change("DELETE", path + Api.path("?reason=%s", this.why), null)
 				: api.change("POST", path + "/revoke", Map.of("reason", this.why));
+		if (place.has(UNLISTED) && answer.getString("state", "").equals("GONE")) {
+			requireInAuditTrail(api, place.getString("lease"));
+		}
 		if (this.roster.json) {
 			this.roster.terminal.printJson(answer);
 		}
@@ -60,6 +66,21 @@ final class RevokeCommand implements Callable<Integer> {
 			this.roster.terminal.print(Terminal.shown(text(place, answer.getString("state", ""))));
 		}
 		return 0;
+	}
+
+	/** The server answers the same for a lease that has ended and for a mistyped name. */
+	private void requireInAuditTrail(Api api, String lease) {
+		if (AuditTrail.read(api)
+			.stream()
+			.noneMatch((one) -> this.lock.equals(one.getString("lock")) && isNamed(one, lease))) {
+			throw new Failure(Failure.REFUSED,
+					"the lock %s has no holder or waiter %s. See: roster locks".formatted(this.lock, lease));
+		}
+	}
+
+	/** For a client of ZooKeeper, "roster locks" shows the znode as the lease. */
+	private static boolean isNamed(JsonObject place, String name) {
+		return name.equals(place.getString("lease")) || name.equals(place.getString("node"));
 	}
 
 	private String text(JsonObject place, String state) {
@@ -81,11 +102,10 @@ final class RevokeCommand implements Callable<Integer> {
 		List<JsonObject> holders = queue.getArray("holders").stream().map(JsonObject.class::cast).toList();
 		String named = this.lease;
 		if (named != null) {
-			// For a client of ZooKeeper, "roster locks" shows the znode as the lease.
 			return Stream.concat(holders.stream(), queue.getArray("waiters").stream().map(JsonObject.class::cast))
-				.filter((one) -> named.equals(one.getString("lease")) || named.equals(one.getString("node")))
+				.filter((one) -> isNamed(one, named))
 				.findFirst()
-				.orElseGet(() -> JsonObject.builder().value("lease", named).done());
+				.orElseGet(() -> JsonObject.builder().value("lease", named).value(UNLISTED, true).done());
 		}
 		if (holders.size() != 1) {
 			throw new Failure(Failure.REFUSED,

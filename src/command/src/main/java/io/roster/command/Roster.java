@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import com.grack.nanojson.JsonObject;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 						+ "registry-server, and ROSTER_KEY to an API key if the server asks for one." },
 		exitCodeListHeading = "%nExit codes:%n",
 		exitCodeList = { "0:success", "1:the server has refused the call, or something is wrong",
-				"64:the command line is wrong", "69:no server answers" })
+				"64:the command line is wrong", "69:no server answers, or none reaches ZooKeeper" })
 public final class Roster {
 
 	/** In the order of the help. */
@@ -117,6 +118,19 @@ public final class Roster {
 		return (code == 0 && roster.terminal.out.checkError()) ? Failure.REFUSED : code;
 	}
 
+	/**
+	 * Ends a command that has shown an answer. Stale data gets a warning.
+	 * @param isMarked whether the output has the field {@code stale}. Otherwise a script
+	 * needs the exit code to recognize stale data
+	 */
+	int exitCodeAfter(JsonObject shown, boolean isMarked) {
+		if (!shown.getBoolean("stale")) {
+			return 0;
+		}
+		this.terminal.warnOfStaleData();
+		return isMarked ? 0 : Failure.UNAVAILABLE;
+	}
+
 	/** With all commands. */
 	CommandLine commandLine() {
 		return commandLine(COMMANDS.keySet());
@@ -148,7 +162,7 @@ public final class Roster {
 
 	private int failed(Exception ex) {
 		String message = (ex instanceof Failure) ? String.valueOf(ex.getMessage()) : "this was not expected: " + ex;
-		this.terminal.err.println("roster: " + Terminal.shown(message));
+		this.terminal.printError(message);
 		return (ex instanceof Failure failure) ? failure.exitCode() : Failure.REFUSED;
 	}
 

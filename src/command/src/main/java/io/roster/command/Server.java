@@ -3,7 +3,6 @@ package io.roster.command;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,6 +33,10 @@ final class Server {
 					+ "By default $ROSTER_CACERT, or the certificates that Java trusts.")
 	@Nullable Path cacert;
 
+	private final InputFile keyContent = new InputFile();
+
+	private final InputFile cacertContent = new InputFile();
+
 	Api api() {
 		return api(urls());
 	}
@@ -49,8 +52,8 @@ final class Server {
 				|| urls.stream().noneMatch((each) -> each.getScheme().equalsIgnoreCase("https"))) {
 			return null;
 		}
-		return (this.cacert != null) ? new TrustedCertificates(this.cacert, "--cacert")
-				: new TrustedCertificates(Path.of(variable), "$ROSTER_CACERT");
+		return (this.cacert != null) ? new TrustedCertificates(this.cacert, this.cacertContent, "--cacert")
+				: new TrustedCertificates(Path.of(variable), this.cacertContent, "$ROSTER_CACERT");
 	}
 
 	List<URI> urls() {
@@ -89,12 +92,21 @@ final class Server {
 	/** The API key, or a JSON Web Token; {@code null} for none. */
 	@Nullable String key() {
 		try {
-			String key = (this.keyFile != null) ? Files.readString(this.keyFile, StandardCharsets.UTF_8)
-					: System.getenv().getOrDefault("ROSTER_KEY", "");
-			if (key.strip().lines().count() > 1) {
+			String key = ((this.keyFile != null)
+					? new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8)
+					: InputFile.withoutMark(System.getenv().getOrDefault("ROSTER_KEY", "")))
+				.strip();
+			if (key.lines().count() > 1) {
 				throw new Failure(Failure.USAGE, "the API key has more than one line");
 			}
-			return key.isBlank() ? null : key.strip();
+			// Java would print the whole header in its error.
+			for (char character : key.toCharArray()) {
+				if (character < ' ' || character > '~') {
+					throw new Failure(Failure.USAGE, "the API key has the character U+%04X. A key is printable ASCII"
+						.formatted((int) character));
+				}
+			}
+			return key.isEmpty() ? null : key;
 		}
 		catch (IOException ex) {
 			throw new Failure(Failure.USAGE, "the file with the API key cannot be read: " + ex);

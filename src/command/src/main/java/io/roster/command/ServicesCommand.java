@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 /**
  * Lists services, or the instances of one.
  */
-@Command(name = "services", description = "List the services, or the instances of one.")
+@Command(name = "services", description = "List the services, or the instances of one.",
+		footer = "An unknown service gives the exit code 1. With --json or --watch, it has an empty list.")
 final class ServicesCommand implements Callable<Integer> {
 
 	private static final long PAUSE_MS = 1_000;
@@ -34,13 +35,17 @@ final class ServicesCommand implements Callable<Integer> {
 	public Integer call() throws InterruptedException {
 		Api api = this.roster.server.api();
 		JsonObject shown = list(api, "");
+		if (this.service != null && !this.watch && !this.roster.json && shown.getArray("instances").isEmpty()) {
+			requireKnown(api, this.service);
+		}
 		print(shown);
 		while (this.watch) {
 			Thread.sleep(PAUSE_MS);
 			try {
 				String revision = shown.getString("revision");
 				JsonObject next = list(api, "?wait=20s&revision=" + revision);
-				if (!next.getString("revision").equals(revision)) {
+				if (!next.getString("revision").equals(revision)
+						|| next.getBoolean("stale") != shown.getBoolean("stale")) {
 					this.roster.terminal.print("");
 					print(next);
 				}
@@ -48,21 +53,38 @@ final class ServicesCommand implements Callable<Integer> {
 			}
 			catch (Failure ex) {
 				// It may be starting again.
-				this.roster.terminal.err.println("roster: " + ex.getMessage());
+				this.roster.terminal.printError(ex.getMessage());
 			}
 		}
 		return 0;
 	}
 
 	private JsonObject list(Api api, String query) {
-		return (this.service != null) ? api.get(Api.path("/services/%s", this.service) + query) : api.get("/services");
+		return api.read((this.service != null) ? Api.path("/services/%s", this.service) + query : "/services")
+			.require();
+	}
+
+	/** The server has an empty list for every name. */
+	private static void requireKnown(Api api, String service) {
+		if (!Api.hasNamed(api.get("/services"), "services", service)
+				&& api.get(Api.path("/events?limit=1&service=%s", service)).getArray("events").isEmpty()) {
+			throw new Failure(Failure.REFUSED, "there is no service " + service + ". See: roster services");
+		}
 	}
 
 	private void print(JsonObject list) {
 		if (this.roster.json) {
 			this.roster.terminal.printJson(list);
-			return;
 		}
+		else {
+			printTable(list);
+		}
+		if (list.getBoolean("stale")) {
+			this.roster.terminal.warnOfStaleData();
+		}
+	}
+
+	private void printTable(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>();
 		if (this.service == null) {
 			rows.add(List.of("SERVICE", "INSTANCES", "UP"));
@@ -81,9 +103,6 @@ final class ServicesCommand implements Callable<Integer> {
 						Terminal.time(one.getString("registeredAt")), one.getString("id"))));
 		}
 		this.roster.terminal.printTable(rows);
-		if (list.getBoolean("stale")) {
-			this.roster.terminal.err.println("roster: ZooKeeper does not answer. This is the last known list.");
-		}
 	}
 
 	private static String number(JsonObject service, String field) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 		"A service that has lost its last instance gives the exit code 2 for an hour. A normal stop does not. "
 				+ "Drain a program without Roster's starter before you stop it, or its stop counts as a loss." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",
-				"2:something does not work, or no server answers" })
+				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand implements Callable<Integer> {
 
 	private static final int WARNING = 1;
@@ -49,36 +49,42 @@ final class StatusCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Api api = this.roster.server.api();
-		JsonObject ensemble;
-		JsonObject services;
-		Instant now;
+		List<List<String>> lines;
 		try {
-			Api.Answer answer = api.call("GET", "/services", null, Map.of());
-			services = answer.require();
-			now = answer.now();
-			ensemble = api.get("/ensemble");
+			lines = read(api);
 		}
 		catch (Failure ex) {
-			this.roster.terminal.err.println("roster: " + ex.getMessage());
-			return (ex.exitCode() == Failure.UNAVAILABLE) ? CRITICAL : ex.exitCode();
+			// Nothing is known, so anything may be broken.
+			this.roster.terminal.printError(ex.getMessage());
+			return CRITICAL;
 		}
-		List<List<String>> lines = new ArrayList<>();
-		lines.add(List.of("ZooKeeper", ofEnsemble(ensemble, services)));
-		lines.add(List.of("Services", ofServices(api, services.getArray("services"))));
-		findLosses(api, services.getArray("services"), now);
-		lines.add(List.of("Locks", ofLocks(api)));
 		this.findings.sort(Comparator.comparingInt(Finding::level).reversed());
 		if (this.roster.json) {
 			printJson(lines);
 		}
 		else {
-			lines.forEach((line) -> this.roster.terminal.print(String.format("%-11s%s", line.get(0), line.get(1))));
+			lines.forEach((line) -> this.roster.terminal
+				.print(String.format("%-11s%s", line.get(0), Terminal.shown(line.get(1)))));
 			this.findings.forEach(this::print);
 			if (this.findings.isEmpty()) {
 				this.roster.terminal.print(this.roster.terminal.good("All is well."));
 			}
 		}
 		return this.findings.stream().mapToInt(Finding::level).max().orElse(0);
+	}
+
+	private List<List<String>> read(Api api) {
+		Api.Answer answer = api.read("/services");
+		JsonObject services = answer.require();
+		if (!answer.isStale()) {
+			api.impaired().forEach((url) -> found(WARNING, url + " has no current data. See: roster doctor"));
+		}
+		List<List<String>> lines = new ArrayList<>();
+		lines.add(List.of("ZooKeeper", ofEnsemble(api.get("/ensemble"), services)));
+		lines.add(List.of("Services", ofServices(api, services.getArray("services"))));
+		findLosses(api, services.getArray("services"), answer.now());
+		lines.add(List.of("Locks", ofLocks(api)));
+		return lines;
 	}
 
 	private void print(Finding finding) {
@@ -156,7 +162,7 @@ final class StatusCommand implements Callable<Integer> {
 	}
 
 	private void takenOut(Api api, String service) {
-		for (Object each : api.get(Api.path("/services/%s", service)).getArray("instances")) {
+		for (Object each : api.read(Api.path("/services/%s", service)).require().getArray("instances")) {
 			JsonObject instance = (JsonObject) each;
 			JsonObject setting = instance.getObject("statusSetting");
 			if (setting != null) {
@@ -176,7 +182,7 @@ final class StatusCommand implements Callable<Integer> {
 		}
 		catch (Failure ex) {
 			// A server that has just started is well, and does not have the history yet.
-			this.roster.terminal.err.println("roster: lost instances are not shown: " + ex.getMessage());
+			this.roster.terminal.printError("lost instances are not shown: " + ex.getMessage());
 			return;
 		}
 		Set<String> present = new HashSet<>();
@@ -210,7 +216,7 @@ final class StatusCommand implements Callable<Integer> {
 			}
 		}
 		catch (Failure ex) {
-			found(WARNING, "The lock service does not answer: %s".formatted(String.valueOf(ex.getMessage())));
+			found(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
 			return "unknown";
 		}
 		int holders = 0;

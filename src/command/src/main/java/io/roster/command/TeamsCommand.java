@@ -98,7 +98,7 @@ final class TeamsCommand implements Callable<Integer> {
 		}
 		String call = Api.path("/teams/%s?force=%s", name, force) + ((why != null) ? Api.path("&reason=%s", why) : "");
 		// Many znodes take their time.
-		api.transfer("DELETE", call, Api.Answer::read).require();
+		api.transfer("DELETE", call, (connection) -> Api.exchange(connection, null)).require();
 		if (this.roster.json) {
 			this.roster.terminal.printJson(Map.of("removed", name));
 		}

@@ -12,6 +12,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import com.grack.nanojson.JsonWriter;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,9 @@ final class Terminal {
 	final PrintStream err;
 
 	/** The start script knows whether the output goes to a terminal. Java does not. */
-	private final boolean hasColors = Boolean.getBoolean("roster.terminal") && System.getenv("NO_COLOR") == null;
+	private final boolean isTerminal = Boolean.getBoolean("roster.terminal");
+
+	private final boolean hasColors = this.isTerminal && System.getenv("NO_COLOR") == null;
 
 	/** Writes to the standard output and the standard error of this process. */
 	Terminal() {
@@ -40,6 +44,25 @@ final class Terminal {
 
 	void print(String line) {
 		this.out.println(line);
+	}
+
+	/**
+	 * A pipe gets the exact text. A terminal gets no control characters but line feeds
+	 * and tabs.
+	 */
+	void printValue(String text) {
+		print(this.isTerminal ? Pattern.compile("[^\n\t]+")
+			.matcher(text)
+			.replaceAll((part) -> Matcher.quoteReplacement(shown(part.group()))) : text);
+	}
+
+	/** Writes a line to the standard error. */
+	void printError(@Nullable String message) {
+		this.err.println("roster: " + shown(String.valueOf(message)));
+	}
+
+	void warnOfStaleData() {
+		printError("ZooKeeper does not answer the server. This is the last known state.");
 	}
 
 	void printJson(Object value) {

@@ -1,5 +1,6 @@
 package io.roster.command;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -33,11 +34,11 @@ final class TrustedCertificates {
 	 * @param source the option or the variable that names the file
 	 * @throws Failure if the file has no certificates
 	 */
-	TrustedCertificates(Path file, String source) {
+	TrustedCertificates(Path file, InputFile content, String source) {
 		try {
 			KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
 			store.load(null, null);
-			for (Certificate certificate : read(file, "the file " + file + " of " + source)) {
+			for (Certificate certificate : read(file, content, "the file " + file + " of " + source)) {
 				store.setCertificateEntry("trusted-" + store.size(), certificate);
 			}
 			TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -51,12 +52,12 @@ final class TrustedCertificates {
 		}
 	}
 
-	private static Collection<? extends Certificate> read(Path file, String name) {
+	private static Collection<? extends Certificate> read(Path file, InputFile content, String name) {
 		String expected = name + " has no certificates in PEM, which begin with -----BEGIN CERTIFICATE-----";
 		if (!Files.isReadable(file) || Files.isDirectory(file)) {
 			throw new Failure(Failure.USAGE, name + (Files.exists(file) ? " cannot be read" : " does not exist"));
 		}
-		try (InputStream in = Files.newInputStream(file)) {
+		try (InputStream in = new ByteArrayInputStream(content.read(file))) {
 			Collection<? extends Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in);
 			if (found.isEmpty()) {
 				throw new Failure(Failure.USAGE, expected);

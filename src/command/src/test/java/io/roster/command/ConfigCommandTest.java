@@ -6,6 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,7 @@ class ConfigCommandTest {
 
 	@Test
 	void aNewPropertyIsWrittenOnlyIfItStillDoesNotExist() {
+		this.server.answer("GET /config/new", "{'properties':{}}");
 		this.server.answer("PUT /config/new/price", 201, "{}");
 		assertThat(this.server.run("config", "set", "new", "price", "4").lines()).containsExactly("+ price=4",
 				"Written.");
@@ -84,6 +86,42 @@ class ConfigCommandTest {
 		assertThat(this.server.run("config", "revert", "bikesvc", "price").lines()).contains("+ price=2");
 		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "2", "reason", "back to version 5"));
 		this.server.run("config", "revert", "bikesvc", "price", "6").assertFailed(1, "no such version");
+	}
+
+	@Test
+	void anUnknownApplicationExitsWith1() {
+		this.server.answer("GET /config/typo", "{'properties':{}}");
+		this.server.run("config", "get", "typo").assertFailed(1, "typo has no properties");
+	}
+
+	@Test
+	void aServerWithoutConfigurationDeletesNothing() {
+		this.server.run("config", "unset", "other", "price").assertFailed(1, "no answer is prepared");
+	}
+
+	/** The JSON of a list has the field {@code stale}. */
+	@ParameterizedTest
+	@CsvSource({ "get, 69", "get bikesvc, 69", "get bikesvc price, 69", "get bikesvc price --json, 69",
+			"history bikesvc price, 69", "get --json, 0", "get bikesvc --json, 0", "history bikesvc price --json, 0" })
+	void staleDataHasAWarning(String line, int code) {
+		this.server.answer("GET /config", "{'stale':true,'applications':[]}");
+		this.server.answer("GET /config/bikesvc", "{'stale':true,'properties':{'price':{'value':'3'}}}");
+		this.server.answer("GET /config/bikesvc/price/versions", "{'stale':true,'versions':[]}");
+		this.server.run(("config " + line).split(" ")).assertFailed(code, "last known");
+	}
+
+	@Test
+	void aValueIsEscapedOnATerminalAndExactInAPipe() {
+		this.server.answer("GET /config/bikesvc", "{'properties':{'price':{'value':'a\\u001b[2J\\r\\n\\tb'}}}");
+		assertThat(this.server.run("config", "get", "bikesvc", "price").out()).startsWith("a\u001b[2J\r\n\tb");
+		System.setProperty("roster.terminal", "true");
+		try {
+			assertThat(this.server.run("config", "get", "bikesvc", "price").lines())
+				.containsExactly("a\\u001b[2J\\u000d", "\tb");
+		}
+		finally {
+			System.clearProperty("roster.terminal");
+		}
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.roster.command;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -7,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,6 +70,39 @@ class LockCommandsTest {
 		this.server.answer("GET " + LOCK, "{'waiters':[],'holders':" + holders + "}");
 		this.server.run("revoke", NAME, "--why", "test").assertFailed(1, message);
 		assertThat(this.server.calls()).containsExactly("GET " + LOCK);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--why=test", "--why=test --json" })
+	void aLeaseThatTheLockNeverHadExitsWith1(String options) {
+		this.server.answer("GET /lock-service/locks/typo", "{'holders':[],'waiters':[]}");
+		this.server.answer("POST /lock-service/locks/typo/leases/l1/revoke", "{'state':'GONE'}");
+		this.server.answer("GET /lock-service/audit?after=0", audit("other"));
+		this.server.run(("revoke typo l1 " + options).split(" ")).assertFailed(1, "typo has no holder or waiter l1");
+	}
+
+	@Test
+	void aRevocationCanBeRepeated() {
+		this.server.answer("GET " + LOCK, "{'holders':[],'waiters':[]}");
+		this.server.answer("POST " + LOCK + "/leases/l1/revoke", "{'state':'GONE'}");
+		this.server.answer("GET /lock-service/audit?after=0", audit(NAME));
+		assertThat(this.server.run("revoke", NAME, "l1", "--why", "test").lines())
+			.containsExactly("It had already ended.");
+	}
+
+	@Test
+	void aStaleQueueIsMarkedAndNothingIsRevoked() throws Exception {
+		this.server.answer("GET " + LOCK, 200,
+				"{\"holders\":[{\"lease\":\"l1\"}],\"waiters\":[]}".getBytes(StandardCharsets.UTF_8),
+				Map.of("Roster-Stale", "true"));
+		this.server.run("locks", NAME).assertFailed(69, "last known");
+		assertThat(this.server.run("locks", NAME, "--json").json()).containsEntry("stale", true);
+		this.server.run("revoke", NAME, "--why", "test").assertFailed(69, "ZooKeeper");
+		assertThat(this.server.calls()).containsOnly("GET " + LOCK);
+	}
+
+	private static String audit(String lock) {
+		return "{'records':[{'revision':'1','change':'REVOKED','lock':'" + lock + "','lease':'l1'}]}";
 	}
 
 }

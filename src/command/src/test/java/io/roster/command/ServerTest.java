@@ -2,11 +2,23 @@ package io.roster.command;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +80,54 @@ class ServerTest {
 	void theKeyOfAFileIsSentAsABearerToken() throws IOException {
 		this.server.run("--key-file", file(" rk_test\r\n"), "services");
 		assertThat(this.server.lastRequest().header("Authorization")).containsExactly("Bearer rk_test");
+	}
+
+	/** As Notepad and PowerShell write files. */
+	@ParameterizedTest
+	@CsvSource({ "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false" })
+	void filesMayHaveAByteOrderMarkAndBeInUtf16(Charset charset, boolean hasMark) throws Exception {
+		String mark = hasMark ? "\ufeff" : "";
+		Path key = Files.writeString(this.folder.resolve("key"), mark + "rk_test\r\n", charset);
+		this.server.run("--key-file", key.toString(), "services");
+		assertThat(this.server.lastRequest().header("Authorization")).containsExactly("Bearer rk_test");
+		Server secure = new Server();
+		secure.cacert = Files.writeString(
+				this.folder.resolve("ca"), mark + "-----BEGIN CERTIFICATE-----\r\n"
+						+ Base64.getMimeEncoder().encodeToString(certificate()) + "\r\n-----END CERTIFICATE-----\r\n",
+				charset);
+		assertThat(secure.trusted(Server.parse("https://roster.example"))).isNotNull();
+	}
+
+	@Test
+	void aCertificateMayBeInDer() throws Exception {
+		Server secure = new Server();
+		secure.cacert = Files.write(this.folder.resolve("ca"), certificate());
+		assertThat(secure.trusted(Server.parse("https://roster.example"))).isNotNull();
+	}
+
+	/** One of those that Java trusts. */
+	private static byte[] certificate() throws GeneralSecurityException {
+		TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+		trust.init((KeyStore) null);
+		return ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()[0].getEncoded();
+	}
+
+	@Test
+	@DisabledOnOs(OS.WINDOWS)
+	@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
+	void aKeyFromAPipeServesAllCalls() throws Exception {
+		Server piped = new Server();
+		piped.keyFile = this.folder.resolve("pipe");
+		assertThat(new ProcessBuilder("mkfifo", piped.keyFile.toString()).start().waitFor()).isZero();
+		new ProcessBuilder("sh", "-c", "echo rk_test > \"$0\"", piped.keyFile.toString()).start();
+		assertThat(List.of(piped.key(), piped.key())).containsOnly("rk_test");
+	}
+
+	@Test
+	void aKeyWithAnInvisibleCharacterIsRejectedAndNotShown() throws IOException {
+		Run run = this.server.run("--key-file", file("rk_test\u200b"), "services");
+		run.assertFailed(64, "U+200B");
+		assertThat(run.err()).doesNotContain("rk_");
 	}
 
 	@Test

@@ -48,7 +48,8 @@ class ServiceCommandsTest {
 	@Test
 	void aStaleListHasAWarning() {
 		this.server.answer("GET /services", "{'services':[],'stale':true}");
-		assertThat(this.server.run("services").err()).contains("last known list");
+		this.server.run("services").assertFailed(0, "last known");
+		this.server.run("services", "--json").assertFailed(0, "last known");
 	}
 
 	@ParameterizedTest
@@ -73,6 +74,29 @@ class ServiceCommandsTest {
 	void nothingIsDrainedUnlessExactlyOneInstanceMatches(String instance, String message) {
 		this.server.run("drain", "bikesvc", instance).assertFailed(1, message, "10.0.0.1:80, 10.0.0.1:81");
 		assertThat(this.server.calls()).containsExactly("GET /services/bikesvc");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "typo, [], 1", "unread, [], 0", "stopped, [{}], 0" })
+	void aServiceWithoutInstancesMustBeKnown(String service, String history, int code) throws Exception {
+		this.server.answer("GET /services/" + service, "{'instances':[]}");
+		this.server.answer("GET /events?limit=1&service=" + service, "{'events':" + history + "}");
+		assertThat(this.server.run("services", service).code()).isEqualTo(code);
+		assertThat(this.server.run("services", service, "--json").json().getArray("instances")).isEmpty();
+	}
+
+	@Test
+	void anInstanceThatStaysOutOfServiceExitsWith1() {
+		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'OUT_OF_SERVICE'}");
+		this.server.run("undrain", "bikesvc", "a").assertFailed(1, "is OUT_OF_SERVICE", "health check");
+	}
+
+	@Test
+	void controlCharactersInAnAddressAreEscaped() {
+		this.server.answer("GET /services/bikesvc", "{'instances':[{'id':'a','address':'\\u001bc','port':80}]}");
+		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'DRAINING'}");
+		assertThat(this.server.run("drain", "bikesvc", "a").lines())
+			.containsExactly("bikesvc \\u001bc:80 is DRAINING.");
 	}
 
 }

@@ -18,6 +18,9 @@ class StatusCommandTest {
 	@RegisterExtension
 	final StubServer server = new StubServer();
 
+	@RegisterExtension
+	final StubServer other = new StubServer();
+
 	@BeforeEach
 	void prepare() {
 		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':2,'up':2}]}");
@@ -67,6 +70,28 @@ class StatusCommandTest {
 	void noAnswerExitsWith2() {
 		this.server.hangUp();
 		this.server.run("status").assertFailed(2, "does not answer");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "401", "403", "404" })
+	void aRefusalExitsWith2(int status) {
+		this.server.answer("GET /services", status, "{'detail':'a\\u001bc'}");
+		this.server.run("status").assertFailed(2, "a\\u001bc");
+	}
+
+	@Test
+	void aFailureOfALaterCallExitsWith2() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':2,'up':1}]}");
+		this.server.hangUp("GET /services/bikesvc");
+		this.server.run("status").assertFailed(2, "does not answer");
+	}
+
+	@Test
+	void aServerThatIsCutOffIsNamedIfAnotherOneAnswers() {
+		this.other.answer("GET /services", "{'services':[],'stale':true}");
+		Run run = Run.of("status", "--url", this.other.url() + "," + this.server.url());
+		assertThat(run.out()).contains("2 up", "! " + this.other.url());
+		assertThat(run.code()).isEqualTo(1);
 	}
 
 }

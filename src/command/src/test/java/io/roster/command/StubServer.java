@@ -30,6 +30,8 @@ final class StubServer implements AfterEachCallback {
 
 	private static final Answer NOT_FOUND = new Answer(404, bytes("{\"detail\":\"no answer is prepared\"}"), Map.of());
 
+	private static final int HANG_UP = 0;
+
 	static {
 		// Otherwise each answer waits 40 ms between its head and its body.
 		System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -65,6 +67,11 @@ final class StubServer implements AfterEachCallback {
 		this.answers.put(call, new Answer(status, body, headers));
 	}
 
+	/** Takes this call, and closes the connection without an answer. */
+	void hangUp(String call) {
+		answer(call, HANG_UP, "");
+	}
+
 	/** From now on, closes each connection without an answer. */
 	void hangUp() {
 		this.server.removeContext("/");
@@ -96,6 +103,9 @@ final class StubServer implements AfterEachCallback {
 					new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
 			Answer answer = exchange.getRequestURI().getPath().startsWith("/api/v1/")
 					? this.answers.getOrDefault(call, NOT_FOUND) : NOT_FOUND;
+			if (answer.status() == HANG_UP) {
+				return;
+			}
 			answer.headers().forEach(exchange.getResponseHeaders()::add);
 			exchange.sendResponseHeaders(answer.status(), (answer.body().length > 0) ? answer.body().length : -1);
 			exchange.getResponseBody().write(answer.body());
