@@ -67,7 +67,7 @@ public final class InstalledCommand {
 	public Answer run(String... arguments) throws IOException, InterruptedException {
 		List<String> command = new ArrayList<>(List.of(this.program.toString()));
 		command.addAll(List.of(arguments));
-		Path output = this.program.resolveSibling("output");
+		Path output = Files.createTempFile(this.program.getParent(), "output", null);
 		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
 		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
 		builder.environment().putAll(this.environment);
