@@ -217,7 +217,9 @@ class ExitCodesIT {
 		row.early.join();
 		row.preparation.run();
 		// They change nothing, and some wait for a timeout.
-		row.situations((code) -> code != 0).parallelStream().forEach((situation) -> check(row, situation, row.codes.get(situation)));
+		row.situations((code) -> code != 0)
+			.parallelStream()
+			.forEach((situation) -> check(row, situation, row.codes.get(situation)));
 		for (Situation situation : row.situations((code) -> code == 0)) {
 			check(row, situation, row.codes.get(situation));
 			row.preparation.run();
