@@ -100,7 +100,8 @@ final class Server {
 				throw new Failure(Failure.USAGE, "the API key has more than one line");
 			}
 			// Java would print the whole header in its error.
-			for (char character : key.toCharArray()) {
+			for (int i = 0; i < key.length(); i++) {
+				char character = key.charAt(i);
 				if (character < ' ' || character > '~') {
 					throw new Failure(Failure.USAGE, "the API key has the character U+%04X. A key is printable ASCII"
 						.formatted((int) character));
