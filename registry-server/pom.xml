@@ -53,6 +53,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
+    <!-- For the parser of durations. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-locks</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>
