@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.InstanceTooLargeException;
+import io.roster.http.access.BundleHttpClient;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.BundleHttpClient;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.ClientStates.ClientState;

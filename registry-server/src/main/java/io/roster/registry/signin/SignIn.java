@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.roster.http.access.AuditLog;
 import io.roster.http.access.Caller;
 import io.roster.http.access.Sessions;
 import io.roster.registry.problem.Problem;
@@ -50,6 +51,8 @@ final class SignIn {
 
 	private final DefaultOAuth2AuthorizationRequestResolver requests;
 
+	private final FailureLog failures = new FailureLog(System::nanoTime);
+
 	/** Whether the issuer could not be asked the last time. */
 	private final AtomicBoolean away = new AtomicBoolean();
 
@@ -80,11 +83,12 @@ final class SignIn {
 	 * Ends.
 	 * @param code from the issuer
 	 */
-	SignedIn end(String code, String page, String nonce, String codeVerifier) {
+	SignedIn end(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
 		ClientRegistration registration = registration();
 		OidcUser user = authenticate(registration, code, page,
 				Map.of(OidcParameterNames.NONCE, nonce, PkceParameterNames.CODE_VERIFIER, codeVerifier));
 		Caller caller = caller(user);
+		http.setAttribute(AuditLog.SIGNED_IN, caller);
 		log.info("{} has signed in", caller.name());
 		return new SignedIn(this.sessions.begin(caller), signOut(registration, user, page));
 	}
@@ -102,7 +106,9 @@ final class SignIn {
 				log.warn("The description of the issuer cannot be read, so nobody can sign in to the console", ex);
 			}
 			throw Problem.ISSUER_AWAY.exception("The description of the issuer cannot be read: "
-					+ reason(NestedExceptionUtils.getMostSpecificCause(ex)));
+					+ reason(NestedExceptionUtils.getMostSpecificCause(ex))
+					+ (String.valueOf(NestedExceptionUtils.getMostSpecificCause(ex)).contains("CertPath")
+							? ". Set roster.access.issuer-ssl-bundle" : ""));
 		}
 	}
 
@@ -130,7 +136,7 @@ final class SignIn {
 			return (OidcUser) Objects.requireNonNull(Objects.requireNonNull(done).getPrincipal());
 		}
 		catch (AuthenticationException ex) {
-			log.warn("Somebody could not sign in", ex);
+			this.failures.write(reason(ex));
 			for (Throwable cause = ex; cause != null; cause = cause.getCause()) {
 				if (cause instanceof ResourceAccessException) {
 					throw Problem.ISSUER_AWAY.exception("The issuer cannot be reached: "
@@ -146,6 +152,7 @@ final class SignIn {
 			return this.sessions.caller(user.getClaims());
 		}
 		catch (IllegalArgumentException ex) {
+			log.warn("A sign-in was refused: {}", reason(ex));
 			throw Problem.SIGN_IN_REFUSED.exception(reason(ex));
 		}
 	}

@@ -31,7 +31,7 @@ class SignInController {
 	}
 
 	@PostMapping
-	SignedIn end(@RequestBody SignInBody body) {
+	SignedIn end(@RequestBody SignInBody body, HttpServletRequest request) {
 		String code = SignInBody.require("code", body.code());
 		String page = SignInBody.require("page", body.page());
 		String nonce = SignInBody.require("nonce", body.nonce());
@@ -40,7 +40,7 @@ class SignInController {
 		if (configured == null) {
 			throw Problem.SIGN_IN_REFUSED.exception("No issuer is configured.");
 		}
-		return configured.end(code, page, nonce, codeVerifier);
+		return configured.end(code, page, nonce, codeVerifier, request);
 	}
 
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.roster.http.access.BundleHttpClient;
 import io.roster.registry.BoundedBody;
-import io.roster.registry.BundleHttpClient;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -20,13 +20,16 @@ import org.springframework.boot.security.autoconfigure.actuate.web.servlet.Endpo
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration;
 import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
 import org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration;
+import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.web.OAuth2ResourceServerWebSecurityAutoConfiguration;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -90,6 +93,19 @@ public final class AccessAutoConfiguration {
 	@ConditionalOnProperty("roster.access.session.key")
 	Sessions sessions(AccessProperties properties) {
 		return new Sessions(properties, Clock.systemUTC());
+	}
+
+	@Bean
+	@Lazy
+	IssuerConnection issuerConnection(AccessProperties properties, SslBundles bundles) {
+		return new IssuerConnection(properties.issuerSslBundle(), bundles);
+	}
+
+	@Bean
+	@ConditionalOnProperty("roster.access.issuer-ssl-bundle")
+	@SuppressWarnings("removal")
+	JwkSetUriJwtDecoderBuilderCustomizer issuerCertificates(IssuerConnection issuer) {
+		return (decoder) -> decoder.restOperations(issuer.restTemplate());
 	}
 
 	@Bean

@@ -26,11 +26,13 @@ import org.springframework.util.unit.DataSize;
  * accepted
  * @param plainPort a further port without TLS, while callers change to HTTPS. It needs
  * server.ssl. Remove it when all callers use server.port
+ * @param issuerSslBundle the SSL bundle that trusts the issuer of tokens and of the
+ * sign-in
  */
 @ConfigurationProperties("roster.access")
 record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jwt, @DefaultValue Session session,
 		@DefaultValue("64KB") DataSize maxBodySize, @DefaultValue List<String> allowedHosts,
-		@Nullable Integer plainPort) {
+		@Nullable Integer plainPort, @Nullable String issuerSslBundle) {
 
 	/**
 	 * One API key. {@link ApiKeys} reports all missing parts at once.
@@ -47,8 +49,8 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	 * How JSON Web Tokens are read.
 	 *
 	 * @param rolesClaim the claim that contains the roles, as a list or as a text with
-	 * spaces. Write a nested claim with dots: realm_access.roles. The highest role
-	 * counts. Unknown roles are ignored
+	 * spaces. A group is never split. Write a nested claim with dots: realm_access.roles.
+	 * The highest role counts. Unknown roles are ignored
 	 * @param groups which values of this claim count as a role, in place of the names of
 	 * the roles
 	 */
@@ -64,10 +66,6 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	 */
 	record Groups(@DefaultValue List<String> viewer, @DefaultValue List<String> client,
 			@DefaultValue List<String> operator) {
-
-		boolean isEmpty() {
-			return this.viewer.isEmpty() && this.client.isEmpty() && this.operator.isEmpty();
-		}
 
 		List<String> of(Role role) {
 			return switch (role) {

@@ -57,6 +57,9 @@ final class AuditFilter extends OncePerRequestFilter {
 	}
 
 	private @Nullable Caller caller(HttpServletRequest request) {
+		if (request.getAttribute(AuditLog.SIGNED_IN) instanceof Caller signedIn) {
+			return signedIn;
+		}
 		return (this.callers.loadDeferredContext(request)
 			.get()
 			.getAuthentication() instanceof CallerAuthentication known) ? known.getPrincipal() : null;

@@ -16,6 +16,9 @@ import org.springframework.http.HttpStatus;
  */
 public final class AuditLog {
 
+	/** The attribute of a request with the {@link Caller} who has signed in by it. */
+	public static final String SIGNED_IN = AuditLog.class.getName() + ".SIGNED_IN";
+
 	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
 
 	/** What is done again and again while nothing changes hands, to be silenced alone. */

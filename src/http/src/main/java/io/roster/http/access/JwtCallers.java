@@ -47,7 +47,22 @@ final class JwtCallers {
 			// for here.
 			throw new InvalidBearerTokenException("The token is bound to a key (cnf), and is no bearer token");
 		}
+		if (isIdToken(jwt)) {
+			throw new InvalidBearerTokenException("The token is an ID token of a sign-in. Send an access token");
+		}
 		return new Caller(subject, this.roles.find(jwt.getClaims()), jwt.getExpiresAt());
+	}
+
+	/**
+	 * An ID token has the audience of the API if the console's client has the same name.
+	 * Keycloak and Cognito name the kind in a claim. With other issuers, it has the nonce
+	 * of the sign-in, and nothing that only an access token has.
+	 */
+	private static boolean isIdToken(Jwt jwt) {
+		String kind = Objects.toString(jwt.getClaims().getOrDefault("typ", jwt.getClaims().get("token_use")), "");
+		boolean isAccessToken = kind.equalsIgnoreCase("Bearer") || kind.equals("access") || jwt.hasClaim("scope")
+				|| jwt.hasClaim("scp") || Objects.toString(jwt.getHeaders().get("typ"), "").endsWith("at+jwt");
+		return kind.equalsIgnoreCase("ID") || (jwt.hasClaim("nonce") && !isAccessToken);
 	}
 
 	private Jwt decode(String token) {

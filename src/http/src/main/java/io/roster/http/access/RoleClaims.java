@@ -1,9 +1,14 @@
 package io.roster.http.access;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -14,10 +19,57 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoleClaims {
 
+	/** RFC 6749 puts spaces between scopes. The name of a group may have spaces. */
+	private static final Set<String> SCOPES = Set.of("scope", "scp");
+
+	private static final Pattern OF_GROUPS = Pattern.compile("(?i)group|memberOf");
+
+	private static final Pattern LDAP_PART = Pattern.compile("(?i)[a-z]+=.*");
+
+	private static final Pattern LDAP_TOP = Pattern.compile("(?i)(dc|o|c)=[^,]*");
+
+	private static final int MOST_SHOWN = 20;
+
 	private final AccessProperties.Jwt properties;
+
+	/** By the name of a group, its highest role. Empty if no groups are configured. */
+	private final Map<String, Role> groups = new HashMap<>();
 
 	RoleClaims(AccessProperties.Jwt properties) {
 		this.properties = properties;
+		for (Role role : Role.values()) {
+			joined(properties.groups().of(role)).forEach((group) -> this.groups.put(normal(group), role));
+		}
+	}
+
+	/**
+	 * Spring Boot splits a list at its commas, and so a name such as
+	 * CN=readers,DC=example.
+	 */
+	private static List<String> joined(List<String> configured) {
+		List<String> names = new ArrayList<>();
+		List<String> parts = new ArrayList<>();
+		for (int i = 0; i < configured.size(); i++) {
+			String part = configured.get(i);
+			boolean continues = !parts.isEmpty() && parts.get(parts.size() - 1).endsWith("\\");
+			parts.add(part);
+			if (!continues && (part.contains(",") || !LDAP_PART.matcher(part).matches())) {
+				names.addAll(parts);
+				parts.clear();
+			}
+			else if (LDAP_TOP.matcher(part).matches()
+					&& (i + 1 == configured.size() || !LDAP_TOP.matcher(configured.get(i + 1)).matches())) {
+				names.add(String.join(",", parts));
+				parts.clear();
+			}
+		}
+		names.addAll(parts);
+		return names;
+	}
+
+	/** Spring Boot drops the spaces after the commas. */
+	private static String normal(String name) {
+		return LDAP_PART.matcher(name).matches() ? name.replace(", ", ",") : name;
 	}
 
 	/**
@@ -26,7 +78,7 @@ final class RoleClaims {
 	 * @return the highest role that they name; {@code null} if they name none
 	 */
 	@Nullable Role find(Map<String, Object> claims) {
-		return words(claim(claims)).flatMap(this::roles).max(Comparator.naturalOrder()).orElse(null);
+		return names(claims).flatMap(this::roles).max(Comparator.naturalOrder()).orElse(null);
 	}
 
 	/**
@@ -36,15 +88,36 @@ final class RoleClaims {
 	 */
 	String explain(Map<String, Object> claims) {
 		String name = this.properties.rolesClaim();
-		return (claim(claims) == null)
-				? "the issuer sends no claim '" + name + "', which roster.access.jwt.roles-claim names"
-				: "no value of the claim '" + name + "' has one. roster.access.jwt.groups gives roles to groups";
+		if (claim(claims) == null) {
+			// Entra ID sends one of these in place of more than 200 groups.
+			return (claims.containsKey("hasgroups") || (claims.get("_claim_names") instanceof Map<?, ?> others && others
+				.containsKey(name))) ? "the issuer leaves out the claim '" + name
+						+ "', because the person has too many groups. Let it send only the groups that are assigned to Roster"
+						: "the issuer sends no claim '" + name
+								+ "', which roster.access.jwt.roles-claim names. It sends "
+								+ shown(claims.keySet().stream().sorted().toList());
+		}
+		return "the claim '" + name + "' has " + shown(names(claims).toList())
+				+ ". Add one of them, as it is written here, to roster.access.jwt.groups.viewer, .client or .operator";
 	}
 
-	private Stream<Role> roles(String word) {
-		AccessProperties.Groups groups = this.properties.groups();
-		return groups.isEmpty() ? Role.find(word).stream()
-				: Stream.of(Role.values()).filter((role) -> groups.of(role).contains(word));
+	private static String shown(List<String> names) {
+		if (names.isEmpty()) {
+			return "nothing";
+		}
+		return names.stream()
+			.limit(MOST_SHOWN)
+			.map((name) -> "'" + name.replaceAll("\\p{Cc}", " ") + "'")
+			.collect(Collectors.joining(", "))
+				+ ((names.size() > MOST_SHOWN) ? ", and " + (names.size() - MOST_SHOWN) + " more" : "");
+	}
+
+	boolean hasClaim(Map<String, Object> claims) {
+		return claim(claims) != null;
+	}
+
+	private Stream<Role> roles(String name) {
+		return this.groups.isEmpty() ? Role.find(name).stream() : Stream.ofNullable(this.groups.get(normal(name)));
 	}
 
 	private @Nullable Object claim(Map<String, Object> claims) {
@@ -60,12 +133,21 @@ final class RoleClaims {
 		return inner;
 	}
 
-	private static Stream<String> words(@Nullable Object claim) {
+	/**
+	 * A text is the name of one group. Scopes, and the names of roles, are separated by
+	 * spaces.
+	 */
+	private Stream<String> names(Map<String, Object> claims) {
+		Object claim = claim(claims);
 		if (claim instanceof Collection<?> list) {
 			return list.stream().map(String::valueOf);
 		}
-		return (claim instanceof String text) ? Stream.concat(Stream.of(text), Arrays.stream(text.split(" ", -1)))
-				: Stream.empty();
+		if (!(claim instanceof String text)) {
+			return Stream.empty();
+		}
+		String name = this.properties.rolesClaim();
+		boolean hasGroups = !this.groups.isEmpty() || OF_GROUPS.matcher(name).find();
+		return (SCOPES.contains(name) || !hasGroups) ? Stream.of(text.split(" ", -1)) : Stream.of(text);
 	}
 
 }

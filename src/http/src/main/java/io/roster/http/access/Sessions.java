@@ -13,6 +13,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -38,6 +40,11 @@ public final class Sessions {
 	static final String PREFIX = "rs_";
 
 	private static final int SHORTEST_KEY = 32;
+
+	/** Of 32 random hexadecimal digits, about 14 differ. */
+	private static final int FEWEST_DIFFERENT = 8;
+
+	private static final Logger log = LoggerFactory.getLogger(Sessions.class);
 
 	private static final String ROLE = "role";
 
@@ -77,6 +84,11 @@ public final class Sessions {
 					"roster.access.session.key has fewer than " + SHORTEST_KEY + " characters.",
 					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
 		}
+		if (text.chars().distinct().count() < FEWEST_DIFFERENT) {
+			// Earlier releases have started with such a key.
+			log.warn(
+					"roster.access.session.key can be guessed, and with it everybody is an operator. Make one with: openssl rand -hex 32");
+		}
 		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
 	}
 
@@ -88,6 +100,15 @@ public final class Sessions {
 		return new AccessConfigurationException(
 				"spring.security.oauth2.client lets people sign in, and roster.access.session.key is not set.",
 				"Make a key with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
+	}
+
+	/**
+	 * Whether the issuer need not be asked for more.
+	 * @param claims those of an ID token
+	 * @return whether they have the name and the roles
+	 */
+	public boolean hasAllClaims(Map<String, Object> claims) {
+		return claims.containsKey(this.nameClaim) && this.roles.hasClaim(claims);
 	}
 
 	/**

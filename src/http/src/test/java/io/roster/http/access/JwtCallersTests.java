@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,43 @@ class JwtCallersTests {
 		assertThat(groups.find(Map.of("groups", List.of("operator", "machine operator")))).isNull();
 		assertThat(groups.explain(Map.of("groups", "operator"))).contains("roster.access.jwt.groups");
 		assertThat(groups.explain(Map.of())).contains("no claim 'groups'");
+	}
+
+	@Test
+	void theNameOfAGroupIsNeverSplitAndScopesAre() {
+		AccessProperties.Groups configured = new AccessProperties.Groups(
+				List.of("CN=readers", "OU=Groups", "DC=example", "DC=org", "CN=Doe\\", "John", "O=Example", "guests"),
+				List.of("CN=a", "CN=b"), List.of("Administrators", "CN=ops,DC=example"));
+		RoleClaims groups = new RoleClaims(new AccessProperties.Jwt("groups", configured));
+		for (String other : List.of("Printer Administrators", "CN=readers", "DC=example", "John")) {
+			assertThat(groups.find(Map.of("groups", other))).as(other).isNull();
+		}
+		for (String viewer : List.of("CN=readers,OU=Groups,DC=example,DC=org", "CN=Doe\\, John,O=Example", "guests")) {
+			assertThat(groups.find(Map.of("groups", viewer))).as(viewer).isEqualTo(Role.VIEWER);
+		}
+		assertThat(groups.find(Map.of("groups", "CN=b"))).isEqualTo(Role.CLIENT);
+		assertThat(groups.find(Map.of("groups", "CN=ops, DC=example"))).isEqualTo(Role.OPERATOR);
+		assertThat(role("groups", Map.of("groups", "backup operator"))).isNull();
+		assertThat(role("scope", Map.of("scope", "openid operator"))).isEqualTo(Role.OPERATOR);
+	}
+
+	@Test
+	void aRefusalNamesWhatTheIssuerHasSent() {
+		assertThat(roles("groups").explain(Map.of("groups", List.of("/platform-team")))).contains("'/platform-team'");
+		assertThat(roles("groups").explain(Map.of("_claim_names", Map.of("groups", "src1"))))
+			.contains("too many groups");
+		assertThat(roles("groups").explain(Map.of("memberOf", "a"))).contains("'memberOf'");
+	}
+
+	@Test
+	void anIdTokenOpensNoApi() {
+		for (Map<String, Object> id : List.<Map<String, Object>>of(Map.of("nonce", "n"), Map.of("typ", "ID"),
+				Map.of("token_use", "id"))) {
+			assertThatExceptionOfType(InvalidBearerTokenException.class).isThrownBy(() -> role("roles", id))
+				.withMessageContaining("ID token");
+		}
+		// Keycloak before version 25 puts the nonce into access tokens, too.
+		assertThat(role("roles", Map.of("nonce", "n", "typ", "Bearer", "roles", "client"))).isEqualTo(Role.CLIENT);
 	}
 
 	private static @Nullable Role role(String claim, Map<String, Object> claims) {

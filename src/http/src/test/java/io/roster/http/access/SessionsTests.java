@@ -73,7 +73,7 @@ class SessionsTests {
 		return new Sessions(new AccessProperties(List.of(new AccessProperties.ApiKey("billing", "client", key.hash())),
 				new AccessProperties.Jwt("roles", none),
 				new AccessProperties.Session(key.value(), LENGTH, "preferred_username"), DataSize.ofKilobytes(1),
-				List.of(), null), clock);
+				List.of(), null, null), clock);
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.roster.registry;
+package io.roster.http.access;
 
 import java.net.http.HttpClient;
 import java.time.Duration;

@@ -1,0 +1,179 @@
+package io.roster.registry;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.TestCertificates;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.util.UriComponentsBuilder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * The sign-in at an issuer with the company's certificate, which signs with ES256, and
+ * whose answers about users cannot be had.
+ */
+@Tag("slow")
+class SignInTests {
+
+	private static final String CLIENT = "--spring.security.oauth2.client.";
+
+	private volatile String idToken = "";
+
+	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+	private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("one").generate();
+
+	private String issuer = "";
+
+	SignInTests() throws JOSEException {
+	}
+
+	@Test
+	void peopleSignInAndTheirIdTokensOpenNothing(@TempDir Path folder) throws Exception {
+		TestCertificates company = TestCertificates.create(folder, "company");
+		HttpsServer server = startIssuer(company);
+		List<Logger> loggers = List.of((Logger) LoggerFactory.getLogger("io.roster.audit"),
+				(Logger) LoggerFactory.getLogger("io.roster.registry.signin"));
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				ConfigurableApplicationContext app = run(ensemble, company)) {
+			this.log.start();
+			loggers.forEach((logger) -> logger.addAppender(this.log));
+			ApiClient api = new ApiClient(app.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+
+			HttpResponse<String> ann = signIn(api, "ann", List.of("platform-team"));
+			assertThat(ann.statusCode()).as(ann.body()).isEqualTo(200);
+			assertThat(caller(api, ApiClient.json(ann).get("token").asString()).body()).contains("ann", "operator");
+			await().untilAsserted(
+					() -> assertThat(lines()).anyMatch((line) -> line.contains("sign-in by ann (operator)")));
+			assertThat(caller(api, this.idToken).statusCode()).isEqualTo(401);
+			assertThat(caller(api, sign(Map.of("sub", "billing", "groups", "platform-team"))).statusCode())
+				.isEqualTo(200);
+
+			assertThat(signIn(api, "pat", "Printer platform-team").body()).contains("no role",
+					"'Printer platform-team'");
+			assertThat(lines()).anyMatch((line) -> line.contains("'pat'") && line.contains("'Printer platform-team'"));
+
+			this.idToken = "none";
+			for (int i = 0; i < 30; i++) {
+				assertThat(api
+					.send("POST", "/api/v1/sign-in",
+							ApiClient.body("code", "x", "page", "x", "nonce", "x", "codeVerifier", "x"))
+					.statusCode()).isEqualTo(403);
+			}
+			assertThat(lines()).filteredOn((line) -> line.startsWith("A sign-in has failed")).hasSizeBetween(10, 20);
+		}
+		finally {
+			loggers.forEach((logger) -> logger.detachAppender(this.log));
+			server.stop(0);
+		}
+	}
+
+	private List<String> lines() {
+		synchronized (this.log) {
+			return this.log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+		}
+	}
+
+	private static HttpResponse<String> caller(ApiClient api, String token) throws IOException, InterruptedException {
+		return api.get("/api/v1/caller", "Authorization", "Bearer " + token);
+	}
+
+	private HttpResponse<String> signIn(ApiClient api, String name, Object groups) throws Exception {
+		JsonNode offer = api.json("/api/v1/sign-in?page=http://127.0.0.1/");
+		String nonce = UriComponentsBuilder.fromUriString(offer.get("location").asString())
+			.build()
+			.getQueryParams()
+			.getFirst("nonce");
+		this.idToken = (sign(Map.of("sub", "7", "preferred_username", name, "groups", groups, "nonce",
+				Objects.requireNonNull(nonce))));
+		return api.send("POST", "/api/v1/sign-in", ApiClient.body("code", "c", "page", "http://127.0.0.1/", "nonce",
+				offer.get("nonce").asString(), "codeVerifier", offer.get("codeVerifier").asString()));
+	}
+
+	private String sign(Map<String, Object> claims) throws JOSEException {
+		long now = Instant.now().getEpochSecond();
+		Map<String, Object> all = new HashMap<>(claims);
+		all.putAll(Map.of("iss", this.issuer, "aud", "roster", "iat", now, "exp", now + 600));
+		JWSObject token = new JWSObject(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("one").build(),
+				new Payload(all));
+		token.sign(new ECDSASigner(this.key));
+		return token.serialize();
+	}
+
+	private HttpsServer startIssuer(TestCertificates certificate) throws Exception {
+		HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
+		this.issuer = "https://127.0.0.1:" + server.getAddress().getPort();
+		answer(server, "/.well-known/openid-configuration",
+				() -> Map.of("issuer", this.issuer, "authorization_endpoint", this.issuer + "/auth", "token_endpoint",
+						this.issuer + "/token", "userinfo_endpoint", this.issuer + "/missing", "jwks_uri",
+						this.issuer + "/keys", "response_types_supported", List.of("code"), "subject_types_supported",
+						List.of("public"), "id_token_signing_alg_values_supported", List.of("ES256")));
+		answer(server, "/keys", () -> new JWKSet(this.key).toJSONObject());
+		answer(server, "/token",
+				() -> Map.of("access_token", "opaque", "token_type", "Bearer", "id_token", this.idToken));
+		server.start();
+		return server;
+	}
+
+	private static void answer(HttpsServer server, String path, Supplier<Object> json) {
+		server.createContext(path, (exchange) -> {
+			exchange.getRequestBody().readAllBytes();
+			byte[] body = JsonMapper.shared().writeValueAsString(json.get()).getBytes(StandardCharsets.UTF_8);
+			exchange.getResponseHeaders().set("Content-Type", "application/json");
+			exchange.sendResponseHeaders(200, body.length);
+			exchange.getResponseBody().write(body);
+			exchange.close();
+		});
+	}
+
+	private ConfigurableApplicationContext run(LocalEnsemble ensemble, TestCertificates company) {
+		return new SpringApplicationBuilder(RegistryServerApplication.class).run("--server.port=0",
+				"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
+				CLIENT + "provider.login.issuer-uri=" + this.issuer, CLIENT + "registration.login.client-id=roster",
+				CLIENT + "registration.login.client-secret=" + UUID.randomUUID(),
+				"--spring.security.oauth2.resourceserver.jwt.issuer-uri=" + this.issuer,
+				"--spring.security.oauth2.resourceserver.jwt.audiences=roster",
+				"--roster.access.jwt.roles-claim=groups", "--roster.access.jwt.groups.operator=platform-team",
+				"--roster.access.session.key=" + UUID.randomUUID(), "--roster.access.issuer-ssl-bundle=company",
+				"--spring.ssl.bundle.pem.company.truststore.certificate=" + TestCertificates.certificatesPem(company));
+	}
+
+}
