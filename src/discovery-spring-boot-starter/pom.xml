@@ -18,8 +18,6 @@
     <docs.javadoc.skip>false</docs.javadoc.skip>
     <!-- Others wait for this module, and some of its tests wait for seconds. Each process takes 8 seconds to warm up. -->
     <forkCount>${test.forks}</forkCount>
-    <!-- With -Pslow, FailoverTests takes longest, and must not come last. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

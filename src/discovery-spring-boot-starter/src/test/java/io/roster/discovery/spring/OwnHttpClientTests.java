@@ -106,18 +106,21 @@ class OwnHttpClientTests {
 	@Test
 	void aFilterMayCallAnotherServerWithTheClientOfSpringBoot() throws Exception {
 		HttpClient jdk = HttpClient.newBuilder().followRedirects(Redirect.NORMAL).build();
-		try (Peer dead = Peer.refusing();
+		// Each application that other tests close ends the event loops of those before
+		// it.
+		try (Callers own = Callers.withoutGateways(ensemble);
+				Peer dead = Peer.refusing();
 				ScriptedPeer tokens = new ScriptedPeer((request, answer) -> answer.ok());
 				ScriptedPeer first = new ScriptedPeer((request, answer) -> answer.redirect(request.method(),
 						"http://127.0.0.1:" + dead.port() + "/elsewhere"));
 				ScriptedPeer second = new ScriptedPeer((request, answer) -> answer.ok())) {
 			URI address = URI.create("http://127.0.0.1:" + tokens.port() + "/");
-			callers.replaceInstances(this.service, first, second);
-			WebClient client = callers.consumer()
+			own.replaceInstances(this.service, first, second);
+			WebClient client = own.consumer()
 				.getBean("webClientBuilder", WebClient.Builder.class)
 				.clone()
 				.clientConnector(new JdkClientHttpConnector(jdk))
-				.filter((request, next) -> callers.webClient("webClientBuilder", address)
+				.filter((request, next) -> own.webClient("webClientBuilder", address)
 					.get()
 					.uri(address)
 					.retrieve()
