@@ -107,7 +107,15 @@ public record FencingFloor(int epoch, long base) {
 				before.base + elections(zxidBefore) + 1);
 		FencingFloor known = atLeast(before);
 		FencingFloor raised = new FencingFloor(known.epoch, Math.max(known.base + 1, top - elections(zxid)));
-		return (raised.height() + ELECTIONS <= 1L << (Long.SIZE - 1 - ELECTION_BITS)) ? raised : known;
+		return raised.fits() ? raised : known;
+	}
+
+	/**
+	 * Whether tokens can be made with this floor.
+	 * @return whether they fit into 63 bits
+	 */
+	public boolean fits() {
+		return height() + ELECTIONS <= 1L << (Long.SIZE - 1 - ELECTION_BITS);
 	}
 
 	private static long elections(long zxid) {
@@ -123,14 +131,15 @@ public record FencingFloor(int epoch, long base) {
 	 * The znodes that store this floor. Create them in this order: an epoch that is
 	 * stored says that the base was raised for it.
 	 * @param root the root of the locks
-	 * @return their paths
+	 * @return their paths; none if it does not {@link #fits fit}, because it would stop
+	 * all locks for good
 	 */
 	public List<String> paths(String root) {
 		List<String> paths = new ArrayList<>();
-		if (this.base > 0) {
+		if (this.base > 0 && fits()) {
 			paths.add(root + "/" + BASE + this.base);
 		}
-		if (this.epoch > 0) {
+		if (this.epoch > 0 && fits()) {
 			paths.add(root + "/" + EPOCHS + "/epoch-" + this.epoch);
 		}
 		return paths;

@@ -94,6 +94,10 @@ final class FloorKeeper {
 			return;
 		}
 		FencingFloor known = this.tokens.floor();
+		if (!known.fits()) {
+			log.error("No lock is granted: fencing-epoch {} is too great for this ensemble. Remove it", known.epoch());
+			return;
+		}
 		List<String> paths = known.raised(this.clock.instant(), this.zxid, known, this.zxidBefore)
 			.paths(this.replica.store().root());
 		List<StoreReply> replies = new ArrayList<>();

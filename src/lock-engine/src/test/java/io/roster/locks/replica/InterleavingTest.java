@@ -276,12 +276,14 @@ class InterleavingTest extends ReplicasTest {
 	}
 
 	@Test
-	void theEpochStandsInFrontOfTheToken() throws Exception {
+	void aNewEpochRaisesTheNextTokenAndNotThatOfTheHolder() throws Exception {
 		Lease first = this.a.held(this.lock, this.lease);
 		LockOptions raised = new LockOptions("/locks", 3, Duration.ofSeconds(20), LockLimits.defaults(), true, true);
 		try (TestReplica next = TestReplica.start(this.ensemble, raised)) {
 			Lease renewed = Results.renewed(next.renew(this.lock, this.lease, first.fencingToken()));
-			assertThat(token(renewed)).isEqualTo(token(first) + (3L << 48));
+			assertThat(token(renewed)).isEqualTo(token(first));
+			next.release(this.lock, this.lease);
+			assertThat(token(next.held(this.lock, this.other))).isGreaterThan(token(first) + (3L << 48));
 		}
 	}
 

@@ -37,10 +37,10 @@ class MemoryEnsembleTest {
 		try (ZooKeeperLocks locks = MemoryLocks.over(new MemoryEnsemble(1L << 48))) {
 			assertThat(locks.started()).failsWithin(Duration.ofSeconds(30))
 				.withThrowableThat()
-				.withMessageContaining("fencing epoch");
+				.withMessageContaining("start a new ensemble");
 			assertThat(locks.acquire(request("lock", UUID.randomUUID()))).failsWithin(Duration.ofSeconds(30))
 				.withThrowableThat()
-				.withMessageContaining("fencing epoch");
+				.withMessageContaining("start a new ensemble");
 		}
 	}
 

@@ -82,6 +82,7 @@ class PartsTest {
 
 		FencingFloor full = new FencingFloor(32_767, 0);
 		assertThat(full.raised(now, 1, full, 1)).isEqualTo(full);
+		assertThat(full.raised(now, 1, old, 1).paths("/locks")).isEmpty();
 	}
 
 	private static long first(FencingFloor floor, long czxid) {
