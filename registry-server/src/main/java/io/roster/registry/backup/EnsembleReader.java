@@ -103,7 +103,7 @@ final class EnsembleReader {
 				bytes = 0;
 			}
 			bytes += size;
-			readings.add(read(asked.path(), stat.getNumChildren()));
+			readings.add(read(asked.path(), stat));
 		}
 		takeAll(readings);
 	}
@@ -112,9 +112,10 @@ final class EnsembleReader {
 	 * Reads the znode after its list. Its stat must count all listed znodes, or ZooKeeper
 	 * would give their sequence numbers again after a restore.
 	 */
-	private Reading read(String path, int children) {
+	private Reading read(String path, Stat before) {
+		int children = before.getNumChildren();
 		List<ACL> acl = new ArrayList<>();
-		return new Reading(path, children, acl, this.znodes.readAcl(path, acl::addAll),
+		return new Reading(path, before, acl, this.znodes.readAcl(path, acl::addAll),
 				(children > 0) ? this.znodes.list(path) : CompletableFuture.completedFuture(Reply.done(List.of())),
 				this.znodes.read(path));
 	}
@@ -129,11 +130,11 @@ final class EnsembleReader {
 
 	private void take(Reading reading) throws KeeperException, IOException, TimeoutException, InterruptedException {
 		String path = reading.path();
-		if (reading.children() >= WIDE && Answers.await(reading.list()).outcome() == Outcome.LOST) {
+		if (reading.before().getNumChildren() >= WIDE && Answers.await(reading.list()).outcome() == Outcome.LOST) {
 			throw Problem.BACKUP_IMPOSSIBLE
 				.exception(("The connection was lost at the list of '%s'. It has %d children, "
 						+ "and their names must fit into %d MB.")
-					.formatted(path, reading.children(), Backups.LARGEST_ANSWER >> 20));
+					.formatted(path, reading.before().getNumChildren(), Backups.LARGEST_ANSWER >> 20));
 		}
 		Reply list = Answers.decided(reading.list());
 		Reply data = Answers.decided(reading.data());
@@ -147,7 +148,15 @@ final class EnsembleReader {
 			return;
 		}
 		Node node = data.node();
-		StoredZnode znode = StoredZnode.of(path, node.data(), reading.acl(), Objects.requireNonNull(node.stat()));
+		Stat stat = node.stat();
+		// ZooKeeper's client reports success with the part of an answer that it could
+		// read.
+		if (stat == null || (stat.getCversion() == reading.before().getCversion()
+				&& stat.getCzxid() == reading.before().getCzxid() && stat.getNumChildren() != list.nodes().size())) {
+			throw Problem.BACKUP_IMPOSSIBLE
+				.exception("Only a part of '" + path + "' was read. Give this server more heap.");
+		}
+		StoredZnode znode = StoredZnode.of(path, node.data(), reading.acl(), stat);
 		if (znode.stays()) {
 			this.target.write(znode);
 			list.nodes().forEach((child) -> this.unread.add(child.path()));
@@ -182,7 +191,7 @@ final class EnsembleReader {
 	}
 
 	/** The requests for one znode. The ACL is filled before its reply. */
-	private record Reading(String path, int children, List<ACL> acl, CompletableFuture<Reply> permission,
+	private record Reading(String path, Stat before, List<ACL> acl, CompletableFuture<Reply> permission,
 			CompletableFuture<Reply> list, CompletableFuture<Reply> data) {
 	}
 

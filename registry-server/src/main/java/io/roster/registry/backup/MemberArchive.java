@@ -34,9 +34,6 @@ final class MemberArchive {
 
 	private static final int BLOCK = 64 * 1024;
 
-	/** The znodes may take a quarter of the heap. */
-	private static final long ROOM = Runtime.getRuntime().maxMemory() / 4;
-
 	/** The bytes of a znode in the heap, without its path and its data. */
 	private static final int ZNODE = 400;
 
@@ -67,12 +64,13 @@ final class MemberArchive {
 				.filter((file) -> file.getKey().startsWith("snapshot"))
 				.max(Map.Entry.comparingByValue())
 				.orElseThrow(() -> refused("has no file snapshot.* of ZooKeeper"));
-			requireRoom(snapshot.getValue() * 3);
+			long room = freeHeap() / 3;
+			requireRoom(room, snapshot.getValue() * 3);
 			DataTree tree = new DataTree();
 			FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
 			try (Closeable unused = files::close) {
-				files.restore(tree, new ConcurrentHashMap<>(), (header, change,
-						digest) -> requireRoom(tree.cachedApproximateDataSize() + (long) ZNODE * tree.getNodeCount()));
+				files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> requireRoom(room,
+						tree.cachedApproximateDataSize() + (long) ZNODE * tree.getNodeCount()));
 			}
 			Path replayed = folder.resolve("replayed");
 			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
@@ -121,9 +119,17 @@ final class MemberArchive {
 		return size;
 	}
 
-	private static void requireRoom(long bytes) {
-		if (bytes > ROOM) {
-			throw refused("has more znodes than fit into a quarter of this server's heap. Give the server more heap");
+	/** A member in this process may need most of the heap. */
+	private static long freeHeap() {
+		Runtime runtime = Runtime.getRuntime();
+		runtime.gc();
+		return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
+	}
+
+	private static void requireRoom(long room, long bytes) {
+		if (bytes > room) {
+			throw refused(
+					"has more znodes than fit into a third of this server's free heap. Give the server more heap");
 		}
 	}
 
