@@ -159,8 +159,8 @@ class ExitCodesIT {
 			// The exit codes are in the order of Situation.
 			row("status",                                  " 0  2  1  2  -  0"),
 			row("doctor",                                  " 0  1  1  1  -  0"),
-			row("services",                                " 0  0  0  1  -  0").shows("maps"),
-			row("services <maps>",                         " 0  0  0  1  1  0").shows("10.0.0.1:80"),
+			row("services",                                " 0 69  0  1  -  0").shows("maps"),
+			row("services <maps>",                         " 0 69  0  1  1  0").shows("10.0.0.1:80"),
 			row("config get",                              " 0 69  0  1  -  0").shows("shop"),
 			row("config get <shop>",                       " 0 69  0  1  1  0").shows("new"),
 			row("config get shop <mode>",                  " 0 69  0  1  1  0").shows("new"),

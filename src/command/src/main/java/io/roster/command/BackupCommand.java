@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Locale;
@@ -138,7 +140,8 @@ final class BackupCommand implements Callable<Integer> {
 	/** Not a link to it, which would be replaced. */
 	private Path target() {
 		Path target = Path.of(this.file).toAbsolutePath();
-		if (this.file.endsWith("/") || (Files.exists(target) && !Files.isRegularFile(target))) {
+		if (this.file.endsWith("/")
+				|| (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(target))) {
 			throw new Failure(Failure.USAGE, this.file + " is no file");
 		}
 		try {
@@ -177,7 +180,8 @@ final class BackupCommand implements Callable<Integer> {
 	}
 
 	private Failure unwritable(IOException failure) {
-		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file, failure));
+		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file,
+				(failure instanceof NoSuchFileException) ? "its folder does not exist" : failure));
 	}
 
 	private void print(JsonObject saved) {

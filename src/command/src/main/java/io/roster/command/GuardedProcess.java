@@ -105,16 +105,19 @@ final class GuardedProcess {
 	void await() throws IOException, InterruptedException {
 		try (this.watchdog) {
 			boolean ended = false;
+			boolean isWatched;
 			try {
 				ended = supervise();
+				// Also after the job's end: this process may have been suspended
+				// meanwhile.
+				isWatched = this.watchdog.isWatching();
 			}
 			finally {
 				if (!ended) {
 					end();
 				}
 			}
-			// Also after the job's end: this process may have been suspended meanwhile.
-			if (!this.watchdog.isWatching()) {
+			if (!isWatched) {
 				throw new Failure(LockCommand.LOST,
 						"the command was ended, because roster was suspended or its watchdog was killed");
 			}

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "restore",
 		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays.",
-		footer = "Instances and held locks stay as they are, and the fencing tokens are raised. An interrupted restore "
+		footer = "Instances and held locks stay as they are, and a restore without a PATH raises the fencing tokens. An interrupted restore "
 				+ "can be repeated.")
 final class RestoreCommand implements Callable<Integer> {
 
@@ -71,7 +71,7 @@ final class RestoreCommand implements Callable<Integer> {
 		Path backup = isFile ? Path.of(this.file) : copyOfPipe();
 		try {
 			JsonObject result = (this.yes && !this.dryRun) ? restore(api, backup) : plan(api, backup);
-			return (this.dryRun || count(result, "refused") == 0) ? 0 : Failure.REFUSED;
+			return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
 		}
 		finally {
 			if (!isFile) {

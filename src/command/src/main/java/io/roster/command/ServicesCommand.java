@@ -56,7 +56,8 @@ final class ServicesCommand implements Callable<Integer> {
 				this.roster.terminal.printError(ex.getMessage());
 			}
 		}
-		return 0;
+		// JSON has a field for it.
+		return (shown.getBoolean("stale") && !this.roster.json) ? Failure.UNAVAILABLE : 0;
 	}
 
 	private JsonObject list(Api api, String query) {

@@ -55,7 +55,8 @@ record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 	private static SnapshotFile read(CheckedInputStream checked, ObjIntConsumer<String> listener) throws IOException {
 		DataInputStream in = new DataInputStream(checked);
 		if (in.readInt() != MAGIC) {
-			throw new IOException("it does not begin as a snapshot of ZooKeeper");
+			throw new IOException(
+					"it does not begin as a snapshot of ZooKeeper. To check the archive of a member, use 'roster restore --dry-run'");
 		}
 		// The version and the id of the database.
 		in.skipNBytes(Integer.BYTES + Long.BYTES);

@@ -48,7 +48,7 @@ class ServiceCommandsTest {
 	@Test
 	void aStaleListHasAWarning() {
 		this.server.answer("GET /services", "{'services':[],'stale':true}");
-		this.server.run("services").assertFailed(0, "last known");
+		this.server.run("services").assertFailed(69, "last known");
 		this.server.run("services", "--json").assertFailed(0, "last known");
 	}
 
