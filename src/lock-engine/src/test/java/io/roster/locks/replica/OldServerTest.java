@@ -8,8 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.znode.Znodes;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
+import io.roster.locks.audit.AuditRecords;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -33,8 +37,13 @@ class OldServerTest extends ReplicasTest {
 		try (Link link = new Link(this.ensemble.connectString());
 				CuratorFramework client = client(link.connectString());
 				Coordination coordination = Coordination.over(client);
-				ZooKeeperLocks locks = ZooKeeperLocks.over(coordination, TestReplica.patient())) {
+				Mirror queues = coordination.mirror("/locks", MirrorOptions.namesOnly());
+				Mirror records = coordination.mirror(AuditRecords.ROOT, MirrorOptions.withData());
+				ZooKeeperLocks locks = ZooKeeperLocks.over(queues, records, () -> Znodes.inStepWith(queues),
+						TestReplica.patient())) {
 			locks.started().get(30, TimeUnit.SECONDS);
+			// A read of this mirror would hold back all requests behind it.
+			records.firstSnapshot().get(30, TimeUnit.SECONDS);
 			link.hold(Link.READ);
 			CompletableFuture<AcquireResult> acquired = locks.acquire(AcquireRequest
 				.exclusive(List.of(this.lock, "other"), lease, "alice", TestReplica.TTL, TestReplica.LONG));
