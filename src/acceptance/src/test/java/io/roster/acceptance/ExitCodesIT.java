@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.CreateMode;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -220,9 +222,9 @@ class ExitCodesIT {
 		// They change nothing, and some wait for a timeout.
 		row.situations((code) -> code != 0)
 			.parallelStream()
-			.forEach((situation) -> check(row, situation, row.codes.get(situation)));
+			.forEach((situation) -> check(row, situation, row.code(situation)));
 		for (Situation situation : row.situations((code) -> code == 0)) {
-			check(row, situation, row.codes.get(situation));
+			check(row, situation, row.code(situation));
 			row.preparation.run();
 		}
 	}
@@ -321,7 +323,7 @@ class ExitCodesIT {
 		private String shown = "";
 
 		/** {@code null} if no change is checked. */
-		private BooleanSupplier isDone;
+		private @Nullable BooleanSupplier isDone;
 
 		Row(String line, List<String> codes) {
 			this.line = line;
@@ -332,8 +334,12 @@ class ExitCodesIT {
 			}
 		}
 
+		int code(Situation situation) {
+			return Objects.requireNonNull(this.codes.get(situation));
+		}
+
 		List<Situation> situations(IntPredicate code) {
-			return this.codes.keySet().stream().filter((situation) -> code.test(this.codes.get(situation))).toList();
+			return this.codes.keySet().stream().filter((situation) -> code.test(code(situation))).toList();
 		}
 
 		Row after(Runnable step) {

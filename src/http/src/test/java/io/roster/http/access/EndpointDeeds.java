@@ -56,6 +56,7 @@ public final class EndpointDeeds {
 			entry("GET /api/v1/teams", "teams: look"), entry("POST /api/v1/teams", "teams: add"),
 			entry("DELETE /api/v1/teams/{team}", "teams: remove"),
 			entry("GET /api/v1/ensemble/backup", "all znodes: back up"),
+			entry("POST /api/v1/ensemble/raise-tokens", "all znodes: raise the fencing tokens"),
 			entry("POST /api/v1/ensemble/restore", "all znodes: restore"), entry("GET /api/v1/znodes", "znodes: look"),
 			entry("GET /api/v1/znodes/search", "znodes: look"), entry("GET /api/v1/znodes/stream", "znodes: look"),
 			entry("POST /api/v1/znodes", "znodes: create"), entry("PUT /api/v1/znodes", "znodes: write"),
