@@ -236,8 +236,9 @@ class ExitCodesIT {
 				() -> this.roster.with(environment(situation)).run(line.split(" ")));
 		String what = "roster %s (%s): %s".formatted(line, situation, answer.output());
 		assertThat(answer.code()).as(what).isEqualTo(code);
-		if (row.isDone != null) {
-			await(what).atMost(BOUND).pollDelay(Duration.ZERO).until(() -> row.isDone.getAsBoolean() == (code == 0));
+		BooleanSupplier isDone = row.isDone;
+		if (isDone != null) {
+			await(what).atMost(BOUND).pollDelay(Duration.ZERO).until(() -> isDone.getAsBoolean() == (code == 0));
 		}
 		if (code == 0 && situation != Situation.UNKNOWN_NAME) {
 			assertThat(answer.output()).as(what).contains(row.shown);
