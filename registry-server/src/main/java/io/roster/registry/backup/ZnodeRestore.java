@@ -187,7 +187,7 @@ final class ZnodeRestore {
 		HashSet<ACL> now = new HashSet<>();
 		Answers.decided(this.session.znodes().readAcl(parent.path(), now::addAll));
 		if (now.equals(new HashSet<>(wider))) {
-			this.session.handle().setACL(parent.path(), acl(parent), Znodes.ANY);
+			this.session.setAcl(parent.path(), acl(parent));
 		}
 	}
 

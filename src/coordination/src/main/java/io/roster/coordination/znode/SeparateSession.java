@@ -17,6 +17,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
+import org.apache.zookeeper.data.ACL;
 
 /**
  * A session for one large task. An answer that is too large costs this connection, and
@@ -116,6 +117,17 @@ public final class SeparateSession implements AutoCloseable {
 								: Reply.failed(KeeperException.create(Code.get(rc), path))),
 				null);
 		return reply;
+	}
+
+	/**
+	 * Replaces the ACL of a znode. Blocks.
+	 * @param path its path
+	 * @param acl the new ACL
+	 * @throws KeeperException if ZooKeeper refuses, or the connection is lost
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public void setAcl(String path, List<ACL> acl) throws KeeperException, InterruptedException {
+		this.handle.setACL(path, acl, Znodes.ANY);
 	}
 
 	@Override
