@@ -19,6 +19,11 @@
   </properties>
 
   <dependencies>
+    <!-- All replicas learn of a sign-out. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-coordination</artifactId>
+    </dependency>
     <!-- Spring Security, with JSON Web Tokens: whoever checks tokens by himself gets them wrong. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

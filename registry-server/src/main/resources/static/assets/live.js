@@ -7,6 +7,8 @@ import { send } from './api.js';
 const HEARTBEAT = 5_000;
 /** A browser has six connections to one server for all of its tabs: one that nobody sees gives its own up after this. */
 const UNSEEN = 30_000;
+/** A stream that the server ends after this time goes on without a word: the token of a session lasts only minutes. */
+const LONG = 60_000;
 const FIRST_RETRY = 500;
 const LAST_RETRY = 5_000;
 
@@ -31,6 +33,7 @@ export function follow(where, onEvent, onStatus = () => {}) {
 	async function connect() {
 		abort = new AbortController();
 		running = true;
+		const began = Date.now();
 		let error = null;
 		try {
 			const headers = { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) };
@@ -51,6 +54,10 @@ export function follow(where, onEvent, onStatus = () => {}) {
 		}
 		if (resting) {
 			onStatus('connecting');
+			return;
+		}
+		if (error === null && Date.now() - began > LONG) {
+			connect();
 			return;
 		}
 		onStatus('lost', error);

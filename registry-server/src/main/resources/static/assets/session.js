@@ -2,9 +2,9 @@
 // keeps them.
 
 import { html, nothing } from './lib.js';
-import { call, credentials, onRefusedCredentials } from './api.js';
+import { call, credentials, onRefusedCredentials, onRenewal } from './api.js';
 import { add, t } from './i18n.js';
-import { comeBack, isBack, leave, offer, signOut } from './sign-in.js';
+import { comeBack, isBack, leave, offer, signOut, wasSignOutUnconfirmed } from './sign-in.js';
 import { redraw, state } from './store.js';
 
 add({
@@ -14,6 +14,8 @@ add({
 		'session.wrong': 'The server does not accept these credentials.',
 		'session.at': 'Sign in with {issuer}', 'session.or': 'Or with a key:', 'session.ended': 'You are signed out. Sign in again.',
 		'session.failed': 'You could not sign in. {reason}', 'session.wait': 'Signing in …',
+		'session.lost': 'You are signed out. {reason}',
+		'session.unconfirmed': 'This tab has forgotten your session, but the server did not confirm the sign-out. A copy of the session may still work.',
 		'session.character': 'Character {place} is {code}. No key and no token contains it: copy the key again.',
 		'session.unreachable': 'The server does not answer. The page tries again every 2 s.',
 		'role.viewer': 'viewer', 'role.client': 'client', 'role.operator': 'operator',
@@ -22,6 +24,7 @@ add({
 		'session.title': '登录', 'session.token': 'API 密钥或令牌', 'session.in': '登录', 'session.out': '退出登录',
 		'session.why': '此服务器需要凭据。凭据只保存在当前标签页，关闭后即清除。',
 		'session.at': '使用 {issuer} 登录', 'session.or': '或使用密钥：', 'session.ended': '已退出登录，请重新登录。', 'session.failed': '登录失败。{reason}', 'session.wait': '正在登录…',
+		'session.lost': '已退出登录。{reason}', 'session.unconfirmed': '此标签页已清除会话，但服务器未确认退出。会话的副本可能仍然有效。',
 		'session.wrong': '服务器不接受这些凭据。', 'session.character': '第 {place} 个字符是 {code}，密钥或令牌中不会有这个字符。请重新复制。', 'session.unreachable': '服务器无响应，每 2 秒重试一次。',
 		'role.viewer': '只读', 'role.client': '客户端', 'role.operator': '操作员',
 	},
@@ -45,8 +48,14 @@ let end = () => {};
 export function start(signedIn, signedOut) {
 	begin = signedIn;
 	end = signedOut;
-	onRefusedCredentials(() => {
+	wrong = wasSignOutUnconfirmed() ? ['session.unconfirmed'] : null;
+	onRenewal(() => state.caller && call('GET', 'caller').then((caller) => {
+		state.caller &&= caller;
+		redraw();
+	}, () => {}));
+	onRefusedCredentials((renewalError) => {
 		const token = credentials.get();
+		wrong ??= renewalError ? ['session.lost', { reason: renewalError.message }] : null;
 		wrong ??= token === null ? null : [token.startsWith('rs_') ? 'session.ended' : 'session.wrong'];
 		credentials.clear();
 		ask();

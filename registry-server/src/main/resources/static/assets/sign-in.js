@@ -4,6 +4,7 @@
 import { call, credentials } from './api.js';
 
 const ATTEMPT = 'roster.sign-in';
+const UNCONFIRMED = 'roster.unconfirmed-sign-out';
 
 /** The address of the console, which the issuer must know. */
 const page = () => new URL('.', location.href).href;
@@ -13,7 +14,7 @@ let refused = false;
 
 /** Asks for the page of the issuer: null if there is none. */
 export async function offer() {
-	const offered = await call('GET', 'sign-in?page=' + encodeURIComponent(page()));
+	const offered = await call('GET', 'sign-in?page=' + encodeURIComponent(page()), { anonymous: true });
 	return offered.issuer === null ? null : offered;
 }
 
@@ -47,15 +48,28 @@ export async function comeBack() {
 	}
 	const { nonce, codeVerifier } = attempt;
 	refused = true;
-	const { token, signOut: there } = await call('POST', 'sign-in',
-		{ body: { code: answer.get('code'), page: page(), nonce, codeVerifier } });
+	const session = await call('POST', 'sign-in',
+		{ body: { code: answer.get('code'), page: page(), nonce, codeVerifier }, anonymous: true });
 	refused = false;
-	credentials.set(token, there ?? '');
+	credentials.setSession(session);
 }
 
-/** Forgets who one was, here and at the issuer. */
-export function signOut() {
+/** Whether the server did not confirm the last sign-out of this tab. Says it once. */
+export function wasSignOutUnconfirmed() {
+	const unconfirmed = sessionStorage.getItem(UNCONFIRMED) !== null;
+	sessionStorage.removeItem(UNCONFIRMED);
+	return unconfirmed;
+}
+
+/** Forgets who one was: here, at all servers, and at the issuer. */
+export async function signOut() {
+	const token = credentials.get();
 	const there = credentials.clear();
+	if (token?.startsWith('rs_')) {
+		sessionStorage.setItem(UNCONFIRMED, '');
+		await call('POST', 'sign-out', { body: { token }, anonymous: true, signal: AbortSignal.timeout(5_000) })
+			.then(() => sessionStorage.removeItem(UNCONFIRMED), () => {});
+	}
 	if (there) {
 		location.assign(there);
 	}

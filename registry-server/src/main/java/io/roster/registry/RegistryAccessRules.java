@@ -55,7 +55,10 @@ class RegistryAccessRules {
 			.renewal(HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
 			.open("/", "/index.html", "/favicon.ico", "/assets/**", "/webjars/**", "/swagger-ui.html", "/swagger-ui/**",
 					"/api/v1/sign-in")
-			.open(HttpMethod.POST, "/api/v1/sign-in");
+			.open(HttpMethod.POST, "/api/v1/sign-in")
+			.open(HttpMethod.POST, "/api/v1/sign-in/renew")
+			.renewal(HttpMethod.POST, "/api/v1/sign-in/renew")
+			.open(HttpMethod.POST, "/api/v1/sign-out");
 		for (String app : EUREKA) {
 			rules = eureka(rules, app);
 		}

@@ -6,16 +6,21 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.read.ListAppender;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -60,7 +65,13 @@ class SignInTests {
 
 	private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("one").generate();
 
+	private final String sessionKey = UUID.randomUUID().toString();
+
+	private final String refreshToken = UUID.randomUUID().toString();
+
 	private String issuer = "";
+
+	private volatile int tokenStatus = 200;
 
 	SignInTests() throws JOSEException {
 	}
@@ -103,6 +114,87 @@ class SignInTests {
 			loggers.forEach((logger) -> logger.detachAppender(this.log));
 			server.stop(0);
 		}
+	}
+
+	@Test
+	void aSessionFollowsTheIssuerAndEndsAtEveryReplica(@TempDir Path folder) throws Exception {
+		TestCertificates company = TestCertificates.create(folder, "company");
+		HttpsServer server = startIssuer(company);
+		Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				ConfigurableApplicationContext first = run(ensemble, company);
+				ConfigurableApplicationContext second = run(ensemble, company)) {
+			ApiClient one = new ApiClient(
+					first.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+			ApiClient two = new ApiClient(
+					second.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+			JsonNode session = traced(root, () -> {
+				JsonNode begun = ApiClient.json(signIn(one, "ann", List.of("platform-team")));
+				assertThat(caller(two, begun.get("token").asString()).body()).contains("operator");
+				assertThat(two.get("/v1/catalog/services?token=" + begun.get("token").asString()).statusCode())
+					.isEqualTo(200);
+				this.idToken = sign(Map.of("sub", "7", "preferred_username", "ann", "groups", "readers"));
+				return ApiClient.json(renew(two, begun));
+			});
+			String token = session.get("token").asString();
+			assertThat(caller(one, token).body()).contains("ann", "viewer");
+			assertThat(lines()).anyMatch((line) -> line.contains("Bearer <hidden>"))
+				.noneMatch((line) -> line.matches("(?s).*eyJ\\w{16}.*") || line.contains(this.refreshToken));
+
+			this.tokenStatus = 400;
+			assertThat(renew(one, session).statusCode()).as("disabled").isEqualTo(403);
+			this.tokenStatus = 502;
+			assertThat(renew(one, session).statusCode()).as("the issuer is away").isEqualTo(503);
+			this.tokenStatus = 200;
+			this.idToken = sign(Map.of("sub", "7", "preferred_username", "ann", "groups", "others"));
+			assertThat(renew(one, session).body()).contains("no role");
+			this.idToken = sign(Map.of("sub", "8", "preferred_username", "ann", "groups", "readers"));
+			assertThat(renew(one, session).body()).contains("another person");
+
+			String other = ApiClient.json(signIn(one, "ann", "readers")).get("token").asString();
+			assertThat(signOut(one, token).statusCode()).isEqualTo(204);
+			assertThat(caller(one, token).statusCode()).isEqualTo(401);
+			await().until(() -> caller(two, token).statusCode() == 401);
+			assertThat(renew(two, session).body()).contains("The session has ended");
+			assertThat(caller(two, other).statusCode()).isEqualTo(200);
+
+			ensemble.stop(1);
+			assertThat(signOut(one, other).statusCode()).as("without ZooKeeper").isEqualTo(503);
+			assertThat(caller(one, other).statusCode()).isEqualTo(401);
+			assertThat(signIn(two, "ann", "readers").statusCode()).isEqualTo(200);
+			ensemble.start(1, false);
+			await().atMost(Duration.ofMinutes(1)).until(() -> caller(two, other).statusCode() == 401);
+		}
+		finally {
+			server.stop(0);
+		}
+	}
+
+	/** Collects all that is logged, at every level, and shows none of it. */
+	private <T> T traced(Logger root, Callable<T> calls) throws Exception {
+		List<Appender<ILoggingEvent>> usual = new ArrayList<>();
+		root.iteratorForAppenders().forEachRemaining(usual::add);
+		Level before = root.getLevel();
+		this.log.start();
+		root.addAppender(this.log);
+		usual.forEach(root::detachAppender);
+		root.setLevel(Level.TRACE);
+		try {
+			return calls.call();
+		}
+		finally {
+			root.setLevel(before);
+			usual.forEach(root::addAppender);
+			root.detachAppender(this.log);
+		}
+	}
+
+	private static HttpResponse<String> renew(ApiClient api, JsonNode session) throws Exception {
+		return api.send("POST", "/api/v1/sign-in/renew", ApiClient.body("token", session.get("renewal").asString()));
+	}
+
+	private static HttpResponse<String> signOut(ApiClient api, String token) throws Exception {
+		return api.send("POST", "/api/v1/sign-out", ApiClient.body("token", token));
 	}
 
 	private List<String> lines() {
@@ -148,17 +240,18 @@ class SignInTests {
 						List.of("public"), "id_token_signing_alg_values_supported", List.of("ES256")));
 		answer(server, "/keys", () -> new JWKSet(this.key).toJSONObject());
 		answer(server, "/token",
-				() -> Map.of("access_token", "opaque", "token_type", "Bearer", "id_token", this.idToken));
+				() -> (this.tokenStatus != 200) ? Map.of("error", "invalid_grant") : Map.of("access_token", "opaque",
+						"token_type", "Bearer", "id_token", this.idToken, "refresh_token", this.refreshToken));
 		server.start();
 		return server;
 	}
 
-	private static void answer(HttpsServer server, String path, Supplier<Object> json) {
+	private void answer(HttpsServer server, String path, Supplier<Object> json) {
 		server.createContext(path, (exchange) -> {
 			exchange.getRequestBody().readAllBytes();
 			byte[] body = JsonMapper.shared().writeValueAsString(json.get()).getBytes(StandardCharsets.UTF_8);
 			exchange.getResponseHeaders().set("Content-Type", "application/json");
-			exchange.sendResponseHeaders(200, body.length);
+			exchange.sendResponseHeaders(path.equals("/token") ? this.tokenStatus : 200, body.length);
 			exchange.getResponseBody().write(body);
 			exchange.close();
 		});
@@ -172,7 +265,8 @@ class SignInTests {
 				"--spring.security.oauth2.resourceserver.jwt.issuer-uri=" + this.issuer,
 				"--spring.security.oauth2.resourceserver.jwt.audiences=roster",
 				"--roster.access.jwt.roles-claim=groups", "--roster.access.jwt.groups.operator=platform-team",
-				"--roster.access.session.key=" + UUID.randomUUID(), "--roster.access.issuer-ssl-bundle=company",
+				"--roster.access.jwt.groups.viewer=readers", "--roster.access.session.key=" + this.sessionKey,
+				"--roster.access.issuer-ssl-bundle=company",
 				"--spring.ssl.bundle.pem.company.truststore.certificate=" + TestCertificates.certificatesPem(company));
 	}
 

@@ -51,7 +51,7 @@ record AcquireBody(
 		return new AcquireRequest(locks, lease, this.owner, parseMode(),
 				DurationText.parse("ttl", this.ttl, defaultTtl),
 				DurationText.parse("wait", this.maxWait, Duration.ZERO), checkedMetadata(), requester.principal(),
-				parseOnDeadlock(), this.fencingToken);
+				parseOnDeadlock(), this.fencingToken, requester.type());
 	}
 
 	private Mode parseMode() {

@@ -106,10 +106,9 @@ class ConnectionCalls {
 			case "DELETE " + ConnectionCall.LEASE -> release(requester.claim(name(path[4]), lease(path[6])));
 			case "POST " + ConnectionCall.MULTI_LOCKS -> acquireSeveral(call, requester);
 			case "POST " + ConnectionCall.MULTI_LOCKS + "/{lease}/renew" ->
-				renew(call, new Claim(lease(path[4]), requester.principal()),
+				renew(call, requester.claim(null, lease(path[4])),
 						(result) -> MultiLockController.several(LeaseResponses.renewed(result)));
-			case "DELETE " + ConnectionCall.MULTI_LOCKS + "/{lease}" ->
-				release(new Claim(lease(path[4]), requester.principal()));
+			case "DELETE " + ConnectionCall.MULTI_LOCKS + "/{lease}" -> release(requester.claim(null, lease(path[4])));
 			default -> throw Problem.NOT_FOUND
 				.exception("A connection does not have the call %s %s.".formatted(call.method(), call.path()));
 		};

@@ -85,7 +85,7 @@ class MultiLockController implements MultiLockApi {
 	}
 
 	private Claim claim(String lease) {
-		return new Claim(LockNames.parseLease(lease), Requester.of(this.http).principal());
+		return Requester.of(this.http).claim(null, LockNames.parseLease(lease));
 	}
 
 }

@@ -17,18 +17,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param principal to whom the leases belong that the call makes; {@code null} where
  * nobody is asked for credentials, so that they are anyone's
+ * @param type the type of the principal's credentials
  * @param operator whether everything may be shown
  */
-record Requester(@Nullable String principal, boolean operator) {
+record Requester(@Nullable String principal, @Nullable String type, boolean operator) {
 
 	static Requester of(HttpServletRequest request) {
 		Optional<Caller> caller = Caller.of(request);
-		return new Requester(caller.flatMap(Caller::principal).orElse(null),
+		return new Requester(caller.flatMap(Caller::principal).orElse(null), caller.map(Caller::type).orElse(null),
 				caller.map(Caller::role).filter((role) -> role.includes(Role.OPERATOR)).isPresent());
 	}
 
-	Claim claim(String lock, UUID lease) {
-		return new Claim(lock, lease, this.principal);
+	Claim claim(@Nullable String lock, UUID lease) {
+		return new Claim(lock, lease, this.principal, this.type);
 	}
 
 	/** A queue with nothing in it with which this requester could act but may not. */
@@ -41,7 +42,8 @@ record Requester(@Nullable String principal, boolean operator) {
 	 * so it is not shown either.
 	 */
 	Place see(Place place) {
-		boolean own = this.principal != null && this.principal.equals(place.principal());
+		boolean own = this.principal != null && this.principal.equals(place.principal())
+				&& !Claim.isStranger(place.principalType(), this.type);
 		return (own || this.operator) ? place : place.concealed();
 	}
 

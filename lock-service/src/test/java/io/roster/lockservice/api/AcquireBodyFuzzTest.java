@@ -71,8 +71,8 @@ class AcquireBodyFuzzTest {
 			return;
 		}
 		try {
-			AcquireRequest request = body.toRequest(List.of("lock"), new UUID(0, 7), new Requester("principal", false),
-					Duration.ofSeconds(30));
+			AcquireRequest request = body.toRequest(List.of("lock"), new UUID(0, 7),
+					new Requester("principal", "key", false), Duration.ofSeconds(30));
 			assertThat(LOCKS.acquire(request)).isCompleted();
 		}
 		catch (InvalidRequestException ex) {

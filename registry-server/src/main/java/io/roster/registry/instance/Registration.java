@@ -87,17 +87,17 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 * Registers the instance, or changes it in its place if it is there. What operators
 	 * have said stays.
 	 * @param said what the client says
-	 * @param principal who registers it
+	 * @param caller who registers it
 	 * @param now the time of day
 	 * @return the operations; the first one is about the instance if it is new
 	 */
-	List<Op> register(ClientRegistration said, @Nullable String principal, Instant now) {
+	List<Op> register(ClientRegistration said, RegistrationOwner caller, Instant now) {
 		Instance current = instance();
 		ClientData before = client();
 		if (this.record != null && before != null && current != null && isJoined()
 				&& current.name().equals(said.service())) {
-			return change(current, before, said,
-					(this.record.principal() != null) ? this.record.principal() : principal, now);
+			boolean becomesOwn = this.record.principal() == null || caller.owns(this.record);
+			return change(current, before, said, becomesOwn ? caller : this.record.owner(), now);
 		}
 		ClientData client = (before != null) ? before.next(said, (current != null) ? data(current) : null)
 				: ClientData.of(said);
@@ -110,8 +110,8 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		// If an operator has said something meanwhile, it is read first.
 		ops.addAll(deletion(Registration::version));
 		boolean saysNoMore = isOfOwnApi && said.checks().isEmpty();
-		ops.add(this.nodes.createRecord(String.valueOf(this.recordPath),
-				new RegistrationRecord(said.ttl().toMillis(), principal, saysNoMore ? null : client)));
+		ops.add(this.nodes.createRecord(String.valueOf(this.recordPath), new RegistrationRecord(said.ttl().toMillis(),
+				caller.name(), caller.type(), saysNoMore ? null : client)));
 		return ops;
 	}
 
@@ -120,11 +120,11 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		return (this.record != null) ? List.of(writeRecord(this.record)) : List.of();
 	}
 
-	private List<Op> change(Instance current, ClientData before, ClientRegistration said, @Nullable String principal,
+	private List<Op> change(Instance current, ClientData before, ClientRegistration said, RegistrationOwner owner,
 			Instant now) {
 		ClientData after = before.next(said, data(current));
 		Op instance = writeInstance(current, after.withOperatorData(said.data()), now);
-		Op record = writeRecord(new RegistrationRecord(said.ttl().toMillis(), principal, after));
+		Op record = writeRecord(new RegistrationRecord(said.ttl().toMillis(), owner.name(), owner.type(), after));
 		// Readers of both see one a moment before the other: never a failing instance
 		// without a failing check.
 		return (after.effectiveStatus() == InstanceStatus.UP) ? List.of(instance, record) : List.of(record, instance);
@@ -151,7 +151,7 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 						new ClientRegistration(current.name(),
 								data(current).withStatus(InstanceStatus.UP).withMetadata(before.metadata()),
 								this.record.ttl(), before.fields(), checks),
-						this.record.principal(), now);
+						this.record.owner(), now);
 	}
 
 	/**
@@ -175,7 +175,8 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		InstanceStatus status = edit.setsStatus() ? after.effectiveStatus() : current.status();
 		List<Op> ops = new ArrayList<>(
 				List.of(writeInstance(current, data(current).withStatus(status).withMetadata(metadata), now),
-						writeRecord(new RegistrationRecord(this.record.ttlMs(), this.record.principal(), after))));
+						writeRecord(new RegistrationRecord(this.record.ttlMs(), this.record.principal(),
+								this.record.principalType(), after))));
 		// What an operator says is true for all that callers see.
 		this.others.forEach((other) -> ops.add(Op.delete(other.path(), version(other))));
 		return ops;

@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
  * Who asks for a registration, and what it may change.
  *
  * @param name the principal, {@code null} where nobody is asked for credentials
+ * @param type the type of the principal's credentials
  * @param operator whether what others have registered may be changed too
  */
-public record RegistrationOwner(@Nullable String name, boolean operator) {
+public record RegistrationOwner(@Nullable String name, @Nullable String type, boolean operator) {
 
 	/**
 	 * registry-server itself. What it registers belongs to nobody: an instance that
 	 * registers itself later takes its registration over.
 	 */
-	public static final RegistrationOwner SERVER = new RegistrationOwner(null, true);
+	public static final RegistrationOwner SERVER = new RegistrationOwner(null, null, true);
 
 	/**
 	 * Who sends a request.
@@ -31,8 +32,9 @@ public record RegistrationOwner(@Nullable String name, boolean operator) {
 	 */
 	public static RegistrationOwner of(HttpServletRequest request) {
 		return Caller.of(request)
-			.map((caller) -> new RegistrationOwner(caller.principal().orElse(null), caller.role() == Role.OPERATOR))
-			.orElseGet(() -> new RegistrationOwner(null, false));
+			.map((caller) -> new RegistrationOwner(caller.principal().orElse(null), caller.type(),
+					caller.role() == Role.OPERATOR))
+			.orElseGet(() -> new RegistrationOwner(null, null, false));
 	}
 
 	/** As the author of a change. */
@@ -64,12 +66,17 @@ public record RegistrationOwner(@Nullable String name, boolean operator) {
 	}
 
 	private void require(String id, @Nullable RegistrationRecord record, boolean nobodysToo) {
-		if (record == null || this.operator || Objects.equals(record.principal(), this.name)
-				|| (nobodysToo && record.principal() == null)) {
+		if (record == null || this.operator || owns(record) || (nobodysToo && record.principal() == null)) {
 			return;
 		}
-		throw Problem.NOT_YOURS.exception("Instance '" + id + "' was not registered by '"
-				+ Objects.requireNonNullElse(this.name, "anonymous") + "'.");
+		throw Problem.NOT_YOURS.exception(
+				"Instance '" + id + "' was not registered by '" + Objects.requireNonNullElse(this.name, "anonymous")
+						+ "'" + ((this.type != null) ? " (" + this.type + ")." : "."));
+	}
+
+	boolean owns(RegistrationRecord record) {
+		return Objects.equals(record.principal(), this.name)
+				&& (record.principalType() == null || record.principalType().equals(this.type));
 	}
 
 }

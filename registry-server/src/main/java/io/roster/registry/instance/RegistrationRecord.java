@@ -24,10 +24,13 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param ttlMs how long the instance stays after the last write, in milliseconds
  * @param principal to whom it belongs, {@code null} for anybody
+ * @param principalType the type of the principal's credentials. It is {@code null} if a
+ * replica of 0.1.0-preview.2 or older has written the record: then the name alone counts
  * @param client what the client and operators have said, {@code null} for an instance of
  * Roster's own API without checks
  */
 record RegistrationRecord(long ttlMs, @Nullable String principal,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String principalType,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientData client) {
 
 	/** Below it the records stand, by their registration ids. */
@@ -55,6 +58,11 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 
 	static String id(String path) {
 		return path.substring(ROOT.length() + 1);
+	}
+
+	/** The owner, who keeps the registration if an operator changes it. */
+	RegistrationOwner owner() {
+		return new RegistrationOwner(this.principal, this.principalType, false);
 	}
 
 	Duration ttl() {
@@ -104,7 +112,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		catch (JacksonException ex) {
 			// No version of Roster has written it.
 		}
-		return new RegistrationRecord(ttl, null, null);
+		return new RegistrationRecord(ttl, null, null, null);
 	}
 
 	/**
@@ -122,7 +130,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		if (override == null && said.edits.isEmpty()) {
 			return null;
 		}
-		return new RegistrationRecord(OPERATOR_DATA_KEPT.toMillis(), null, new ClientData(said.status, override,
+		return new RegistrationRecord(OPERATOR_DATA_KEPT.toMillis(), null, null, new ClientData(said.status, override,
 				said.metadata, said.fields, List.of(), said.edits, true, said.overrideText));
 	}
 

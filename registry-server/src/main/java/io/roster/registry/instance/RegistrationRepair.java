@@ -122,7 +122,7 @@ final class RegistrationRepair {
 		}
 		else {
 			// There is still no record.
-			ops.add(this.nodes.createRecord(path, new RegistrationRecord(1, null, null)));
+			ops.add(this.nodes.createRecord(path, new RegistrationRecord(1, null, null, null)));
 			ops.add(Op.delete(path, Znodes.ANY));
 		}
 		// Somebody may have deleted both halves: then nobody knows the first one any

@@ -135,7 +135,7 @@ public final class Registrations {
 				return found.renew();
 			}
 			ClientRegistration next = said.withChecks(checks.apply((before != null) ? before.checks() : List.of()));
-			return found.register(next, caller.name(), this.clock.instant());
+			return found.register(next, caller, this.clock.instant());
 		});
 	}
 
@@ -193,7 +193,7 @@ public final class Registrations {
 		String recordPath = RegistrationRecord.path(id);
 		Instant now = this.clock.instant();
 		Registration none = Registration.of(this.nodes, null, recordPath, null, List.of());
-		List<Op> ops = none.register(said, caller.name(), now);
+		List<Op> ops = none.register(said, caller, now);
 		Znodes znodes = this.nodes.znodes();
 		long sent = this.ticker.getAsLong();
 		CompletableFuture<Registered> registered = Tasks

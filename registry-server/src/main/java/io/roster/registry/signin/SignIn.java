@@ -2,11 +2,15 @@ package io.roster.registry.signin;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import io.roster.http.access.AuditLog;
-import io.roster.http.access.Caller;
+import io.roster.http.access.Session;
 import io.roster.http.access.Sessions;
+import io.roster.http.access.SignOuts;
+import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.problem.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
@@ -14,38 +18,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.oauth2.client.authentication.OAuth2LoginAuthenticationToken;
-import org.springframework.security.oauth2.client.oidc.authentication.OidcAuthorizationCodeAuthenticationProvider;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.SupplierClientRegistrationRepository;
 import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestCustomizers;
-import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationExchange;
+import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
-import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResponse;
 import org.springframework.security.oauth2.core.endpoint.PkceParameterNames;
 import org.springframework.security.oauth2.core.oidc.endpoint.OidcParameterNames;
 import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
  * Signs people in at the issuer: the authorization code flow of OpenID Connect, with
- * Spring Security's client. It keeps nothing between the two calls. The console has
- * compared the state before it sends the code.
+ * PKCE. It keeps nothing between the calls. The console has compared the state before it
+ * sends the code.
  */
 final class SignIn {
 
 	private static final Logger log = LoggerFactory.getLogger(SignIn.class);
 
-	/** The same in the request and in the answer, which Spring Security compares. */
-	private static final String STATE = "compared";
+	private static final String SUBJECT = "sub";
+
+	private static final String REFRESH_TOKEN = "refresh";
 
 	private final SupplierClientRegistrationRepository registrations;
 
-	private final OidcAuthorizationCodeAuthenticationProvider provider;
+	private final IssuerUsers users;
+
+	private final SignOuts signOuts;
 
 	private final Sessions sessions;
 
@@ -56,10 +62,13 @@ final class SignIn {
 	/** Whether the issuer could not be asked the last time. */
 	private final AtomicBoolean away = new AtomicBoolean();
 
-	SignIn(SupplierClientRegistrationRepository registrations, OidcAuthorizationCodeAuthenticationProvider provider,
-			Sessions sessions) {
+	private final AtomicBoolean warnedOfNoRefresh = new AtomicBoolean();
+
+	SignIn(SupplierClientRegistrationRepository registrations, IssuerUsers users, Sessions sessions,
+			SignOuts signOuts) {
 		this.registrations = registrations;
-		this.provider = provider;
+		this.users = users;
+		this.signOuts = signOuts;
 		this.sessions = sessions;
 		this.requests = new DefaultOAuth2AuthorizationRequestResolver(registrations);
 		this.requests.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
@@ -85,12 +94,60 @@ final class SignIn {
 	 */
 	SignedIn end(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
 		ClientRegistration registration = registration();
-		OidcUser user = authenticate(registration, code, page,
-				Map.of(OidcParameterNames.NONCE, nonce, PkceParameterNames.CODE_VERIFIER, codeVerifier));
-		Caller caller = caller(user);
-		http.setAttribute(AuditLog.SIGNED_IN, caller);
-		log.info("{} has signed in", caller.name());
-		return new SignedIn(this.sessions.begin(caller), signOut(registration, user, page));
+		IssuerUsers.Answer answer = ask(() -> this.users.byCode(registration, code, page,
+				Map.of(OidcParameterNames.NONCE, nonce, PkceParameterNames.CODE_VERIFIER, codeVerifier)));
+		OidcUser user = Objects.requireNonNull(answer.user());
+		Session session = withRole(() -> this.sessions.begin(user.getClaims()));
+		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
+		log.info("{} has signed in", session.name());
+		if (answer.refreshToken() == null && this.warnedOfNoRefresh.compareAndSet(false, true)) {
+			log.warn("The issuer gives no refresh token, so a disabled person keeps access until the session ends. "
+					+ "Allow refresh tokens for the client, or add the scope offline_access");
+		}
+		return new SignedIn(tokens(session, String.valueOf(user.getSubject()), answer),
+				signOutPage(registration, user, page));
+	}
+
+	/** Continues a session if the issuer still knows the person, with today's role. */
+	SignedIn renew(String text, HttpServletRequest http) {
+		Sessions.Renewal renewal;
+		try {
+			renewal = this.sessions.open(text);
+		}
+		catch (IllegalArgumentException ex) {
+			throw Problem.SIGN_IN_REFUSED.exception(reason(ex) + ".");
+		}
+		http.setAttribute(AuditLog.SIGNED_IN, renewal.session().caller());
+		String subject = Objects.requireNonNull(renewal.issuerData().get(SUBJECT));
+		ClientRegistration registration = registration();
+		IssuerUsers.Answer answer = ask(() -> this.users.byRefreshToken(registration,
+				Objects.requireNonNull(renewal.issuerData().get(REFRESH_TOKEN))));
+		OidcUser user = answer.user();
+		if (user != null && !subject.equals(user.getSubject())) {
+			throw Problem.SIGN_IN_REFUSED.exception("The issuer names another person than at the sign-in.");
+		}
+		Session session = (user != null) ? withRole(() -> this.sessions.update(renewal.session(), user.getClaims()))
+				: renewal.session();
+		return new SignedIn(tokens(session, subject, answer), null);
+	}
+
+	private Sessions.Tokens tokens(Session session, String subject, IssuerUsers.Answer answer) {
+		OAuth2RefreshToken refresh = answer.refreshToken();
+		return this.sessions.tokens(session,
+				(refresh != null) ? Map.of(SUBJECT, subject, REFRESH_TOKEN, refresh.getTokenValue()) : null);
+	}
+
+	/**
+	 * Ends a session at all replicas.
+	 * @param token a bearer token of the session, expired or not
+	 */
+	CompletableFuture<Void> signOut(String token, HttpServletRequest http) {
+		Session session = this.sessions.find(token);
+		if (session == null) {
+			throw new InvalidRequestException("token", "token is no session of this service.");
+		}
+		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
+		return this.signOuts.add(session).thenRun(() -> log.info("{} has signed out", session.name()));
 	}
 
 	private ClientRegistration registration() {
@@ -116,29 +173,14 @@ final class SignIn {
 		return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
 	}
 
-	private OidcUser authenticate(ClientRegistration registration, String code, String page,
-			Map<String, Object> secrets) {
-		OAuth2AuthorizationRequest request = OAuth2AuthorizationRequest.authorizationCode()
-			.authorizationUri(Objects.requireNonNull(registration.getProviderDetails().getAuthorizationUri()))
-			.clientId(registration.getClientId())
-			.redirectUri(page)
-			.scopes(registration.getScopes())
-			.state(STATE)
-			.attributes(secrets)
-			.build();
-		OAuth2AuthorizationResponse response = OAuth2AuthorizationResponse.success(code)
-			.redirectUri(page)
-			.state(STATE)
-			.build();
+	private IssuerUsers.Answer ask(Supplier<IssuerUsers.Answer> question) {
 		try {
-			Authentication done = this.provider.authenticate(new OAuth2LoginAuthenticationToken(registration,
-					new OAuth2AuthorizationExchange(request, response)));
-			return (OidcUser) Objects.requireNonNull(Objects.requireNonNull(done).getPrincipal());
+			return question.get();
 		}
-		catch (AuthenticationException ex) {
+		catch (AuthenticationException | OAuth2AuthorizationException | JwtException ex) {
 			this.failures.write(reason(ex));
 			for (Throwable cause = ex; cause != null; cause = cause.getCause()) {
-				if (cause instanceof ResourceAccessException) {
+				if (cause instanceof ResourceAccessException || cause instanceof HttpServerErrorException) {
 					throw Problem.ISSUER_AWAY.exception("The issuer cannot be reached: "
 							+ reason(NestedExceptionUtils.getMostSpecificCause(cause)));
 				}
@@ -147,9 +189,9 @@ final class SignIn {
 		}
 	}
 
-	private Caller caller(OidcUser user) {
+	private static Session withRole(Supplier<Session> session) {
 		try {
-			return this.sessions.caller(user.getClaims());
+			return session.get();
 		}
 		catch (IllegalArgumentException ex) {
 			log.warn("A sign-in was refused: {}", reason(ex));
@@ -157,7 +199,7 @@ final class SignIn {
 		}
 	}
 
-	private static @Nullable String signOut(ClientRegistration registration, OidcUser user, String page) {
+	private static @Nullable String signOutPage(ClientRegistration registration, OidcUser user, String page) {
 		Object endpoint = registration.getProviderDetails().getConfigurationMetadata().get("end_session_endpoint");
 		return (endpoint == null) ? null
 				: UriComponentsBuilder.fromUriString(endpoint.toString())

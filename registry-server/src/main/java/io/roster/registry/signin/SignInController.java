@@ -1,11 +1,15 @@
 package io.roster.registry.signin;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.roster.registry.problem.Problem;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -14,33 +18,51 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The two calls with which the console signs somebody in. Only the console makes them.
+ * The calls with which the console signs somebody in and out. Only the console makes
+ * them.
  */
 @Hidden
 @RestController
-@RequestMapping("/api/v1/sign-in")
+@RequestMapping("/api/v1")
 @RequiredArgsConstructor
 class SignInController {
 
 	private final ObjectProvider<SignIn> signIn;
 
-	@GetMapping
+	@GetMapping("/sign-in")
 	SignInOffer begin(@RequestParam String page, HttpServletRequest request) {
 		SignIn configured = this.signIn.getIfAvailable();
 		return (configured != null) ? configured.begin(page, request) : SignInOffer.NONE;
 	}
 
-	@PostMapping
+	@PostMapping("/sign-in")
 	SignedIn end(@RequestBody SignInBody body, HttpServletRequest request) {
 		String code = SignInBody.require("code", body.code());
 		String page = SignInBody.require("page", body.page());
 		String nonce = SignInBody.require("nonce", body.nonce());
 		String codeVerifier = SignInBody.require("codeVerifier", body.codeVerifier());
-		SignIn configured = this.signIn.getIfAvailable();
-		if (configured == null) {
+		return configured().end(code, page, nonce, codeVerifier, request);
+	}
+
+	@PostMapping("/sign-in/renew")
+	SignedIn renew(@RequestBody TokenBody body, HttpServletRequest request) {
+		return configured().renew(SignInBody.require("token", body.token()), request);
+	}
+
+	@PostMapping("/sign-out")
+	CompletableFuture<ResponseEntity<Void>> signOut(@RequestBody TokenBody body, HttpServletRequest request) {
+		return configured().signOut(SignInBody.require("token", body.token()), request)
+			.thenApply((done) -> ResponseEntity.noContent().build());
+	}
+
+	private SignIn configured() {
+		return this.signIn.getIfAvailable(() -> {
 			throw Problem.SIGN_IN_REFUSED.exception("No issuer is configured.");
-		}
-		return configured.end(code, page, nonce, codeVerifier, request);
+		});
+	}
+
+	/** The token stands in the body, because an expired one in the header is refused. */
+	record TokenBody(@Nullable String token) {
 	}
 
 }

@@ -34,7 +34,7 @@ class RegistrationExpiryTests {
 
 	private static final String RECORD = RegistrationRecord.path(KEY.registrationId());
 
-	private static final RegistrationOwner CLIENT = new RegistrationOwner("client", false);
+	private static final RegistrationOwner CLIENT = new RegistrationOwner("client", "key", false);
 
 	private final MemoryEnsemble ensemble = new MemoryEnsemble();
 

@@ -35,7 +35,7 @@ class RegistrationLimitsTests {
 
 	private static final DataSize MUCH = DataSize.ofMegabytes(100);
 
-	private static final RegistrationOwner BILLING = new RegistrationOwner("billing", false);
+	private static final RegistrationOwner BILLING = new RegistrationOwner("billing", "key", false);
 
 	private static final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
@@ -97,7 +97,7 @@ class RegistrationLimitsTests {
 			assertThat(replica.registrations.register(first, said("", 40_000), BILLING)).succeedsWithin(BOUND);
 			assertRefused(replica.registrations.register(key("two"), said("", 40_000), BILLING), "'billing'", "153600");
 			assertThat(replica.registrations.register(key("two"), said("", 40_000),
-					new RegistrationOwner("rentals", false)))
+					new RegistrationOwner("rentals", "key", false)))
 				.succeedsWithin(BOUND);
 			// The instance stands, and its client can still say everything that it must.
 			assertThat(replica.registrations.heartbeat(first, (fields) -> true, BILLING)).succeedsWithin(BOUND);

@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.roster.discovery.InstanceData;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.instance.Heartbeats.Registered;
@@ -193,11 +192,13 @@ class RegistrationReplicasTests {
 			Registered registered = replica.register("owned", Duration.ofMinutes(1), List.of(), "billing")
 				.get(30, TimeUnit.SECONDS);
 			String id = registered.instance().id();
-			assertThatThrownBy(() -> replica.registrations.heartbeat(id, new RegistrationOwner("rentals", false))
+			assertThatThrownBy(() -> replica.registrations.heartbeat(id, new RegistrationOwner("rentals", "key", false))
 				.get(30, TimeUnit.SECONDS)).hasCauseInstanceOf(ProblemException.class)
 				.hasMessageContaining("not-yours");
-			replica.registrations.heartbeat(id, new RegistrationOwner("billing", false)).get(30, TimeUnit.SECONDS);
-			replica.registrations.deregister(id, new RegistrationOwner("billing", false)).get(30, TimeUnit.SECONDS);
+			replica.registrations.heartbeat(id, new RegistrationOwner("billing", "key", false))
+				.get(30, TimeUnit.SECONDS);
+			replica.registrations.deregister(id, new RegistrationOwner("billing", "key", false))
+				.get(30, TimeUnit.SECONDS);
 			assertThat(replica.stands(registered.instance().path())).isFalse();
 		}
 	}

@@ -263,12 +263,15 @@ class RegistrationsTests {
 		RegistrationKey key = key("silent");
 		ClientRegistration said = new ClientRegistration("silent", InstanceData.at("127.0.0.1", 9001),
 				Duration.ofSeconds(5), fields());
-		RegistrationOwner billing = new RegistrationOwner("billing", false);
-		RegistrationOwner rentals = new RegistrationOwner("rentals", false);
+		RegistrationOwner billing = new RegistrationOwner("billing", "key", false);
+		RegistrationOwner rentals = new RegistrationOwner("rentals", "key", false);
 		one.registrations.register(key, said, billing).get(30, TimeUnit.SECONDS);
 		assertThatThrownBy(() -> other.registrations.register(key, said, rentals).get(30, TimeUnit.SECONDS))
 			.hasCauseInstanceOf(ProblemException.class);
 		assertThatThrownBy(() -> other.registrations.deregister(key, rentals).get(30, TimeUnit.SECONDS))
+			.hasCauseInstanceOf(ProblemException.class);
+		RegistrationOwner namesake = new RegistrationOwner("billing", "token", false);
+		assertThatThrownBy(() -> other.registrations.deregister(key, namesake).get(30, TimeUnit.SECONDS))
 			.hasCauseInstanceOf(ProblemException.class);
 		String path = only("silent").path();
 		await().atMost(BOUND).until(() -> !one.stands(path) && !one.stands(record(key)));
@@ -320,7 +323,7 @@ class RegistrationsTests {
 	void whatBelongsToNobodyIsChangedByOperatorsUntilItsClientRegistersIt() throws Exception {
 		RegistrationKey key = key("replicated");
 		ClientRegistration said = said("replicated", InstanceStatus.UP, Map.of());
-		RegistrationOwner billing = new RegistrationOwner("billing", false);
+		RegistrationOwner billing = new RegistrationOwner("billing", "key", false);
 		register(one, key, said);
 		assertThatThrownBy(() -> one.registrations.deregister(key, billing).get(30, TimeUnit.SECONDS))
 			.hasCauseInstanceOf(ProblemException.class);

@@ -28,7 +28,7 @@ import static org.awaitility.Awaitility.await;
 /** What one registry server has. */
 final class Replica implements AutoCloseable {
 
-	static final RegistrationOwner ANYBODY = new RegistrationOwner(null, true);
+	static final RegistrationOwner ANYBODY = new RegistrationOwner(null, null, true);
 
 	final Coordination coordination;
 
@@ -91,7 +91,7 @@ final class Replica implements AutoCloseable {
 	CompletableFuture<Registered> register(String service, Duration ttl, List<HealthCheck> checks,
 			@Nullable String principal) {
 		return this.registrations.register(new ClientRegistration(service, InstanceData.at("127.0.0.1", 9001), ttl,
-				JsonNodeFactory.instance.objectNode(), checks), new RegistrationOwner(principal, false));
+				JsonNodeFactory.instance.objectNode(), checks), new RegistrationOwner(principal, "key", false));
 	}
 
 	Registered heartbeat(Registered registered) throws Exception {

@@ -28,10 +28,13 @@ import org.jspecify.annotations.Nullable;
  * @param fencingToken {@code null} to acquire. A holder that wants another TTL gives its
  * fencing token, as a decimal number: such a request renews the lease, and never takes a
  * new place.
+ * @param principalType the type of the principal's credentials: {@code key},
+ * {@code token} or {@code person}. With {@code null}, the lease belongs to the principals
+ * of all types that have this name.
  */
 public record AcquireRequest(List<String> locks, UUID lease, @Nullable String owner, Mode mode, Duration ttl,
 		Duration maxWait, Map<String, String> metadata, @Nullable String principal, OnDeadlock onDeadlock,
-		@Nullable String fencingToken) {
+		@Nullable String fencingToken, @Nullable String principalType) {
 
 	/** One transaction makes the places in all queues, and must fit into one request. */
 	public static final int MAX_LOCKS = 16;
@@ -40,6 +43,13 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 		locks = locks.stream().map(LockNames::stored).toList();
 		metadata = Map.copyOf(metadata);
 		principal = Claim.normal(principal);
+	}
+
+	/** Requests locks for a principal without a type. */
+	public AcquireRequest(List<String> locks, UUID lease, @Nullable String owner, Mode mode, Duration ttl,
+			Duration maxWait, Map<String, String> metadata, @Nullable String principal, OnDeadlock onDeadlock,
+			@Nullable String fencingToken) {
+		this(locks, lease, owner, mode, ttl, maxWait, metadata, principal, onDeadlock, fencingToken, null);
 	}
 
 	/**
@@ -103,7 +113,7 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 */
 	public AcquireRequest refusingDeadlocks() {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, this.maxWait, this.metadata,
-				this.principal, OnDeadlock.REFUSE, this.fencingToken);
+				this.principal, OnDeadlock.REFUSE, this.fencingToken, this.principalType);
 	}
 
 	/**
@@ -112,7 +122,7 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 */
 	public AcquireRequest withoutWait() {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, Duration.ZERO, this.metadata,
-				this.principal, this.onDeadlock, this.fencingToken);
+				this.principal, this.onDeadlock, this.fencingToken, this.principalType);
 	}
 
 	/**
@@ -122,7 +132,7 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 */
 	public AcquireRequest withFencingToken(@Nullable String fencingToken) {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, this.maxWait, this.metadata,
-				this.principal, this.onDeadlock, fencingToken);
+				this.principal, this.onDeadlock, fencingToken, this.principalType);
 	}
 
 	/**
@@ -130,7 +140,8 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 * @return the claim; one to a lease of several locks names the id alone
 	 */
 	public Claim claim() {
-		return new Claim((this.locks.size() == 1) ? this.locks.get(0) : null, this.lease, this.principal);
+		return new Claim((this.locks.size() == 1) ? this.locks.get(0) : null, this.lease, this.principal,
+				this.principalType);
 	}
 
 }

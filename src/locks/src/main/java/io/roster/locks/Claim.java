@@ -13,12 +13,23 @@ import org.jspecify.annotations.Nullable;
  * @param lease the id of the lease
  * @param principal who asks, as the caller has proved; {@code null} or empty for nobody
  * in particular, who may do so with leases that were made by nobody in particular
+ * @param principalType the type of the credentials, as in {@link AcquireRequest}
  */
-public record Claim(@Nullable String lock, UUID lease, @Nullable String principal) {
+public record Claim(@Nullable String lock, UUID lease, @Nullable String principal, @Nullable String principalType) {
 
 	public Claim {
 		lock = (lock != null) ? LockNames.stored(lock) : null;
 		principal = normal(principal);
+	}
+
+	/**
+	 * Claims a lease whose principal has no type.
+	 * @param lock the name of the lock
+	 * @param lease the id of the lease
+	 * @param principal who asks
+	 */
+	public Claim(@Nullable String lock, UUID lease, @Nullable String principal) {
+		this(lock, lease, principal, null);
 	}
 
 	/**

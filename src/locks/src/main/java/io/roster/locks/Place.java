@@ -25,11 +25,22 @@ import org.jspecify.annotations.Nullable;
  * @param sinceMs how long the place holds, or waits, as this replica has seen it
  * @param revoked why an operator has revoked the lease; absent where none has
  * @param principal to whom the lease belongs; absent where it is anyone's
+ * @param principalType the type of the principal's credentials: key, token or person;
+ * absent where the lease does not say it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Place(String lock, @Nullable String lease, @Nullable String owner, Mode mode, LeaseState state,
 		int position, @Nullable String fencingToken, @Nullable String ttl, @Nullable Long expiresInMs,
-		@Nullable String node, ClientKind client, long sinceMs, @Nullable String revoked, @Nullable String principal) {
+		@Nullable String node, ClientKind client, long sinceMs, @Nullable String revoked, @Nullable String principal,
+		@Nullable String principalType) {
+
+	/** A place whose principal has no type. */
+	public Place(String lock, @Nullable String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
+			@Nullable String fencingToken, @Nullable String ttl, @Nullable Long expiresInMs, @Nullable String node,
+			ClientKind client, long sinceMs, @Nullable String revoked, @Nullable String principal) {
+		this(lock, lease, owner, mode, state, position, fencingToken, ttl, expiresInMs, node, client, sinceMs, revoked,
+				principal, null);
+	}
 
 	/**
 	 * What an onlooker may see who may not act: neither the lease's id, nor its token,
@@ -38,7 +49,7 @@ public record Place(String lock, @Nullable String lease, @Nullable String owner,
 	 */
 	public Place concealed() {
 		return new Place(this.lock, null, this.owner, this.mode, this.state, this.position, null, this.ttl,
-				this.expiresInMs, null, this.client, this.sinceMs, this.revoked, this.principal);
+				this.expiresInMs, null, this.client, this.sinceMs, this.revoked, this.principal, this.principalType);
 	}
 
 }

@@ -2,6 +2,7 @@ package io.roster.http.access;
 
 import java.time.Clock;
 
+import io.roster.coordination.Coordination;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
@@ -91,8 +92,19 @@ public final class AccessAutoConfiguration {
 
 	@Bean
 	@ConditionalOnProperty("roster.access.session.key")
-	Sessions sessions(AccessProperties properties) {
-		return new Sessions(properties, Clock.systemUTC());
+	SignOuts signOuts(Coordination coordination) {
+		return new SignOuts(coordination, Clock.systemUTC());
+	}
+
+	@Bean
+	@ConditionalOnProperty("roster.access.session.key")
+	Sessions sessions(AccessProperties properties, SignOuts signOuts) {
+		return new Sessions(properties, signOuts::contains, Clock.systemUTC());
+	}
+
+	@Bean
+	CredentialsMask credentialsMask() {
+		return CredentialsMask.install();
 	}
 
 	@Bean

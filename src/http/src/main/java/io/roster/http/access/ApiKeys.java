@@ -63,7 +63,7 @@ final class ApiKeys {
 						"%s.hash is also that of roster.access.api-keys[%d].".formatted(property, before),
 						"Give every entry a key of its own. " + MAKE_ONE);
 			}
-			entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, null)));
+			entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, null, Caller.KEY)));
 		}
 		return new ApiKeys(List.copyOf(entries));
 	}

@@ -9,14 +9,16 @@ import org.springframework.http.HttpStatus;
 
 /**
  * One line for each request that is not safe, with what it has to say as key-value pairs
- * too: {@code principal} and {@code role} (absent where there are no valid credentials),
- * {@code method}, {@code path} (as it was sent, without the query), {@code status},
- * {@code outcome} ({@code done}, {@code refused} or {@code failed}) and {@code remote}.
- * Neither bodies nor headers are in it.
+ * too: {@code principal}, {@code principalType} and {@code role} (absent where there are
+ * no valid credentials), {@code method}, {@code path} (as it was sent, without the
+ * query), {@code status}, {@code outcome} ({@code done}, {@code refused} or
+ * {@code failed}) and {@code remote}. Neither bodies nor headers are in it.
  */
 public final class AuditLog {
 
-	/** The attribute of a request with the {@link Caller} who has signed in by it. */
+	/**
+	 * The attribute of a request with the {@link Caller} who has signed in or out by it.
+	 */
 	public static final String SIGNED_IN = AuditLog.class.getName() + ".SIGNED_IN";
 
 	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
@@ -42,6 +44,9 @@ public final class AuditLog {
 		var event = logger.atInfo();
 		if (caller != null) {
 			event = event.addKeyValue("principal", caller.name());
+		}
+		if (caller != null && caller.type() != null) {
+			event = event.addKeyValue("principalType", caller.type());
 		}
 		if (role != null) {
 			event = event.addKeyValue("role", role);

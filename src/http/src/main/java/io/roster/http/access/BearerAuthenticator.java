@@ -42,7 +42,7 @@ final class BearerAuthenticator implements AuthenticationManager {
 	@Override
 	public Authentication authenticate(Authentication authentication) {
 		String token = ((BearerTokenAuthenticationToken) authentication).getToken();
-		if (this.sessions != null && token.startsWith(Sessions.PREFIX)) {
+		if (this.sessions != null && token.startsWith(SessionTokens.PREFIX)) {
 			return new CallerAuthentication(this.sessions.read(token));
 		}
 		return new CallerAuthentication(token.startsWith(ApiKeys.PREFIX) ? key(token) : jwt(token));

@@ -1,10 +1,10 @@
 package io.roster.http.access;
 
-import java.io.Serializable;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +19,22 @@ import org.springframework.security.core.Authentication;
  * @param role the role; {@code null} for a token that names none, with which nothing but
  * what is open to everybody may be called
  * @param expiresAt when the credentials expire; {@code null} if they do not. A request
- * that was accepted before may be answered after it, and a stream goes on for its
- * {@link #lifetime}
+ * that was accepted before may be answered after it
+ * @param type the type of the credentials. Callers of two types are two principals, even
+ * if they have the same name. {@code null} for {@link #ANONYMOUS}
+ * @param signedOut whether the person has signed out since; does not block
  */
-public record Caller(String name, @Nullable Role role, @Nullable Instant expiresAt) implements Principal, Serializable {
+public record Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type,
+		BooleanSupplier signedOut) implements Principal {
+
+	/** The types of credentials. They stand in znodes. */
+	static final String KEY = "key";
+
+	static final String TOKEN = "token";
+
+	static final String PERSON = "person";
+
+	private static final BooleanSupplier NEVER = () -> false;
 
 	/**
 	 * The name of everybody where nobody is asked for credentials; no one else has it.
@@ -32,9 +44,11 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	/** Spring Security's, of JwtTimestampValidator. */
 	private static final Duration CLOCK_SKEW = Duration.ofSeconds(60);
 
-	private static final Duration SHORTEST = Duration.ofMillis(1);
-
 	private static final int MAX_NAME_CHARS = 256;
+
+	Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type) {
+		this(name, role, expiresAt, type, NEVER);
+	}
 
 	/**
 	 * Who makes a request.
@@ -47,26 +61,14 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	}
 
 	/**
-	 * For how long an answer that does not end by itself may go on.
-	 * @param now the time
-	 * @return the time until the credentials have expired, with the tolerance for clocks
-	 * that there is when a request begins, and at least a millisecond; empty if they do
-	 * not expire
-	 */
-	public Optional<Duration> lifetime(Instant now) {
-		return Optional.ofNullable(this.expiresAt)
-			.map((end) -> Duration.between(now, end.plus(CLOCK_SKEW)))
-			.map((left) -> (left.compareTo(SHORTEST) > 0) ? left : SHORTEST);
-	}
-
-	/**
 	 * Whether a request with these credentials would be refused, because they have
-	 * expired.
+	 * expired or the person has signed out. Streams and connections ask again and again.
 	 * @param now the time
 	 * @return also {@code false} for the time that clocks may differ by
 	 */
 	public boolean isExpired(Instant now) {
-		return this.expiresAt != null && now.isAfter(this.expiresAt.plus(CLOCK_SKEW));
+		return (this.expiresAt != null && now.isAfter(this.expiresAt.plus(CLOCK_SKEW)))
+				|| this.signedOut.getAsBoolean();
 	}
 
 	/**
@@ -79,7 +81,7 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	}
 
 	static Caller anonymous() {
-		return new Caller(ANONYMOUS, Role.OPERATOR, null);
+		return new Caller(ANONYMOUS, Role.OPERATOR, null, null);
 	}
 
 	/**

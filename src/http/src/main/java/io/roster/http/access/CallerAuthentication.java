@@ -15,7 +15,7 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 
 	private static final long serialVersionUID = 1L;
 
-	private final Caller caller;
+	private final transient Caller caller;
 
 	CallerAuthentication(Caller caller) {
 		super((caller.role() != null) ? caller.role().authorities() : List.of());

@@ -50,7 +50,7 @@ final class JwtCallers {
 		if (isIdToken(jwt)) {
 			throw new InvalidBearerTokenException("The token is an ID token of a sign-in. Send an access token");
 		}
-		return new Caller(subject, this.roles.find(jwt.getClaims()), jwt.getExpiresAt());
+		return new Caller(subject, this.roles.find(jwt.getClaims()), jwt.getExpiresAt(), Caller.TOKEN);
 	}
 
 	/**

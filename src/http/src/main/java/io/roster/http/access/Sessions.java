@@ -1,56 +1,30 @@
 package io.roster.http.access;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-
-import javax.crypto.SecretKey;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
-import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtClaimsSet;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.oauth2.jwt.JwtEncoder;
-import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
-import org.springframework.security.oauth2.jwt.JwtException;
-import org.springframework.security.oauth2.jwt.JwsHeader;
-import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
-import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 
 /**
- * The sessions of people who have signed in at an issuer. A session is a signed text that
- * the browser sends as its bearer token. Each service that has the same key reads it, and
- * asks neither another service nor the issuer. So a session cannot be ended before its
- * time, but for all together, by another key.
+ * The sessions of people who have signed in at an issuer. The browser sends a signed
+ * token of its session. Each service that has the same key reads it, and asks neither
+ * another service nor the issuer. The token expires within minutes, and the browser gets
+ * the next one only if the issuer still knows the person.
  */
 public final class Sessions {
 
-	/** What every session begins with; no API key and no JSON Web Token does. */
-	static final String PREFIX = "rs_";
-
-	private static final int SHORTEST_KEY = 32;
+	/** With the tolerance for clocks, a disabled person loses access in five minutes. */
+	public static final Duration TOKEN_LIFE = Duration.ofMinutes(4);
 
 	/** Of 32 random hexadecimal digits, about 14 differ. */
 	private static final int FEWEST_DIFFERENT = 8;
 
-	private static final Logger log = LoggerFactory.getLogger(Sessions.class);
-
-	private static final String ROLE = "role";
-
-	private final JwtEncoder encoder;
-
-	private final JwtDecoder decoder;
+	private final SessionTokens tokens;
 
 	private final Duration length;
 
@@ -58,38 +32,30 @@ public final class Sessions {
 
 	private final RoleClaims roles;
 
-	/** The principals of the API keys. Whoever has the same name has the same rights. */
-	private final Set<String> taken;
+	private final Predicate<String> signedOut;
 
 	private final Clock clock;
 
-	Sessions(AccessProperties properties, Clock clock) {
-		SecretKey key = key(properties.session().key());
-		this.encoder = NimbusJwtEncoder.withSecretKey(key).build();
-		this.decoder = NimbusJwtDecoder.withSecretKey(key).build();
+	/**
+	 * Knows the key and the roles.
+	 * @param signedOut whether the session with an id was ended
+	 */
+	Sessions(AccessProperties properties, Predicate<String> signedOut, Clock clock) {
+		this.tokens = new SessionTokens(properties.session().key());
 		this.length = properties.session().length();
 		this.nameClaim = properties.session().nameClaim();
 		this.roles = new RoleClaims(properties.jwt());
-		this.taken = properties.apiKeys()
-			.stream()
-			.map(AccessProperties.ApiKey::principal)
-			.filter(Objects::nonNull)
-			.collect(Collectors.toUnmodifiableSet());
+		this.signedOut = signedOut;
 		this.clock = clock;
 	}
 
-	private static SecretKey key(@Nullable String text) {
-		if (text == null || text.length() < SHORTEST_KEY) {
-			throw new AccessConfigurationException(
-					"roster.access.session.key has fewer than " + SHORTEST_KEY + " characters.",
-					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
-		}
-		if (text.chars().distinct().count() < FEWEST_DIFFERENT) {
-			// Earlier releases have started with such a key.
-			log.warn(
-					"roster.access.session.key can be guessed, and with it everybody is an operator. Make one with: openssl rand -hex 32");
-		}
-		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
+	/**
+	 * Whether a session key is too weak.
+	 * @param key the value of {@code roster.access.session.key}
+	 * @return {@code true} if few of its characters differ
+	 */
+	public static boolean isGuessable(String key) {
+		return key.chars().distinct().count() < FEWEST_DIFFERENT;
 	}
 
 	/**
@@ -112,63 +78,111 @@ public final class Sessions {
 	}
 
 	/**
-	 * Who has signed in.
-	 * @param claims what the issuer says of him
-	 * @return who he is, until his session ends
-	 * @throws IllegalArgumentException if the issuer does not name him, or gives him no
-	 * role
+	 * Begins a session.
+	 * @param claims what the issuer says of the person
+	 * @return the session
+	 * @throws IllegalArgumentException if the claims have no name, or no role
 	 */
-	public Caller caller(Map<String, Object> claims) {
+	public Session begin(Map<String, Object> claims) {
 		Object name = claims.getOrDefault(this.nameClaim, claims.getOrDefault("email", claims.get("sub")));
 		if (!(name instanceof String text) || !Caller.isName(text)) {
 			throw new IllegalArgumentException("The claim '" + this.nameClaim + "' does not name anybody");
 		}
-		if (this.taken.contains(text)) {
-			throw new IllegalArgumentException("An API key has the principal '" + text
-					+ "'. Rename it, or choose another claim by roster.access.session.name-claim");
-		}
+		return new Session(Session.newId(this.clock.instant().plus(this.length)), text, role(text, claims));
+	}
+
+	/**
+	 * Follows a change of the person's groups.
+	 * @param session the session
+	 * @param claims what the issuer says now
+	 * @return the session with today's role
+	 * @throws IllegalArgumentException if the claims have no role
+	 */
+	public Session update(Session session, Map<String, Object> claims) {
+		return new Session(session.id(), session.name(), role(session.name(), claims));
+	}
+
+	private Role role(String name, Map<String, Object> claims) {
 		Role role = this.roles.find(claims);
 		if (role == null) {
-			throw new IllegalArgumentException("'" + text + "' has no role here: " + this.roles.explain(claims));
+			throw new IllegalArgumentException("'" + name + "' has no role here: " + this.roles.explain(claims));
 		}
-		return new Caller(text, role, this.clock.instant().plus(this.length));
+		return role;
 	}
 
 	/**
-	 * Begins a session.
-	 * @param caller somebody with a role and an end
-	 * @return his bearer token
+	 * Makes the bearer token for the next minutes, and what gets the token after it.
+	 * @param session the session
+	 * @param issuerData what is needed to ask the issuer again; the browser cannot read
+	 * it. With {@code null}, the token lasts as long as the session
+	 * @return both
 	 */
-	public String begin(Caller caller) {
-		Role role = caller.role();
-		Instant end = caller.expiresAt();
-		if (role == null || end == null) {
-			throw new IllegalArgumentException("a session needs a role and an end");
+	public Tokens tokens(Session session, @Nullable Map<String, String> issuerData) {
+		Instant soon = this.clock.instant().plus(TOKEN_LIFE);
+		if (issuerData == null || !soon.isBefore(session.end())) {
+			return new Tokens(this.tokens.sign(session, session.end()), null);
 		}
-		JwtClaimsSet claims = JwtClaimsSet.builder()
-			.subject(caller.name())
-			.claim(ROLE, role.text())
-			.expiresAt(end)
-			.build();
-		return PREFIX
-				+ this.encoder.encode(JwtEncoderParameters.from(JwsHeader.with(MacAlgorithm.HS256).build(), claims))
-					.getTokenValue();
+		return new Tokens(this.tokens.sign(session, soon), this.tokens.seal(new Renewal(session, issuerData)));
 	}
 
 	/**
-	 * Reads a session.
-	 * @throws InvalidBearerTokenException if it has ended, or was not begun with this key
+	 * Reads what the browser sends for the next token.
+	 * @param renewal from {@link Tokens#renewal()}
+	 * @return its content
+	 * @throws IllegalArgumentException if the session has ended, or has another key
 	 */
-	Caller read(String session) {
-		try {
-			Jwt jwt = this.decoder.decode(session.substring(PREFIX.length()));
-			String name = Objects.requireNonNullElse(jwt.getSubject(), "");
-			String role = Objects.requireNonNullElse(jwt.getClaimAsString(ROLE), "");
-			return new Caller(name, Role.find(role).orElse(null), jwt.getExpiresAt());
+	public Renewal open(String renewal) {
+		Renewal opened = this.tokens.open(renewal);
+		if (opened == null || !this.clock.instant().isBefore(opened.session().end())
+				|| this.signedOut.test(opened.session().id())) {
+			throw new IllegalArgumentException("The session has ended");
 		}
-		catch (JwtException ex) {
-			throw new InvalidBearerTokenException("The session has ended, or is not one of this service", ex);
+		return opened;
+	}
+
+	/**
+	 * Finds the session of a token, also of one that has expired.
+	 * @param token a bearer token
+	 * @return the session; {@code null} if the token was not made with this key
+	 */
+	public @Nullable Session find(String token) {
+		SessionTokens.Signed signed = this.tokens.verify(token);
+		return (signed != null) ? signed.session() : null;
+	}
+
+	/**
+	 * Reads a bearer token.
+	 * @throws InvalidBearerTokenException if it has ended, or was not made with this key
+	 */
+	Caller read(String token) {
+		SessionTokens.Signed signed = this.tokens.verify(token);
+		if (signed != null) {
+			Session session = signed.session();
+			Caller caller = new Caller(session.name(), session.role(), signed.expiresAt(), Caller.PERSON,
+					() -> this.signedOut.test(session.id()));
+			if (!caller.isExpired(this.clock.instant())) {
+				return caller;
+			}
 		}
+		throw new InvalidBearerTokenException("The session has ended, or is not one of this service");
+	}
+
+	/**
+	 * What the browser keeps.
+	 *
+	 * @param token the bearer token
+	 * @param renewal gets the next token; {@code null} if there will be none
+	 */
+	public record Tokens(String token, @Nullable String renewal) {
+	}
+
+	/**
+	 * What gets the next token.
+	 *
+	 * @param session the session
+	 * @param issuerData as it was given to {@link #tokens}
+	 */
+	public record Renewal(Session session, Map<String, String> issuerData) {
 	}
 
 }

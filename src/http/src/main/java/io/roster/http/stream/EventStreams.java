@@ -73,7 +73,7 @@ public final class EventStreams implements SmartLifecycle {
 
 	private final JsonMapper json;
 
-	private final Map<EventStream, StreamSource> streams = new ConcurrentHashMap<>();
+	private final Map<EventStream, Reader> streams = new ConcurrentHashMap<>();
 
 	private volatile @Nullable ScheduledExecutorService heart;
 
@@ -113,7 +113,7 @@ public final class EventStreams implements SmartLifecycle {
 		Optional<Caller> caller = Caller.of(this.request);
 		CompletableFuture<Void> unused = this.limit.admit(caller.flatMap(Caller::principal).orElse(null), () -> ended);
 		try {
-			return open(source, caller.flatMap((known) -> known.lifetime(Instant.now())), ended);
+			return open(new Reader(source, caller), ended);
 		}
 		catch (IOException ex) {
 			log.debug("A reader has left while its stream began", ex);
@@ -126,44 +126,35 @@ public final class EventStreams implements SmartLifecycle {
 		}
 	}
 
-	private @Nullable SseEmitter open(StreamSource source, Optional<Duration> lifetime, CompletableFuture<Void> ended)
-			throws IOException {
+	private @Nullable SseEmitter open(Reader reader, CompletableFuture<Void> ended) throws IOException {
 		if (hasOwnConnection()) {
-			takeConnection(follow(source, this.writers, lifetime, ended), ended);
+			takeConnection(follow(reader, this.writers, ended), ended);
 			return null;
 		}
 		SseEmitter emitter = new SseEmitter(UNBOUNDED);
 		emitter.onCompletion(() -> ended.complete(null));
 		// Not the few writers: a reader that does not read keeps its thread.
-		EventStream stream = follow(source, this.threads::execute, lifetime, ended);
+		EventStream stream = follow(reader, this.threads::execute, ended);
 		AfterFilters.run(this.request, () -> SOON.execute(() -> stream.begin(new EmitterOutput(emitter))));
 		return emitter;
 	}
 
-	private EventStream follow(StreamSource source, Executor writer, Optional<Duration> lifetime,
-			CompletableFuture<Void> ended) {
+	private EventStream follow(Reader reader, Executor writer, CompletableFuture<Void> ended) {
+		StreamSource source = reader.source();
 		EventStream stream = new EventStream(writer, this.properties.buffer(), ended);
 		// So that the reader has an answer even where there is nothing to tell yet.
 		stream.send(source.heartbeat());
 		Runnable unsubscribe = source.subscribe(stream::send);
-		this.streams.put(stream, source);
+		this.streams.put(stream, reader);
 		CompletableFuture<Void> unused = ended.thenRun(() -> {
 			unsubscribe.run();
 			this.streams.remove(stream);
 			stream.abandon();
 		});
-		lifetime.ifPresent((time) -> endAfter(time, stream));
 		if (this.stopping) {
 			stream.end();
 		}
 		return stream;
-	}
-
-	private static void endAfter(Duration lifetime, EventStream stream) {
-		CompletableFuture<Void> expiry = new CompletableFuture<Void>().completeOnTimeout(null, lifetime.toMillis(),
-				TimeUnit.MILLISECONDS);
-		CompletableFuture<Void> unused = expiry.thenRun(stream::end);
-		unused = stream.ended().thenRun(() -> expiry.cancel(false));
 	}
 
 	/** The response has no length, so the end of the connection is its end. */
@@ -191,9 +182,15 @@ public final class EventStreams implements SmartLifecycle {
 	}
 
 	private void beat() {
-		this.streams.forEach((stream, source) -> {
+		Instant now = Instant.now();
+		this.streams.forEach((stream, reader) -> {
 			try {
-				stream.sendIfIdle(source.heartbeat());
+				if (reader.caller().filter((caller) -> caller.isExpired(now)).isPresent()) {
+					stream.end();
+				}
+				else {
+					stream.sendIfIdle(reader.source().heartbeat());
+				}
 			}
 			catch (RuntimeException | Error ex) {
 				log.error("A stream has got no heartbeat", ex);
@@ -247,6 +244,9 @@ public final class EventStreams implements SmartLifecycle {
 	@Override
 	public int getPhase() {
 		return DEFAULT_PHASE;
+	}
+
+	private record Reader(StreamSource source, Optional<Caller> caller) {
 	}
 
 }

@@ -25,8 +25,8 @@ class ApiKeysTests {
 	@Test
 	void aKeyIsFoundByItsHashAndNothingElseIs() {
 		ApiKeys keys = ApiKeys.of(List.of(configured(billing), configured(ann)));
-		assertThat(keys.find(billing.value())).contains(new Caller("billing", Role.CLIENT, null));
-		assertThat(keys.find(ann.value())).contains(new Caller("ann", Role.OPERATOR, null));
+		assertThat(keys.find(billing.value())).contains(new Caller("billing", Role.CLIENT, null, Caller.KEY));
+		assertThat(keys.find(ann.value())).contains(new Caller("ann", Role.OPERATOR, null, Caller.KEY));
 		assertThat(keys.find(ann.hash())).isEmpty();
 		assertThat(keys.find(ann.value() + "0")).isEmpty();
 		assertThat(keys.find("rk_")).isEmpty();

@@ -31,6 +31,8 @@ public final class EndpointDeeds {
 			entry("GET /api/v1/prometheus/targets", "instances: look"),
 			entry("GET /api/v1/console/stream", "instances: look"), entry("GET /api/v1/caller", "instances: look"),
 			entry("GET /api/v1/sign-in", "health, info and pages without data: look"),
+			entry("POST /api/v1/sign-in/renew", "health, info and pages without data: look"),
+			entry("POST /api/v1/sign-out", "health, info and pages without data: look"),
 			entry("POST /api/v1/sign-in", "health, info and pages without data: look"),
 			entry("POST /api/v1/services/{name}/instances", "instances: register"),
 			entry("PUT /api/v1/services/{name}/instances/{id}/heartbeat", "instances: keep"),

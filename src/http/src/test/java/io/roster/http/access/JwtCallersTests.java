@@ -1,6 +1,5 @@
 package io.roster.http.access;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -105,9 +104,9 @@ class JwtCallersTests {
 
 	@Test
 	void aStreamGoesOnUntilItsCredentialsHaveSurelyExpired() {
-		assertThat(new Caller("tom", Role.VIEWER, null).lifetime(now)).isEmpty();
-		assertThat(new Caller("tom", Role.VIEWER, now.plusSeconds(30)).lifetime(now)).contains(Duration.ofSeconds(90));
-		assertThat(new Caller("tom", Role.VIEWER, now.minusSeconds(90)).lifetime(now)).contains(Duration.ofMillis(1));
+		assertThat(new Caller("tom", Role.VIEWER, null, Caller.KEY).isExpired(now)).isFalse();
+		assertThat(new Caller("tom", Role.VIEWER, now.minusSeconds(30), Caller.TOKEN).isExpired(now)).isFalse();
+		assertThat(new Caller("tom", Role.VIEWER, now.minusSeconds(90), Caller.TOKEN).isExpired(now)).isTrue();
 	}
 
 	private static RoleClaims roles(String claim) {

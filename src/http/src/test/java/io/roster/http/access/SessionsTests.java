@@ -3,10 +3,23 @@ package io.roster.http.access;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.MACSigner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 import org.springframework.util.unit.DataSize;
@@ -19,46 +32,102 @@ class SessionsTests {
 
 	private static final Duration LENGTH = Duration.ofHours(1);
 
+	private static final Map<String, String> ISSUER_DATA = Map.of("refresh", "r");
+
 	private final TestKey key = TestKey.make("sessions", "none");
 
+	private final Set<String> signedOut = new HashSet<>();
+
+	private final Sessions sessions = sessions(this.key, Clock.systemUTC());
+
+	private final Session ada = this.sessions
+		.begin(Map.of("sub", "7", "preferred_username", "ada", "roles", List.of("operator")));
+
 	@Test
-	void aSessionIsReadByEachServiceThatHasTheKey() {
-		Caller ada = sessions(this.key, Clock.systemUTC())
-			.caller(Map.of("sub", "7", "preferred_username", "ada", "roles", List.of("operator")));
-		String session = sessions(this.key, Clock.systemUTC()).begin(ada);
-		Caller read = sessions(this.key, Clock.systemUTC()).read(session);
-		assertThat(read).returns("ada", Caller::name).returns(Role.OPERATOR, Caller::role);
-		assertThat(read.expiresAt()).isBetween(Instant.now().plus(LENGTH).minusSeconds(60), Instant.now().plus(LENGTH));
+	void aTokenIsReadByEachServiceThatHasTheKeyForFiveMinutes() {
+		String token = this.sessions.tokens(this.ada, ISSUER_DATA).token();
+		assertThat(after(Duration.ofMinutes(4)).read(token)).returns("ada", Caller::name)
+			.returns(Role.OPERATOR, Caller::role)
+			.returns(Caller.PERSON, Caller::type);
+		assertRefused(after(Duration.ofMinutes(5).plusSeconds(1)), token);
+		assertThat(after(Duration.ofMinutes(6)).find(token)).isEqualTo(this.ada);
 	}
 
 	@Test
-	void aSessionThatHasEndedOrHasAnotherKeyIsRefused() {
-		Clock past = Clock.offset(Clock.systemUTC(), LENGTH.plusMinutes(2).negated());
-		Sessions before = sessions(this.key, past);
-		String ended = before.begin(before.caller(Map.of("sub", "ada", "roles", "viewer")));
-		String foreign = sessions(TestKey.make("other", "none"), Clock.systemUTC())
-			.begin(new Caller("ada", Role.OPERATOR, Instant.now().plus(LENGTH)));
-		for (String bad : List.of(ended, foreign, "rs_", "rs_x", foreign.replace("rs_", "rs_e"))) {
-			assertThatExceptionOfType(InvalidBearerTokenException.class).as(bad)
-				.isThrownBy(() -> sessions(this.key, Clock.systemUTC()).read(bad));
+	void renewalsEndWithTheSession() {
+		String renewal = Objects.requireNonNull(this.sessions.tokens(this.ada, ISSUER_DATA).renewal());
+		Sessions late = after(LENGTH.minusMinutes(1));
+		assertThat(late.open(renewal)).isEqualTo(new Sessions.Renewal(this.ada, ISSUER_DATA));
+		Sessions.Tokens last = late.tokens(this.ada, ISSUER_DATA);
+		assertThat(last.renewal()).isNull();
+		assertRefused(after(LENGTH.plusSeconds(61)), last.token());
+		assertThatIllegalArgumentException().isThrownBy(() -> after(LENGTH).open(renewal));
+	}
+
+	@Test
+	void withoutARefreshTokenTheTokenLastsAsLongAsTheSession() {
+		assertThat(after(LENGTH).read(this.sessions.tokens(this.ada, null).token()).name()).isEqualTo("ada");
+	}
+
+	@Test
+	void aSignOutEndsTheTokenTheRenewalAndOpenConnections() {
+		Sessions.Tokens tokens = this.sessions.tokens(this.ada, ISSUER_DATA);
+		Caller connected = this.sessions.read(tokens.token());
+		this.signedOut.add(this.ada.id());
+		assertRefused(this.sessions, tokens.token());
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> this.sessions.open(Objects.requireNonNull(tokens.renewal())));
+		assertThat(connected.isExpired(Instant.now())).isTrue();
+	}
+
+	@Test
+	void aSessionOfTheLastReleaseGoesOnUntilItsSignOut() throws JOSEException {
+		JWSObject old = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), new Payload(Map.<String, Object>of("sub",
+				"ada", "role", "viewer", "exp", Instant.now().plus(LENGTH).getEpochSecond())));
+		old.sign(new MACSigner(this.key.value()));
+		String token = "rs_" + old.serialize();
+		assertThat(this.sessions.read(token).role()).isEqualTo(Role.VIEWER);
+		this.signedOut.add(Objects.requireNonNull(this.sessions.find(token)).id());
+		assertRefused(this.sessions, token);
+	}
+
+	@Test
+	void whatHasAnotherKeyOrAnotherPurposeIsRefused() {
+		Sessions.Tokens own = this.sessions.tokens(this.ada, ISSUER_DATA);
+		Sessions.Tokens foreign = sessions(TestKey.make("other", "none"), Clock.systemUTC()).tokens(this.ada,
+				ISSUER_DATA);
+		for (String bad : List.of(foreign.token(), "rs_", "rs_x", "rs_" + own.renewal())) {
+			assertRefused(this.sessions, bad);
+		}
+		for (String bad : List.of(Objects.requireNonNull(foreign.renewal()), "", "a.b.c.d.e", own.token())) {
+			assertThatIllegalArgumentException().as(bad).isThrownBy(() -> this.sessions.open(bad));
 		}
 	}
 
 	@Test
-	void whoHasNoNameIsRefused() {
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> sessions(this.key, Clock.systemUTC()).caller(Map.of("sub", "a\nb")))
+	void whoHasNoNameOrNoRoleIsRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> this.sessions.begin(Map.of("sub", "a\nb")))
 			.withMessageContaining("preferred_username");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.sessions.begin(Map.of("sub", "bob")))
+			.withMessageContaining("'bob' has no role here");
 	}
 
-	@Test
-	void whoHasNoRoleOrTheNameOfAKeyIsRefused() {
-		Sessions sessions = sessions(this.key, Clock.systemUTC());
-		assertThatIllegalArgumentException().isThrownBy(() -> sessions.caller(Map.of("sub", "bob")))
-			.withMessageContaining("'bob' has no role here");
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> sessions.caller(Map.of("sub", "billing", "roles", "client")))
-			.withMessageContaining("An API key has the principal 'billing'");
+	/** The claims have the forms that the issuers' manuals give for their ID tokens. */
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					Entra ID, app roles | preferred_username | roles | operator | ann@example.com | {"sub":"AAbb","name":"Ann","preferred_username":"ann@example.com","roles":["viewer","operator"],"ver":"2.0"}
+					Entra ID, groups | preferred_username | groups | 0d5a9f0e-7c1b-4f57-9a55-3f2e1b6c8d40 | ann@example.com | {"sub":"AAbb","preferred_username":"ann@example.com","groups":["0d5a9f0e-7c1b-4f57-9a55-3f2e1b6c8d40"]}
+					Okta | preferred_username | groups | Platform Team | ann@example.com | {"sub":"00u1","preferred_username":"ann@example.com","groups":["Everyone","Platform Team"],"amr":["pwd"]}
+					Google, no groups | preferred_username | email | ann@example.com | ann@example.com | {"sub":"1076","email":"ann@example.com","email_verified":true,"hd":"example.com"}
+					AD FS, one group | upn | group | Platform Team | ann@example.com | {"sub":"x8Zq=","upn":"ann@example.com","unique_name":"EXAMPLE\\\\ann","group":"Platform Team"}
+					""")
+	void commonIssuersNameAnOperator(String issuer, String nameClaim, String rolesClaim, String group, String name,
+			String claims) {
+		Sessions company = new Sessions(properties(this.key, nameClaim, rolesClaim, List.of(group)), (id) -> false,
+				Clock.systemUTC());
+		assertThat(company.begin(JsonMapper.shared().readValue(claims, new TypeReference<Map<String, Object>>() {
+		}))).as(issuer).returns(name, Session::name).returns(Role.OPERATOR, Session::role);
 	}
 
 	@Test
@@ -68,12 +137,24 @@ class SessionsTests {
 			.withMessageContaining("roster.access.session.key");
 	}
 
-	private static Sessions sessions(TestKey key, Clock clock) {
-		AccessProperties.Groups none = new AccessProperties.Groups(List.of(), List.of(), List.of());
-		return new Sessions(new AccessProperties(List.of(new AccessProperties.ApiKey("billing", "client", key.hash())),
-				new AccessProperties.Jwt("roles", none),
-				new AccessProperties.Session(key.value(), LENGTH, "preferred_username"), DataSize.ofKilobytes(1),
-				List.of(), null, null), clock);
+	private static void assertRefused(Sessions sessions, String token) {
+		assertThatExceptionOfType(InvalidBearerTokenException.class).as(token).isThrownBy(() -> sessions.read(token));
+	}
+
+	private Sessions after(Duration time) {
+		return sessions(this.key, Clock.offset(Clock.systemUTC(), time));
+	}
+
+	private Sessions sessions(TestKey key, Clock clock) {
+		return new Sessions(properties(key, "preferred_username", "roles", List.of()), this.signedOut::contains, clock);
+	}
+
+	private static AccessProperties properties(TestKey key, String nameClaim, String rolesClaim,
+			List<String> operators) {
+		return new AccessProperties(List.of(),
+				new AccessProperties.Jwt(rolesClaim, new AccessProperties.Groups(List.of(), List.of(), operators)),
+				new AccessProperties.Session(key.value(), LENGTH, nameClaim), DataSize.ofKilobytes(1), List.of(), null,
+				null);
 	}
 
 }

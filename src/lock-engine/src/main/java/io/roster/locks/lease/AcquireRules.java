@@ -163,7 +163,8 @@ final class AcquireRules {
 	}
 
 	private static boolean isLike(PendingRequest.Acquire one, PendingRequest.Acquire other) {
-		return Objects.equals(one.principal(), other.principal()) && one.locks().equals(other.locks())
+		return Objects.equals(one.principal(), other.principal())
+				&& Objects.equals(one.principalType(), other.principalType()) && one.locks().equals(other.locks())
 				&& one.request().mode() == other.request().mode();
 	}
 

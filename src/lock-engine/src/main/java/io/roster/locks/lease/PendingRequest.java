@@ -38,6 +38,8 @@ public abstract sealed class PendingRequest<R> {
 
 	private final @Nullable String principal;
 
+	private final @Nullable String principalType;
+
 	private final Duration maxWait;
 
 	private long arrival;
@@ -56,16 +58,20 @@ public abstract sealed class PendingRequest<R> {
 	 * A new request.
 	 * @param locks the names of the locks, none where the request names the id alone
 	 * @param principal who asks
+	 * @param principalType the type of the principal's credentials
 	 * @param maxWait how long it may wait for others
 	 */
-	PendingRequest(Collection<String> locks, @Nullable String principal, Duration maxWait) {
+	PendingRequest(Collection<String> locks, @Nullable String principal, @Nullable String principalType,
+			Duration maxWait) {
 		this.locks = (locks.size() > 1) ? new TreeSet<>(locks) : Set.copyOf(locks);
 		this.principal = principal;
+		this.principalType = principalType;
 		this.maxWait = maxWait;
 	}
 
 	private PendingRequest(Claim claim) {
-		this((claim.lock() != null) ? List.of(claim.lock()) : List.of(), claim.principal(), Duration.ZERO);
+		this((claim.lock() != null) ? List.of(claim.lock()) : List.of(), claim.principal(), claim.principalType(),
+				Duration.ZERO);
 	}
 
 	/**
@@ -116,6 +122,10 @@ public abstract sealed class PendingRequest<R> {
 
 	@Nullable String principal() {
 		return this.principal;
+	}
+
+	@Nullable String principalType() {
+		return this.principalType;
 	}
 
 	long deadline() {
@@ -207,7 +217,7 @@ public abstract sealed class PendingRequest<R> {
 		 * others hold a lock or wait for it
 		 */
 		public Acquire(AcquireRequest request, boolean isOnlyIfFree) {
-			super(request.locks(), request.principal(), request.maxWait());
+			super(request.locks(), request.principal(), request.principalType(), request.maxWait());
 			this.request = request;
 			this.isOnlyIfFree = isOnlyIfFree;
 		}
@@ -343,7 +353,7 @@ public abstract sealed class PendingRequest<R> {
 		 * @param request the request, which has the token
 		 */
 		public Renew(AcquireRequest request) {
-			super(request.locks(), request.principal(), Duration.ZERO);
+			super(request.locks(), request.principal(), request.principalType(), Duration.ZERO);
 			this.token = FencingTokens.parse(request.fencingToken());
 			this.request = request;
 			this.endAfter = null;
@@ -461,7 +471,7 @@ public abstract sealed class PendingRequest<R> {
 		 * @param isForced whether the nodes are deleted at once, or the lease is revoked
 		 */
 		public End(String lock, String reason, @Nullable String by, boolean isForced) {
-			super(List.of(), null, Duration.ZERO);
+			super(List.of(), null, null, Duration.ZERO);
 			this.lock = lock;
 			this.reason = reason;
 			this.by = by;

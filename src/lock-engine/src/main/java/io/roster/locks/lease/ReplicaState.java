@@ -321,7 +321,7 @@ public final class ReplicaState {
 		}
 		if (lease != null && lease.id() != null && there.data() != null && there.data().ends()) {
 			String lock = (there.locks().size() == 1) ? there.lock() : null;
-			released(new Claim(lock, lease.id(), there.principal()));
+			released(new Claim(lock, lease.id(), there.principal(), there.principalType()));
 			if (lease.nodes.stream().anyMatch((key) -> key.lock().equals(there.lock()))) {
 				// An older call of the client has made another node before this end.
 				releaseAgain(lease);

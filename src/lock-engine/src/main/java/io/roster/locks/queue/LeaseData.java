@@ -35,10 +35,13 @@ import tools.jackson.databind.json.JsonMapper;
  * of several at once; {@code null} for the lease of one lock. It never changes either
  * @param ending {@code true} if its client has let it end: the TTL counts from then, and
  * the lease is not renewed any more. {@code null} for all others
+ * @param principalType the type of the principal's credentials. It is {@code null} if a
+ * replica of 0.1.0-preview.2 or older has written the node: then the name alone counts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<String, String> metadata,
-		@Nullable String revoked, @Nullable String principal, @Nullable List<String> locks, @Nullable Boolean ending) {
+		@Nullable String revoked, @Nullable String principal, @Nullable List<String> locks, @Nullable Boolean ending,
+		@Nullable String principalType) {
 
 	/** Where the nanoseconds of 64 bits, and sums of them, are far from their end. */
 	public static final Duration LONGEST_TTL = Duration.ofDays(36_500);
@@ -64,7 +67,8 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 */
 	public static LeaseData of(AcquireRequest request) {
 		return new LeaseData(request.owner(), request.mode(), request.ttl().toMillis(), request.metadata(), null,
-				request.principal(), (request.locks().size() > 1) ? request.locks() : null, null);
+				request.principal(), (request.locks().size() > 1) ? request.locks() : null, null,
+				request.principalType());
 	}
 
 	/**
@@ -95,7 +99,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 */
 	public LeaseData revoked(String reason) {
 		return new LeaseData(this.owner, this.mode, this.ttlMs, this.metadata, reason, this.principal, this.locks,
-				this.ending);
+				this.ending, this.principalType);
 	}
 
 	/**
@@ -105,7 +109,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 */
 	public LeaseData endingAfter(Duration time) {
 		return new LeaseData(this.owner, this.mode, Math.max(1, time.toMillis()), this.metadata, this.revoked,
-				this.principal, this.locks, true);
+				this.principal, this.locks, true, this.principalType);
 	}
 
 	/**
@@ -125,7 +129,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 */
 	public LeaseData mergedInto(LeaseData node) {
 		return new LeaseData(this.owner, this.mode, Math.max(this.ttlMs, node.ttlMs), this.metadata, this.revoked,
-				node.principal, node.locks, node.ending);
+				node.principal, node.locks, node.ending, node.principalType);
 	}
 
 	/**

@@ -120,6 +120,14 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	}
 
 	/**
+	 * The type of the principal's credentials.
+	 * @return the type; {@code null} for all types
+	 */
+	public @Nullable String principalType() {
+		return (this.data != null) ? this.data.principalType() : null;
+	}
+
+	/**
 	 * The locks of the lease in it, once it is read.
 	 * @return the names, as they were asked for
 	 */

@@ -207,7 +207,7 @@ public final class QueueViews {
 				(data != null) ? Durations.text(data.ttl()) : null,
 				(data != null) ? Durations.restMillis(data.ttlNanos() - (this.now - keptAt(node))) : null,
 				node.name().text(), client(node), age(node, holds), (data != null) ? data.revoked() : null,
-				node.principal());
+				node.principal(), node.principalType());
 	}
 
 	private static ClientKind client(QueueNode node) {

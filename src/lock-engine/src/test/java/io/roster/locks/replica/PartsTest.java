@@ -188,12 +188,12 @@ class PartsTest {
 	@Test
 	void theDataOfALeaseIsReadBackAlsoWithFieldsOfLaterVersions() {
 		LeaseData data = new LeaseData("alice", Mode.EXCLUSIVE, 30_000, Map.of("ride", "7"), null, "billing", null,
-				null);
+				null, "key");
 		assertThat(LeaseData.parse(data.bytes())).isEqualTo(data);
 		assertThat(parse("{\"mode\":\"EXCLUSIVE\",\"ttlMs\":1000,\"revoked\":\"why\",\"later\":true}"))
-			.isEqualTo(new LeaseData(null, Mode.EXCLUSIVE, 1000, Map.of(), "why", null, null, null));
+			.isEqualTo(new LeaseData(null, Mode.EXCLUSIVE, 1000, Map.of(), "why", null, null, null, null));
 		assertThat(parse("{\"mode\":\"EXCLUSIVE\",\"ttlMs\":1000,\"principal\":\"\"}"))
-			.isEqualTo(new LeaseData(null, Mode.EXCLUSIVE, 1000, Map.of(), null, null, null, null));
+			.isEqualTo(new LeaseData(null, Mode.EXCLUSIVE, 1000, Map.of(), null, null, null, null, null));
 	}
 
 	@ParameterizedTest

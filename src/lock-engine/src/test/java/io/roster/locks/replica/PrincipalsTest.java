@@ -2,6 +2,7 @@ package io.roster.locks.replica;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,6 +11,8 @@ import io.roster.locks.AcquireResult;
 import io.roster.locks.Claim;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.Lease;
+import io.roster.locks.Mode;
+import io.roster.locks.OnDeadlock;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import io.roster.locks.contract.Results;
@@ -123,6 +126,31 @@ class PrincipalsTest extends ReplicasTest {
 		}
 		Results.renewed(this.b.renew(this.lock, this.lease, null));
 		assertThat(release(this.b, STRANGER)).isEqualTo(ReleaseResult.RELEASED);
+	}
+
+	@Test
+	void aKeyATokenAndAPersonOfOneNameAreThreePrincipals() throws Exception {
+		Results.held(TestReplica.get(this.a.locks.acquire(new AcquireRequest(List.of(this.lock), this.lease, "alice",
+				Mode.EXCLUSIVE, TestReplica.TTL, Duration.ZERO, Map.of(), OWNER, OnDeadlock.WAIT, null, "key"))));
+		for (TestReplica replica : List.of(this.a, this.b)) {
+			replica.awaitPlaces(this.lock, 1);
+			Results.renewed(TestReplica.get(replica.locks.renew(new Claim(this.lock, this.lease, OWNER, "key"), null)));
+			for (String other : List.of("token", "person")) {
+				assertThat(TestReplica.get(replica.locks.release(new Claim(this.lock, this.lease, OWNER, other))))
+					.isEqualTo(ReleaseResult.NOT_YOURS);
+			}
+		}
+	}
+
+	@Test
+	void aLeaseOfAnEarlierReleaseStaysWithItsHolderOfAnyType() throws Exception {
+		foreign("_c_" + this.lease + "-lock-", CreateMode.PERSISTENT_SEQUENTIAL,
+				"{\"mode\":\"EXCLUSIVE\",\"ttlMs\":30000,\"metadata\":{},\"principal\":\"billing\"}");
+		this.a.awaitPlaces(this.lock, 1);
+		for (String type : List.of("key", "token", "person")) {
+			Results.renewed(TestReplica.get(this.a.locks.renew(new Claim(this.lock, this.lease, OWNER, type), null)));
+		}
+		assertThat(release(this.a, STRANGER)).isEqualTo(ReleaseResult.NOT_YOURS);
 	}
 
 	@Test

@@ -1,0 +1,78 @@
+package io.roster.http.access;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.regex.Pattern;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * Keeps keys, sessions and tokens out of the log. Tomcat and Spring write whole requests
+ * and bodies at the levels DEBUG and TRACE, and a malformed header in an exception. Such
+ * a line is logged again, with a mask in place of the credentials.
+ */
+final class CredentialsMask extends TurboFilter implements AutoCloseable {
+
+	/** Group 1 stays. The rest is a key, a session, a JWT, or what follows its name. */
+	private static final Pattern CREDENTIALS = Pattern.compile("(\\br[ks]_(?=[\\w.~+/=%-]{8})|eyJ(?=[\\w.-]{16})|"
+			+ "(?i:(?:bearer|basic) +|(?:_token|-token|[?&]token|secret)\"?[=:] ?[\"\\[]?)(?=[\\w.~+/=%*!$-]{16}))"
+			+ "[\\w.~+/=%*!$-]+");
+
+	private final LoggerContext logback;
+
+	private CredentialsMask(LoggerContext logback) {
+		this.logback = logback;
+	}
+
+	static CredentialsMask install() {
+		CredentialsMask mask = new CredentialsMask((LoggerContext) LoggerFactory.getILoggerFactory());
+		mask.start();
+		mask.logback.addTurboFilter(mask);
+		return mask;
+	}
+
+	@Override
+	public FilterReply decide(@Nullable Marker marker, Logger logger, Level level, @Nullable String format,
+			Object @Nullable [] arguments, @Nullable Throwable thrown) {
+		if (format == null || !level.isGreaterOrEqual(logger.getEffectiveLevel()) || isAudit(logger)) {
+			return FilterReply.NEUTRAL;
+		}
+		FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
+		String text = line.getMessage() + stackTrace((thrown != null) ? thrown : line.getThrowable());
+		String masked = CREDENTIALS.matcher(text).replaceAll("$1<hidden>");
+		if (masked.equals(text)) {
+			return FilterReply.NEUTRAL;
+		}
+		logger.log(marker, Logger.FQCN, Level.toLocationAwareLoggerInteger(level), masked, null, null);
+		return FilterReply.DENY;
+	}
+
+	/** Audit lines have no credentials, and a lock may have a name like a key. */
+	private static boolean isAudit(Logger logger) {
+		return logger.getName().startsWith("io.roster.audit") || logger.getName().startsWith("io.roster.locks.audit");
+	}
+
+	private static String stackTrace(@Nullable Throwable thrown) {
+		if (thrown == null) {
+			return "";
+		}
+		StringWriter text = new StringWriter().append(System.lineSeparator());
+		thrown.printStackTrace(new PrintWriter(text));
+		return text.toString();
+	}
+
+	@Override
+	public void close() {
+		this.logback.getTurboFilterList().remove(this);
+	}
+
+}

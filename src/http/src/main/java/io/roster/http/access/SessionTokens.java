@@ -1,0 +1,156 @@
+package io.roster.http.access;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.text.ParseException;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+import com.nimbusds.jose.EncryptionMethod;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWEAlgorithm;
+import com.nimbusds.jose.JWEHeader;
+import com.nimbusds.jose.JWEObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.DirectDecrypter;
+import com.nimbusds.jose.crypto.DirectEncrypter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
+import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
+import org.springframework.security.oauth2.jwt.JwsHeader;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtClaimsSet;
+import org.springframework.security.oauth2.jwt.JwtEncoder;
+import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
+
+/**
+ * Writes and reads the two texts of a session: the signed bearer token, and the encrypted
+ * renewal. Replicas of earlier releases read the bearer token, too.
+ */
+final class SessionTokens {
+
+	/** What every bearer token of a session begins with; no API key and no JWT does. */
+	static final String PREFIX = "rs_";
+
+	private static final int SHORTEST_KEY = 32;
+
+	private static final Logger log = LoggerFactory.getLogger(Sessions.class);
+
+	private static final String ROLE = "role";
+
+	private static final String ID = "sid";
+
+	private final JwtEncoder encoder;
+
+	private final NimbusJwtDecoder decoder;
+
+	private final SecretKey renewalKey;
+
+	SessionTokens(@Nullable String secret) {
+		SecretKey key = key(secret);
+		this.encoder = NimbusJwtEncoder.withSecretKey(key).build();
+		this.decoder = NimbusJwtDecoder.withSecretKey(key).build();
+		// An expired token still names the session that its person signs out of.
+		this.decoder.setJwtValidator((jwt) -> OAuth2TokenValidatorResult.success());
+		this.renewalKey = derive(key);
+	}
+
+	private static SecretKey key(@Nullable String text) {
+		if (text == null || text.length() < SHORTEST_KEY) {
+			throw new AccessConfigurationException(
+					"roster.access.session.key has fewer than " + SHORTEST_KEY + " characters.",
+					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
+		}
+		if (Sessions.isGuessable(text)) {
+			// Earlier releases have started with such a key.
+			log.warn(
+					"roster.access.session.key can be guessed, and with it everybody is an operator. Make one with: openssl rand -hex 32");
+		}
+		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
+	}
+
+	private static SecretKey derive(SecretKey key) {
+		try {
+			Mac mac = Mac.getInstance(key.getAlgorithm());
+			mac.init(key);
+			return new SecretKeySpec(mac.doFinal("renewal".getBytes(StandardCharsets.UTF_8)), "AES");
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	String sign(Session session, Instant expiresAt) {
+		JwtClaimsSet claims = JwtClaimsSet.builder()
+			.subject(session.name())
+			.claim(ROLE, session.role().text())
+			.claim(ID, session.id())
+			.expiresAt(expiresAt)
+			.build();
+		return PREFIX
+				+ this.encoder.encode(JwtEncoderParameters.from(JwsHeader.with(MacAlgorithm.HS256).build(), claims))
+					.getTokenValue();
+	}
+
+	/** Returns {@code null} if the token was not signed with this key. */
+	@Nullable Signed verify(String token) {
+		Jwt jwt;
+		try {
+			jwt = this.decoder.decode(token.startsWith(PREFIX) ? token.substring(PREFIX.length()) : token);
+		}
+		catch (JwtException ex) {
+			return null;
+		}
+		String name = jwt.getSubject();
+		Instant expiresAt = jwt.getExpiresAt();
+		Role role = Role.find(Objects.requireNonNullElse(jwt.getClaimAsString(ROLE), "")).orElse(null);
+		if (name == null || expiresAt == null || role == null) {
+			return null;
+		}
+		// The tokens of 0.1.0-preview.2 have no id, and last as long as their sessions.
+		String id = Objects.requireNonNullElseGet(jwt.getClaimAsString(ID),
+				() -> Session.id(expiresAt, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))));
+		return new Signed(new Session(id, name, role), expiresAt);
+	}
+
+	String seal(Sessions.Renewal renewal) {
+		JWEObject sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
+				new Payload(JsonMapper.shared().writeValueAsBytes(renewal)));
+		try {
+			sealed.encrypt(new DirectEncrypter(this.renewalKey));
+		}
+		catch (JOSEException ex) {
+			throw new IllegalStateException(ex);
+		}
+		return sealed.serialize();
+	}
+
+	/** Returns {@code null} if the text was not sealed with this key. */
+	Sessions.@Nullable Renewal open(String text) {
+		try {
+			JWEObject sealed = JWEObject.parse(text);
+			sealed.decrypt(new DirectDecrypter(this.renewalKey));
+			return JsonMapper.shared().readValue(sealed.getPayload().toBytes(), Sessions.Renewal.class);
+		}
+		// Nimbus throws unchecked exceptions for some headers.
+		catch (ParseException | JOSEException | RuntimeException ex) {
+			return null;
+		}
+	}
+
+	record Signed(Session session, Instant expiresAt) {
+	}
+
+}
