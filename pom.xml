@@ -761,6 +761,15 @@
       </properties>
     </profile>
     <profile>
+      <!-- ./mvnw -Pkeycloak: the sign-in with a real Keycloak. -->
+      <id>keycloak</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <acceptance.skip>false</acceptance.skip>
+        <acceptance.groups>keycloak</acceptance.groups>
+      </properties>
+    </profile>
+    <profile>
       <!-- ./mvnw -Pscreenshots: takes pictures of the console. -->
       <id>screenshots</id>
       <properties>

@@ -16,9 +16,9 @@ import io.roster.acceptance.Repository;
  * @param name the file below {@code src/docs/how-to}
  * @param text its text
  */
-record PageCommands(String name, String text) {
+public record PageCommands(String name, String text) {
 
-	static PageCommands read(String name) {
+	public static PageCommands read(String name) {
 		try {
 			return new PageCommands(name, Files.readString(Repository.root().resolve("src/docs/how-to").resolve(name)));
 		}
@@ -33,7 +33,7 @@ record PageCommands(String name, String text) {
 	 * @param part a part of its text; the first block with it is meant
 	 * @return the commands, as a reader copies them
 	 */
-	String block(String heading, String part) {
+	public String block(String heading, String part) {
 		return blocks(heading).stream()
 			.filter((block) -> block.contains(part))
 			.findFirst()
