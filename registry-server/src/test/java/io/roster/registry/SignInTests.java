@@ -138,7 +138,7 @@ class SignInTests {
 			});
 			String token = session.get("token").asString();
 			assertThat(caller(one, token).body()).contains("ann", "viewer");
-			assertThat(lines()).anyMatch((line) -> line.contains("Bearer <hidden>"))
+			assertThat(lines()).anyMatch((line) -> line.contains("token=<hidden>"))
 				.noneMatch((line) -> line.matches("(?s).*eyJ\\w{16}.*") || line.contains(this.refreshToken));
 
 			this.tokenStatus = 400;
