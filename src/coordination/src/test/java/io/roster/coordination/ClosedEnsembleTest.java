@@ -1,6 +1,7 @@
 package io.roster.coordination;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -197,6 +198,20 @@ class ClosedEnsembleTest {
 		}
 		assertThat(perms(root + "/folder/own")).containsExactly(Map.entry(APPS.id(), "cdrwa"));
 		assertThat(perms(root + "-made/deep")).containsExactly(Map.entry(ROSTER.id(), "cdrwa"));
+	}
+
+	@Test
+	void identitiesThatOtherTeamsMayHaveAreRemovedUnlessTheyAreConfigured() throws Exception {
+		String root = "/shared" + UUID.randomUUID();
+		ACL backup = ZnodeAccess.parse("ip:10.0.0.9:r");
+		ZnodeAccess access = new ZnodeAccess(List.of(ROSTER), List.of(APPS), List.of(backup));
+		converge(access, root);
+		ACL machine = ZnodeAccess.parse("ip:127.0.0.1:cdrwa");
+		create(root + "/both", Arrays.asList(new ACL(machine.getPerms(), APPS.id()), machine, backup));
+		create(root + "/only", Arrays.asList(machine));
+		converge(access, root);
+		assertThat(perms(root + "/both")).containsOnly(Map.entry(APPS.id(), "cdrwa"), Map.entry(backup.getId(), "r"));
+		assertThat(perms(root + "/only")).containsOnlyKeys(ROSTER.id(), APPS.id(), backup.getId());
 	}
 
 	@Test

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Which ACLs the znodes of an ensemble are to have. Some are to have exactly those of the
  * plan. The others belong to whoever created them: what is open to the world gets the ACL
  * of the plan, what a service of Roster created what it would get now, and what an
- * application created is left to the users of all applications. Immutable.
+ * application created is left to the users of all applications. Of identities without a
+ * password, only the configured ones stay. Immutable.
  */
 public final class AclPlan {
 
@@ -120,8 +121,33 @@ public final class AclPlan {
 			return null;
 		}
 		List<ACL> planned = acl(rule);
-		List<ACL> wanted = (rule.depth(path) <= rule.exactDepth()) ? planned : ofCreator(now, planned);
+		List<ACL> wanted = (rule.depth(path) <= rule.exactDepth()) ? planned
+				: ofCreator(withoutForeignIdentities(now, planned), planned);
 		return byId(now).equals(byId(wanted)) ? null : wanted;
+	}
+
+	/**
+	 * The scheme {@code auth}, as in Go's {@code AuthACL}, names all identities of the
+	 * creator's session. Other teams may have the same certificate, Kerberos principal or
+	 * address, but not the same password.
+	 */
+	private List<ACL> withoutForeignIdentities(List<ACL> now, List<ACL> planned) {
+		List<ACL> kept = now.stream().filter((entry) -> !isForeign(entry)).toList();
+		if (kept.size() == now.size()) {
+			return now;
+		}
+		// The creator must not lose its znode.
+		return kept.stream().anyMatch(this::isOfUser) ? kept : planned;
+	}
+
+	private boolean isForeign(ACL entry) {
+		Id id = entry.getId();
+		return !id.getScheme().equals("digest") && !id.equals(Ids.ANYONE_ID_UNSAFE) && !isOfUser(entry)
+				&& this.access.others().stream().noneMatch((each) -> each.getId().equals(id));
+	}
+
+	private boolean isOfUser(ACL entry) {
+		return isOf(this.access.own(), entry) || isOf(this.access.clients(), entry);
 	}
 
 	/** What somebody created who may be Roster, an application or a stranger. */
