@@ -49,6 +49,7 @@ class RegistryAccessRules {
 			// It has the configuration, and the leases.
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/ensemble/backup")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/teams")
+			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/access")
 			.largeBody(HttpMethod.POST, "/api/v1/ensemble/restore")
 			// It changes nothing.
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")

@@ -1,7 +1,10 @@
 // What somebody should look at, found in what is known; the worst first. Things that are alike are one line.
 
+import { call } from '../api.js';
 import { add, span, t, time } from '../i18n.js';
 import { link } from '../router.js';
+import { may } from '../session.js';
+import { redraw } from '../store.js';
 import { deserted, flapping, known, leftBehind, levels, services } from '../model.js';
 import { takenOutBy } from '../shared/author.js';
 import { voters } from '../shared/members.js';
@@ -20,6 +23,7 @@ add({
 		'attention.out': '{name}: {status} since {at}, by {by} ({why}).', 'attention.out.many': 'Operators took {count} instances out:',
 		'attention.nolocks': 'The lock service does not answer: {reason}', 'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.', 'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.', 'attention.wait.many': '{count} more owners hold locks that others wait for:', 'attention.locks': '{count} locks',
 		'attention.deadlock': 'Deadlock: {name} wait for each other.', 'attention.deadlock.many': '{count} deadlocks:', 'attention.more': 'and {count} more',
+		'attention.open': 'Open access: {detail} {action}',
 	},
 	zh: {
 		'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
@@ -34,6 +38,7 @@ add({
 		'attention.out': '{name}：自 {at} 起{status}，操作员：{by}（{why}）。', 'attention.out.many': '{count} 个实例已由操作员摘除：',
 		'attention.nolocks': '锁服务无响应：{reason}', 'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。', 'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。', 'attention.wait.many': '另有 {count} 个持有者让他人等待：', 'attention.locks': '{count} 把锁',
 		'attention.deadlock': '死锁：{name} 互相等待。', 'attention.deadlock.many': '{count} 个死锁：', 'attention.more': '另有 {count} 个',
+		'attention.open': '访问未受保护：{detail} {action}',
 	},
 });
 
@@ -41,6 +46,20 @@ const HOUR = 3_600_000;
 const LONG_WAIT = 60_000;
 /** So many holders of locks have a line of their own. */
 const HOLDERS = 3;
+
+/** What the server warns of, in English. Only operators may read it. */
+let open = [];
+
+/** Asks the server what is open. Without an answer, the last one stays. */
+export async function readAccess() {
+	try {
+		open = may('operator') ? (await call('GET', 'access')).findings.filter(({ severity }) => severity === 'warning') : [];
+		redraw();
+	}
+	catch {
+		// The state of the connection is shown elsewhere.
+	}
+}
 
 /** One line for all things of a sort, {name, href} and what the text needs; none for no thing. */
 function line(tone, sort, things, all) {
@@ -51,8 +70,12 @@ function line(tone, sort, things, all) {
 
 /** All of it, the worst first: {sort, tone, text, href}, or {sort, tone, text, things, all} where all leads to the rest. */
 export function attention() {
-	const found = [...ofEnsemble(), ...ofServices(), ...ofLocks()];
+	const found = [...ofEnsemble(), ...ofServices(), ...ofLocks(), ...ofAccess()];
 	return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
+}
+
+function ofAccess() {
+	return (may('operator') ? open : []).map((one) => ({ sort: one.code, tone: 'warn', text: t('attention.open', one) }));
 }
 
 function ofEnsemble() {

@@ -6,7 +6,7 @@ import { redraw } from '../store.js';
 import { link, replace } from '../router.js';
 import * as model from '../model.js';
 import { known } from '../model.js';
-import { attention } from './attention.js';
+import { attention, readAccess } from './attention.js';
 import { lanes, period } from './lanes.js';
 import { activityList, gathered, within } from '../shared/activity.js';
 import { label, voters } from '../shared/members.js';
@@ -30,11 +30,22 @@ add({
 
 const LINES = 15;
 const KINDS = ['services', 'ensemble', 'locks', 'config'];
+const ACCESS_AGAIN = 30_000;
 
 let shown = LINES;
+let timer = null;
 
 export function enter() {
 	shown = LINES;
+	if (timer === null) {
+		readAccess();
+		timer = setInterval(() => { document.hidden || readAccess(); }, ACCESS_AGAIN);
+	}
+}
+
+export function leave() {
+	clearInterval(timer);
+	timer = null;
 }
 
 function figure(value, label, tone = '') {
@@ -76,6 +87,9 @@ function locks() {
 }
 
 function problem({ tone, text, href, things, all }) {
+	if (href === undefined && things === undefined) {
+		return html`<li class="note ${tone}">${text}</li>`;
+	}
 	return (things === undefined) ? html`<li><a class="note ${tone}" href=${href}>${text}</a></li>` : html`<li class="note ${tone}">${text}
 		${things.slice(0, 3).map((one) => html`<a href=${one.href}>${one.name}${one.note ? ` (${one.note})` : ''}</a> `)}
 		${things.length > 3 ? html`<a href=${all}>${t('attention.more', { count: things.length - 3 })}</a>` : nothing}</li>`;

@@ -1,6 +1,7 @@
 package io.roster.command;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Command;
  * Finds out why this machine cannot work with Roster.
  */
 @Command(name = "doctor",
-		description = "Check this machine, its connection and its credentials. Run this first if something fails.")
+		description = "Check this machine, its connection, its credentials, and what is open. Run this first if something fails.")
 final class DoctorCommand implements Callable<Integer> {
 
 	private static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(5);
@@ -53,15 +54,15 @@ final class DoctorCommand implements Callable<Integer> {
 	}
 
 	private void good(String text) {
-		report(true, text, null);
+		report(true, this.roster.terminal.good("ok  "), text, null);
 	}
 
 	private void bad(String text, String advice) {
-		report(false, text, advice);
+		this.isWell = false;
+		report(false, this.roster.terminal.bad("BAD "), text, advice);
 	}
 
-	private void report(boolean well, String text, @Nullable String advice) {
-		this.isWell &= well;
+	private JsonObject report(boolean well, String label, String text, @Nullable String advice) {
 		JsonObject check = new JsonObject();
 		check.put("ok", well);
 		check.put("text", text);
@@ -69,11 +70,12 @@ final class DoctorCommand implements Callable<Integer> {
 		this.checks.add(check);
 		if (!this.roster.json) {
 			Terminal terminal = this.roster.terminal;
-			terminal.print((well ? terminal.good("ok  ") : terminal.bad("BAD ")) + Terminal.shown(text));
+			terminal.print(label + Terminal.shown(text));
 			if (advice != null) {
-				terminal.print("    " + advice);
+				terminal.print("    " + Terminal.shown(advice));
 			}
 		}
+		return check;
 	}
 
 	private void ownName() {
@@ -119,6 +121,7 @@ final class DoctorCommand implements Callable<Integer> {
 			ensemble(api);
 			data(api);
 			locks(api);
+			access(api);
 		}
 		catch (Failure ex) {
 			bad(String.valueOf(ex.getMessage()),
@@ -179,6 +182,34 @@ final class DoctorCommand implements Callable<Integer> {
 						"Check lock-service, and roster.console.lock-service of registry-server.");
 			}
 		}
+	}
+
+	/** An open installation works, so scripts get the same exit code. */
+	private void access(Api api) {
+		Api.Answer answer = api.read("/access");
+		if (!this.roster.json) {
+			this.roster.terminal.print("Access");
+		}
+		if (answer.status() != HttpURLConnection.HTTP_OK) {
+			report(true, "note ", "Access was not checked.", switch (answer.status()) {
+				case HttpURLConnection.HTTP_FORBIDDEN -> "Use the key of an operator.";
+				case HttpURLConnection.HTTP_NOT_FOUND -> "Upgrade the server.";
+				default -> "Read the log of the server.";
+			});
+			return;
+		}
+		JsonArray findings = answer.require().getArray("findings");
+		if (findings.isEmpty()) {
+			good("The server finds nothing open.");
+		}
+		findings.stream().map(JsonObject.class::cast).forEach(this::finding);
+	}
+
+	private void finding(JsonObject finding) {
+		boolean isNote = finding.getString("severity", "").equals("note");
+		report(isNote, isNote ? "note " : this.roster.terminal.warn("OPEN "), finding.getString("detail"),
+				finding.getString("action"))
+			.put("access", finding.getString("code"));
 	}
 
 }

@@ -2,6 +2,7 @@ package io.roster.coordination.acl;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
@@ -34,6 +35,8 @@ public final class AclKeeper {
 
 	private final AclLog changes = new AclLog();
 
+	private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
+
 	/** A look at everything that a lost connection has cut short. */
 	private volatile boolean owed = true;
 
@@ -60,8 +63,17 @@ public final class AclKeeper {
 		this.owed = true;
 		return look(this.plan.roots(), true).thenApply((summary) -> {
 			this.owed = false;
+			this.afterRound.forEach(Runnable::run);
 			return summary;
 		});
+	}
+
+	/**
+	 * Calls back each time that {@link #converge} has looked at all znodes.
+	 * @param action runs on the handle's event thread, and must not block
+	 */
+	public void afterEachRound(Runnable action) {
+		this.afterRound.add(action);
 	}
 
 	private CompletableFuture<Summary> look(List<String> paths, boolean below) {

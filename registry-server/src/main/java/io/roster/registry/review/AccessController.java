@@ -1,0 +1,28 @@
+package io.roster.registry.review;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Shows the findings. They tell how to get in, so only operators see them.
+ */
+@Tag(name = "Console")
+@RestController
+@RequestMapping("/api/v1/access")
+@RequiredArgsConstructor
+class AccessController {
+
+	private final AccessReview review;
+
+	@Operation(summary = "List what is open", description = "Checks this replica's settings, and the root znodes.")
+	@GetMapping
+	Finding.All findings() {
+		return new Finding.All(this.review.findings());
+	}
+
+}
