@@ -12,6 +12,7 @@ x-member: &member
       server.3=zookeeper-3:2888:3888;2181
     ZOO_DATA_LOG_DIR: /data
     ZOO_4LW_COMMANDS_WHITELIST: srvr,conf
+    ZOO_ADMINSERVER_ENABLED: "false"
     ZK_SERVER_HEAP: "128"
 
 x-application-environment: &application-environment
@@ -19,6 +20,9 @@ x-application-environment: &application-environment
   SERVER_ADDRESS: 0.0.0.0
   SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING: zookeeper-1:2181,zookeeper-2:2181,zookeeper-3:2181
   JAVA_TOOL_OPTIONS: -Xmx256m
+  # To close ZooKeeper, fill in these two lines and the five below, and remove their comment signs.
+  #ROSTER_ZOOKEEPER_USERNAME: apps
+  #ROSTER_ZOOKEEPER_PASSWORD: "ANOTHER-PASSWORD"
 
 x-service-environment: &service-environment
   <<: *application-environment
@@ -26,6 +30,11 @@ x-service-environment: &service-environment
   ROSTER_ACCESS_APIKEYS_0_ROLE: operator
   # printf %s rk_demo | sha256sum
   ROSTER_ACCESS_APIKEYS_0_HASH: c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d
+  #ROSTER_ZOOKEEPER_USERNAME: roster
+  #ROSTER_ZOOKEEPER_PASSWORD: "PASSWORD"
+  #ROSTER_ZOOKEEPER_CLIENTS_0_USERNAME: apps
+  #ROSTER_ZOOKEEPER_CLIENTS_0_PASSWORD: "ANOTHER-PASSWORD"
+  #ROSTER_ZOOKEEPER_OWNENSEMBLE: "true"
 
 x-bikesvc: &bikesvc
   build:

@@ -54,7 +54,7 @@ public final class ApiKeys {
 		return Stream.of(prefix + "principal=" + principal, prefix + "role=" + role, prefix + "hash=" + sha256(key));
 	}
 
-	private static String sha256(String key) {
+	static String sha256(String key) {
 		try {
 			return HexFormat.of()
 				.formatHex(MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8)));

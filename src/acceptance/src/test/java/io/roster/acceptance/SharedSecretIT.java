@@ -204,7 +204,7 @@ class SharedSecretIT {
 		return application.awaitReady();
 	}
 
-	private static SSLContext trust(Path issuers) throws Exception {
+	static SSLContext trust(Path issuers) throws Exception {
 		KeyStore store = KeyStore.getInstance("PKCS12");
 		store.load(null, null);
 		try (InputStream in = Files.newInputStream(issuers)) {

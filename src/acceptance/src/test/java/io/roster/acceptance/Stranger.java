@@ -20,6 +20,7 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -37,13 +38,18 @@ final class Stranger implements AutoCloseable {
 	 * @param digest {@code user:password}, or nothing
 	 */
 	Stranger(String connectString, String digest) throws InterruptedException {
+		this(connectString, digest, new ZKClientConfig());
+	}
+
+	/** The same with settings, such as those of TLS. */
+	Stranger(String connectString, String digest, ZKClientConfig config) throws InterruptedException {
 		CountDownLatch connected = new CountDownLatch(1);
 		try {
 			this.client = new ZooKeeper(connectString, 30_000, (event) -> {
 				if (event.getState() == KeeperState.SyncConnected) {
 					connected.countDown();
 				}
-			});
+			}, config);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -73,6 +79,17 @@ final class Stranger implements AutoCloseable {
 			return path;
 		}));
 		return results;
+	}
+
+	/** Creates a znode for all identities of this session, as Go's AuthACL does. */
+	String createAsCreator(String path, String data) throws KeeperException, InterruptedException {
+		return this.client.create(path, data.getBytes(StandardCharsets.UTF_8), Ids.CREATOR_ALL_ACL,
+				CreateMode.EPHEMERAL_SEQUENTIAL);
+	}
+
+	/** Whether the znode can be read. Changes nothing. */
+	boolean mayRead(String path) throws InterruptedException {
+		return code(() -> this.client.getACL(path, new Stat())) == Code.OK;
 	}
 
 	/** Asks to be told of everything. */
