@@ -19,7 +19,7 @@ roster.embedded.data-dir: /var/lib/roster
 #roster.zookeeper.password: "PASSWORD"
 #roster.zookeeper.clients[0].username: apps
 #roster.zookeeper.clients[0].password: "ANOTHER-PASSWORD"
-# This closes the znode /. Leave it out only if other programs, such as Kafka, use this ZooKeeper.
+# This closes the znode /. Leave it out in a team's servers, and if Kafka or others use this ZooKeeper.
 #roster.zookeeper.own-ensemble: true
 
 # TLS for ZooKeeper, from one secret that is the same on all machines: openssl rand -hex 32
