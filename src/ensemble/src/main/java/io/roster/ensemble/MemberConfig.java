@@ -36,9 +36,10 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 
 	/**
 	 * What members answer to over their client port: what {@link EnsembleStatus} asks,
-	 * and two that probes ask. None of these changes anything.
+	 * and what probes ask. Everybody can ask these, so none of them changes anything or
+	 * names a znode. The metrics in {@code mntr} name all top znodes, such as teams.
 	 */
-	static final String FOUR_LETTER_WORDS = "srvr,mntr,conf,ruok,isro,wchs";
+	static final String FOUR_LETTER_WORDS = "srvr,conf,ruok,isro,wchs";
 
 	public MemberConfig {
 		servers = List.copyOf(servers);

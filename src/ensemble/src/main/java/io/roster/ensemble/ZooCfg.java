@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZooCfg {
 
+	/** Read once: each member that starts overwrites the property. */
+	private static final String MORE_WORDS = System.getProperty("zookeeper.4lw.commands.whitelist", "");
+
 	/**
 	 * Sessions are unique only if the lowest eight bits of the ids differ
 	 * ({@code SessionTrackerImpl}).
@@ -131,7 +134,8 @@ final class ZooCfg {
 
 	static Properties write(MemberConfig config) {
 		Properties properties = new Properties();
-		properties.setProperty("4lw.commands.whitelist", MemberConfig.FOUR_LETTER_WORDS);
+		properties.setProperty("4lw.commands.whitelist",
+				MemberConfig.FOUR_LETTER_WORDS + (MORE_WORDS.isBlank() ? "" : "," + MORE_WORDS));
 		// It would listen on every interface and needs a Jetty that is not there.
 		properties.setProperty("admin.enableServer", "false");
 		config.other().forEach(properties::setProperty);

@@ -2,6 +2,8 @@ package io.roster.ensemble;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,25 @@ class EmbeddedMemberTests {
 	@AfterEach
 	void givePortsBack() {
 		this.ports.close();
+	}
+
+	/** The metrics of ZooKeeper have the names of all top znodes, such as teams. */
+	@Test
+	void noFourLetterWordTellsTheNameOfAZnode() throws Exception {
+		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		try (EmbeddedMember member = new EmbeddedMember(config)) {
+			member.start();
+			Clients.write("127.0.0.1:" + config.client().port(), "/team-a", new byte[1]);
+			for (String word : List.of("conf", "cons", "dirs", "dump", "envi", "isro", "mntr", "ruok", "srvr", "stat",
+					"wchc", "wchp", "wchs")) {
+				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), config.client().port())) {
+					socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+					assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).as(word)
+						.isNotEmpty()
+						.doesNotContain("team-a");
+				}
+			}
+		}
 	}
 
 	@Test
