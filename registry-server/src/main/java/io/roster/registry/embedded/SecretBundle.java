@@ -48,14 +48,16 @@ final class SecretBundle implements SslBundleRegistrar {
 	 * Makes a key and its certificate.
 	 * @param secrets the first one signs, and all are trusted
 	 * @param hosts the host names and IP addresses of this member
+	 * @param permitted the names for which the issuers may sign
 	 */
-	SecretBundle(List<String> secrets, Collection<String> hosts) throws IOException, GeneralSecurityException {
+	SecretBundle(List<String> secrets, Collection<String> hosts, PermittedNames permitted)
+			throws IOException, GeneralSecurityException {
 		if (secrets.isEmpty()) {
 			throw SharedSecret.refused("is empty");
 		}
 		List<SecretIssuer> all = new ArrayList<>();
 		for (String secret : secrets) {
-			all.add(new SecretIssuer(new SharedSecret(secret.strip())));
+			all.add(new SecretIssuer(new SharedSecret(secret.strip()), permitted));
 		}
 		all.forEach((issuer) -> this.issuers.add(issuer.certificate()));
 		// The file does not depend on the order of the secrets.

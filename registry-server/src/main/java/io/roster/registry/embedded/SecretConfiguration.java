@@ -41,7 +41,7 @@ class SecretConfiguration {
 		hosts.removeIf((host) -> host.isBlank() || new MemberAddress(host, 1).isWildcard());
 		hosts.addAll(secret.tlsNames());
 		hosts.addAll(List.of("localhost", "127.0.0.1", "::1"));
-		return new SecretBundle(secret.tlsSecret(), hosts);
+		return new SecretBundle(secret.tlsSecret(), hosts, new PermittedNames(secret.tlsDomains()));
 	}
 
 	/** After the start of the member, which has locked the directory. */

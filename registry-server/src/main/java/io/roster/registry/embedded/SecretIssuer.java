@@ -3,6 +3,7 @@ package io.roster.registry.embedded;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -48,7 +49,9 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
  * The issuer of the members' certificates. The same secret gives the same key and the
- * same certificate, byte for byte, on each machine and at each start.
+ * same certificate, byte for byte, on each machine and at each start. Its key and its
+ * name depend on the secret alone, so each {@code ca.crt} of a secret fits all members
+ * whose names it permits.
  * <p>
  * No certificate depends on a clock, and none expires. An expiry would protect nothing:
  * the key of a member exists only in a process that also has the secret.
@@ -74,6 +77,11 @@ final class SecretIssuer {
 
 	private static final SecureRandom RANDOM = new SecureRandom();
 
+	private static final ExtendedKeyUsage TLS = new ExtendedKeyUsage(
+			new KeyPurposeId[] { KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth });
+
+	private final PermittedNames permitted;
+
 	private final ECPrivateKeyParameters key;
 
 	private final SubjectKeyIdentifier keyId;
@@ -82,7 +90,8 @@ final class SecretIssuer {
 
 	private final X509Certificate certificate;
 
-	SecretIssuer(SharedSecret secret) throws IOException, GeneralSecurityException {
+	SecretIssuer(SharedSecret secret, PermittedNames permitted) throws IOException, GeneralSecurityException {
+		this.permitted = permitted;
 		ECNamedDomainParameters curve = ECNamedDomainParameters.lookup(SECObjectIdentifiers.secp256r1);
 		this.key = new ECPrivateKeyParameters(secret.privateKey(curve.getN()), curve);
 		SubjectPublicKeyInfo publicKey = SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(
@@ -90,10 +99,27 @@ final class SecretIssuer {
 						curve));
 		this.keyId = new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicKey);
 		this.name = new X500Name(NAME + HexFormat.of().formatHex(this.keyId.getKeyIdentifier(), 0, BYTES_IN_NAME));
-		this.certificate = sign(begin(BigInteger.ONE, this.name, publicKey)
+		X509v3CertificateBuilder own = begin(ownSerial(permitted), this.name, publicKey)
 			.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
 			.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
-			.addExtension(Extension.subjectKeyIdentifier, false, this.keyId));
+			.addExtension(Extension.extendedKeyUsage, false, TLS)
+			.addExtension(Extension.subjectKeyIdentifier, false, this.keyId);
+		if (permitted.isRestricted()) {
+			own.addExtension(Extension.nameConstraints, true, permitted.constraints());
+		}
+		this.certificate = sign(own);
+	}
+
+	/**
+	 * Different certificates of one issuer need different numbers: RFC 5280, 4.1.2.2. A
+	 * {@code ca.crt} without purposes has the number 1.
+	 */
+	private static BigInteger ownSerial(PermittedNames permitted) throws IOException, GeneralSecurityException {
+		if (!permitted.isRestricted()) {
+			return BigInteger.TWO;
+		}
+		byte[] hash = MessageDigest.getInstance("SHA-256").digest(permitted.constraints().getEncoded());
+		return new BigInteger(1, hash, 0, Long.BYTES);
 	}
 
 	X509Certificate certificate() {
@@ -106,12 +132,12 @@ final class SecretIssuer {
 	 */
 	X509Certificate issue(PublicKey member, Collection<String> hosts) throws IOException, GeneralSecurityException {
 		GeneralNames names = new GeneralNames(hosts.stream().map(SecretIssuer::host).toArray(GeneralName[]::new));
-		KeyPurposeId[] purposes = { KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth };
+		hosts.forEach((host) -> this.permitted.require(host, host(host)));
 		BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
 		return sign(begin(serial, MEMBER, SubjectPublicKeyInfo.getInstance(member.getEncoded()))
 			.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
 			.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-			.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+			.addExtension(Extension.extendedKeyUsage, false, TLS)
 			.addExtension(Extension.subjectAlternativeName, false, names)
 			.addExtension(Extension.authorityKeyIdentifier, false,
 					new AuthorityKeyIdentifier(this.keyId.getKeyIdentifier())));

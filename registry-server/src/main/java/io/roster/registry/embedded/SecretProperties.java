@@ -15,18 +15,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tlsNames further host names and IP addresses for the certificate from
  * roster.embedded.tls-secret. The certificate always names this member, server.address
  * and the loopback addresses
+ * @param tlsDomains the domains and IP networks for which ca.crt is valid, as in
+ * roster.example.com,10.1.0.0/16. By default all. Java clients ignore this limit
  */
 @ConfigurationProperties("roster.embedded")
-record SecretProperties(@DefaultValue List<String> tlsSecret, @DefaultValue List<String> tlsNames) {
+record SecretProperties(@DefaultValue List<String> tlsSecret, @DefaultValue List<String> tlsNames,
+		@DefaultValue List<String> tlsDomains) {
 
 	static final String SECRET = "roster.embedded.tls-secret";
 
 	static final String NAMES = "roster.embedded.tls-names";
 
+	static final String DOMAINS = "roster.embedded.tls-domains";
+
 	/** Without the secrets. */
 	@Override
 	public String toString() {
-		return "SecretProperties[tlsNames=" + this.tlsNames + "]";
+		return "SecretProperties[tlsNames=" + this.tlsNames + ", tlsDomains=" + this.tlsDomains + "]";
 	}
 
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
+import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
@@ -16,10 +17,13 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.X509TrustManager;
 
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.Extension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -36,6 +40,9 @@ class SecretBundleTests {
 
 	private static final List<String> HOSTS = List.of("roster-1.example.com", "192.0.2.1", "2001:db8::1");
 
+	private static final PermittedNames DOMAINS = new PermittedNames(
+			List.of("example.com", "192.0.2.0/24", "2001:db8::1"));
+
 	private final String secret = random();
 
 	@TempDir
@@ -43,11 +50,12 @@ class SecretBundleTests {
 
 	@Test
 	void allMembersWriteTheSameFileWithoutAKey() throws Exception {
-		String file = issuers(new SecretBundle(List.of(this.secret), HOSTS));
+		String file = issuers(new SecretBundle(List.of(this.secret), HOSTS, PermittedNames.ALL));
 		assertThat(file).containsOnlyOnce("BEGIN").startsWith("-----BEGIN CERTIFICATE-----");
-		assertThat(issuers(new SecretBundle(List.of(this.secret.toUpperCase(Locale.ROOT)), List.of("roster-2"))))
+		assertThat(issuers(new SecretBundle(List.of(this.secret.toUpperCase(Locale.ROOT)), List.of("roster-2"),
+				PermittedNames.ALL)))
 			.isEqualTo(file);
-		assertThat(issuers(new SecretBundle(List.of(random()), HOSTS))).isNotEqualTo(file);
+		assertThat(issuers(new SecretBundle(List.of(random()), HOSTS, PermittedNames.ALL))).isNotEqualTo(file);
 	}
 
 	/** Another result would make each installed ca.crt useless. */
@@ -58,8 +66,47 @@ class SecretBundleTests {
 			squares[i] = (byte) (i * i);
 		}
 		SharedSecret known = new SharedSecret(HexFormat.of().formatHex(squares));
-		assertThat(new SecretIssuer(known).certificate().getSubjectX500Principal().getName())
+		assertThat(new SecretIssuer(known, PermittedNames.ALL).certificate().getSubjectX500Principal().getName())
 			.isEqualTo("CN=Roster issuer 7c4d52265a04");
+	}
+
+	@Test
+	void theIssuerIsOnlyForServersAndClientsOfTls() throws Exception {
+		assertThat(
+				new SecretIssuer(new SharedSecret(this.secret), PermittedNames.ALL).certificate().getExtendedKeyUsage())
+			.containsExactly("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
+	}
+
+	@Test
+	void membersWithAndWithoutDomainsTrustEachOther() throws Exception {
+		DefaultSslBundleRegistry registry = new DefaultSslBundleRegistry();
+		new SecretBundle(List.of(this.secret), HOSTS, DOMAINS).registerBundles(registry);
+		check(registry.getBundle("roster"), bundle(this.secret));
+		check(bundle(this.secret), registry.getBundle("roster"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "added.example.com, true", "192.0.2.77, true", "localhost, true", "::1, true", "example.org, false",
+			"badexample.com, false", "198.51.100.1, false", "2001:db8::2, false" })
+	void theIssuerIsValidOnlyForItsDomains(String host, boolean valid) throws Exception {
+		X509Certificate issuer = new SecretIssuer(new SharedSecret(this.secret), DOMAINS).certificate();
+		DefaultSslBundleRegistry registry = new DefaultSslBundleRegistry();
+		new SecretBundle(List.of(this.secret), List.of(host, "localhost"), PermittedNames.ALL)
+			.registerBundles(registry);
+		X509CertSelector permitted = new X509CertSelector();
+		permitted.setNameConstraints(
+				ASN1OctetString.getInstance(issuer.getExtensionValue(Extension.nameConstraints.getId())).getOctets());
+		assertThat(permitted.match(certificate(registry.getBundle("roster")))).isEqualTo(valid);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "roster-1, example.com, needs the name 'roster-1'", "192.0.2.1, example.com, needs the name",
+			"a.example.com, *.example.com, is no domain", "a.example.com, 10.0.0.0/33, is no domain" })
+	void wrongDomainsRefuseTheStart(String host, String domain, String reason) {
+		assertThatExceptionOfType(FailureAnalyzedException.class)
+			.isThrownBy(
+					() -> new SecretBundle(List.of(this.secret), List.of(host), new PermittedNames(List.of(domain))))
+			.withMessageContaining(reason);
 	}
 
 	@Test
@@ -67,7 +114,8 @@ class SecretBundleTests {
 		X509Certificate own = certificate(bundle(this.secret));
 		assertThat(own.getSubjectAlternativeNames()).containsExactly(List.of(2, "roster-1.example.com"),
 				List.of(7, "192.0.2.1"), List.of(7, "2001:db8:0:0:0:0:0:1"));
-		for (X509Certificate each : List.of(own, new SecretIssuer(new SharedSecret(this.secret)).certificate())) {
+		for (X509Certificate each : List.of(own,
+				new SecretIssuer(new SharedSecret(this.secret), PermittedNames.ALL).certificate())) {
 			for (String time : List.of("2001-01-01T00:00:00Z", "2500-01-01T00:00:00Z")) {
 				assertThatNoException().isThrownBy(() -> each.checkValidity(Date.from(Instant.parse(time))));
 			}
@@ -108,8 +156,8 @@ class SecretBundleTests {
 
 	@Test
 	void aNameWithAPortIsRefused() {
-		assertThatExceptionOfType(FailureAnalyzedException.class)
-			.isThrownBy(() -> new SecretBundle(List.of(this.secret), List.of("roster.example.com:8760")))
+		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(
+				() -> new SecretBundle(List.of(this.secret), List.of("roster.example.com:8760"), PermittedNames.ALL))
 			.withMessageContaining("'roster.example.com:8760' is no host name");
 	}
 
@@ -152,7 +200,7 @@ class SecretBundleTests {
 
 	private static SslBundle bundle(String... secrets) throws Exception {
 		DefaultSslBundleRegistry registry = new DefaultSslBundleRegistry();
-		new SecretBundle(List.of(secrets), HOSTS).registerBundles(registry);
+		new SecretBundle(List.of(secrets), HOSTS, PermittedNames.ALL).registerBundles(registry);
 		return registry.getBundle("roster");
 	}
 
