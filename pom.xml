@@ -35,6 +35,7 @@
   <modules>
     <module>src/bom</module>
     <module>src/ensemble</module>
+    <module>src/ssl</module>
     <module>src/coordination</module>
     <module>src/discovery</module>
     <module>src/discovery-spring-boot-starter</module>

@@ -100,6 +100,11 @@
         <artifactId>roster-locks</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.roster</groupId>
+        <artifactId>roster-ssl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <!-- Curator asks for an older ZooKeeper. 3.10 brings no Netty, which an application may use. -->
       <dependency>

@@ -54,6 +54,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- Follows SSL bundles, in an application with Spring Boot. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ssl</artifactId>
+    </dependency>
     <!-- All of Spring is optional, for the properties of the credentials: an application that has it gets them. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -33,6 +33,11 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
+    <!-- Follows SSL bundles. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ssl</artifactId>
+    </dependency>
     <!-- Its health is open to everybody, wherever its paths are put. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -43,6 +43,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- Follows SSL bundles, in an application with Spring Boot. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ssl</artifactId>
+    </dependency>
     <!-- All of Spring is optional: an application that has it gets the auto-configuration, another one gets a client. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

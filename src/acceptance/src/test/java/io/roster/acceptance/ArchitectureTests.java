@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ArchitectureTests {
 
-	private static final List<String> MODULES = List.of("src/ensemble", "src/coordination", "src/discovery",
+	private static final List<String> MODULES = List.of("src/ensemble", "src/ssl", "src/coordination", "src/discovery",
 			"src/discovery-spring-boot-starter", "src/locks", "src/lock-engine", "src/lock-client", "src/command",
 			"src/fencing-guard", "src/testing", "src/http", "src/server", "src/quickstart", "registry-server",
 			"lock-service", "demo-bikesvc", "demo-consumer");

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
 import io.roster.coordination.ClientTls;
+import io.roster.ssl.FollowedBundle;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
@@ -21,44 +21,31 @@ import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
 /**
  * The SSL bundle for the connections to ZooKeeper. A client that is made before there are
- * beans begins with the bundle as the properties have it. {@link #follow} then lets it
- * use each update.
+ * beans begins with the bundle as the properties have it.
+ *
+ * @param name the name of the bundle
+ * @param contexts the newest keys and certificates
  */
-final class BundleTls implements Supplier<SSLContext> {
+record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 
 	/** The name of an SSL bundle. */
 	static final String PROPERTY = "roster.zookeeper.ssl.bundle";
 
-	private final String name;
-
-	private final SslBundle first;
-
-	/** Made once for each bundle, because reading a key takes its time. */
-	private volatile SSLContext context;
-
 	private BundleTls(String name, SslBundle bundle) {
-		this.name = name;
-		this.first = bundle;
-		this.context = bundle.createSslContext();
+		this(name, new FollowedBundle<>(name, bundle, SslBundle::createSslContext));
 	}
 
 	static BundleTls of(String name, SslBundles bundles) {
-		try {
-			return new BundleTls(name, bundles.getBundle(name));
-		}
-		catch (NoSuchSslBundleException ex) {
-			throw noSuchBundle(name, bundles.getBundleNames());
-		}
+		return new BundleTls(name, FollowedBundle.of(PROPERTY, name, bundles, SslBundle::createSslContext));
 	}
 
 	/**
-	 * The same before there are beans.
+	 * The same before there are beans. It does not follow the bundle yet.
 	 * @return {@code null} if the property is not set
 	 */
 	static @Nullable BundleTls of(Binder binder) {
@@ -75,16 +62,8 @@ final class BundleTls implements Supplier<SSLContext> {
 		if (jks != null) {
 			return new BundleTls(name, PropertiesSslBundle.get(jks));
 		}
-		throw noSuchBundle(name,
+		throw FollowedBundle.noSuchBundle(PROPERTY, name,
 				Stream.concat(all.getPem().keySet().stream(), all.getJks().keySet().stream()).toList());
-	}
-
-	private static InvalidConfigurationPropertyValueException noSuchBundle(String name, List<String> known) {
-		return new InvalidConfigurationPropertyValueException(PROPERTY, name,
-				"No SSL bundle has this name. "
-						+ (known.isEmpty() ? "There are none" : "There are " + String.join(", ", known))
-						+ ". Define the bundle by spring.ssl.bundle.pem." + name + ".* or spring.ssl.bundle.jks." + name
-						+ ".*, or correct the name.");
 	}
 
 	/**
@@ -117,19 +96,9 @@ final class BundleTls implements Supplier<SSLContext> {
 		}
 	}
 
-	/** From now on, new connections use the newest keys and certificates. */
-	void follow(SslBundles bundles) {
-		bundles.addBundleUpdateHandler(this.name, (updated) -> this.context = updated.createSslContext());
-	}
-
-	@Override
-	public SSLContext get() {
-		return this.context;
-	}
-
 	ClientTls toClientTls() {
-		return new ClientTls(this, list(this.first.getOptions().getEnabledProtocols()),
-				list(this.first.getOptions().getCiphers()), "the SSL bundle '" + this.name + "' (" + PROPERTY + ")");
+		return new ClientTls(this.contexts, list(this.contexts.options().getEnabledProtocols()),
+				list(this.contexts.options().getCiphers()), "the SSL bundle '" + this.name + "' (" + PROPERTY + ")");
 	}
 
 	private static List<String> list(String @Nullable [] values) {

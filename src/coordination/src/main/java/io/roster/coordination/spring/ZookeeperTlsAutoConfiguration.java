@@ -30,8 +30,8 @@ public final class ZookeeperTlsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ClientTls rosterClientTls(ZookeeperTlsProperties properties, SslBundles bundles, ObjectProvider<BundleTls> early) {
+		early.ifAvailable((first) -> first.contexts().follow(bundles));
 		BundleTls tls = early.getIfAvailable(() -> BundleTls.of(properties.bundle(), bundles));
-		tls.follow(bundles);
 		return tls.toClientTls();
 	}
 

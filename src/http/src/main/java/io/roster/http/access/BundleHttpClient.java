@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLParameters;
 
+import io.roster.ssl.FollowedBundle;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -21,7 +22,7 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 
 	private final Duration connectTimeout;
 
-	private volatile HttpClient http;
+	private final Supplier<HttpClient> http;
 
 	/**
 	 * Makes the client, and another one whenever the bundle changes.
@@ -33,15 +34,15 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 	public BundleHttpClient(String setting, @Nullable String name, SslBundles bundles, Duration connectTimeout) {
 		this.connectTimeout = connectTimeout;
 		if (name == null || name.isBlank()) {
-			this.http = client().build();
+			HttpClient plain = client().build();
+			this.http = () -> plain;
 			return;
 		}
 		if (!bundles.getBundleNames().contains(name)) {
 			throw new FailureAnalyzedException("%s is '%s', and no SSL bundle has this name.".formatted(setting, name),
 					"Define the bundle by spring.ssl.bundle.pem." + name + ".*, or correct the name.");
 		}
-		this.http = client(bundles.getBundle(name));
-		bundles.addBundleUpdateHandler(name, (updated) -> this.http = client(updated));
+		this.http = FollowedBundle.of(setting, name, bundles, this::client);
 	}
 
 	private HttpClient client(SslBundle bundle) {
@@ -61,7 +62,7 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 
 	@Override
 	public HttpClient get() {
-		return this.http;
+		return this.http.get();
 	}
 
 }

@@ -3,11 +3,15 @@ package io.roster.locks.spring;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockClientBuilder;
 import io.roster.locks.client.LostLock;
+import io.roster.ssl.FollowedBundle;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,7 +21,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslOptions;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -54,10 +60,20 @@ public final class LockClientAutoConfiguration {
 			.onLost(new LockEvents(context)::publish);
 		String bundle = properties.ssl().bundle();
 		if (bundle != null && !bundle.isBlank()) {
-			new BundleContext("roster.locks.client.ssl.bundle", bundle, bundles.getObject()).applyTo(builder);
+			useBundle(builder, bundle, bundles.getObject());
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 		return builder.build();
+	}
+
+	private static void useBundle(LockClientBuilder builder, String name, SslBundles bundles) {
+		FollowedBundle<SSLContext> contexts = FollowedBundle.of("roster.locks.client.ssl.bundle", name, bundles,
+				SslBundle::createSslContext);
+		builder.sslContext(contexts);
+		SslOptions options = contexts.options();
+		if (options.isSpecified()) {
+			builder.sslParameters(new SSLParameters(options.getCiphers(), options.getEnabledProtocols()));
+		}
 	}
 
 	private static String defaultOwner(Environment environment) {

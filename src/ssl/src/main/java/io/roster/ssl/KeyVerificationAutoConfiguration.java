@@ -1,0 +1,63 @@
+package io.roster.ssl;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * {@link AutoConfiguration Auto-configuration} that makes {@code verify-keys} the default
+ * of PEM bundles. Spring Boot then refuses an update whose key does not fit its
+ * certificate, and logs the cause. All users of the bundle keep the old pair.
+ * <p>
+ * A bundle that fails the check at the start only gets a warning, and stays unchecked.
+ * Its key may be unused, or of a kind that Spring Boot cannot check, such as RSASSA-PSS.
+ */
+@AutoConfiguration(after = SslAutoConfiguration.class)
+@ConditionalOnBean(SslProperties.class)
+public final class KeyVerificationAutoConfiguration {
+
+	private static final Log log = LogFactory.getLog(KeyVerificationAutoConfiguration.class);
+
+	/** Spring Boot reads these properties again for each update. */
+	@Bean
+	InitializingBean rosterKeyVerification(SslProperties properties, Environment environment) {
+		return () -> properties.getBundle().getPem().forEach((name, bundle) -> {
+			String property = "spring.ssl.bundle.pem." + name + ".keystore.verify-keys";
+			if (StringUtils.hasText(bundle.getKeystore().getPrivateKey()) && !isSet(property, environment)) {
+				verify(name, bundle, property);
+			}
+		});
+	}
+
+	private static boolean isSet(String property, Environment environment) {
+		return Binder.get(environment)
+			.bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(Boolean.class))
+			.isBound();
+	}
+
+	private static void verify(String name, PemSslBundleProperties bundle, String property) {
+		bundle.getKeystore().setVerifyKeys(true);
+		try {
+			PropertiesSslBundle.get(bundle);
+		}
+		catch (RuntimeException ex) {
+			bundle.getKeystore().setVerifyKeys(false);
+			log.warn("The key of the SSL bundle '%s' fails its check: %s. Correct the files, or set %s=false"
+				.formatted(name, ex.getMessage(), property));
+		}
+	}
+
+}
