@@ -110,8 +110,8 @@ public enum Problem implements ProblemType {
 	/** There is no team of a name. */
 	NO_SUCH_TEAM(HttpStatus.NOT_FOUND, "There is no such team", "Read the list of the teams; nothing was changed."),
 
-	/** A team cannot be added or removed as things are. */
-	TEAM_REFUSED(HttpStatus.CONFLICT, "The team cannot be added or removed", "Nothing was changed."),
+	/** A team cannot be added, changed or removed as things are. */
+	TEAM_REFUSED(HttpStatus.CONFLICT, "The team cannot be added, changed or removed", "Nothing was changed."),
 
 	/** A removal has met a znode that it cannot delete. */
 	TEAM_PARTLY_REMOVED(HttpStatus.CONFLICT, "The team is only partly removed",

@@ -56,6 +56,33 @@ class TeamController {
 		return ResponseEntity.status(HttpStatus.CREATED).cacheControl(CacheControl.noStore()).body(added);
 	}
 
+	@Operation(summary = "Give a team new passwords",
+			description = "The old passwords stay valid. Until they are removed, this call returns the same new ones.")
+	@ApiResponse(responseCode = "200", description = "Old and new passwords are valid.")
+	@ApiResponse(responseCode = "409", description = "The team is being removed, or its znode is another program's.")
+	@PostMapping("/{team}/passwords")
+	ResponseEntity<NewPasswords> addPasswords(
+			@Parameter(description = "The name of the team.", example = "team-a") @PathVariable String team,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request)
+			throws KeeperException, TimeoutException, InterruptedException {
+		NewPasswords passwords = this.teams.addPasswords(TeamName.of("team", team), Author.of(request, reason));
+		return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(passwords);
+	}
+
+	@Operation(summary = "Remove the old passwords of a team",
+			description = "Replaces them with the new ones in all ACLs of the team.")
+	@ApiResponse(responseCode = "409", description = "Processes use an old password, or there are no new ones.")
+	@ResponseStatus(HttpStatus.NO_CONTENT)
+	@DeleteMapping("/{team}/passwords/old")
+	void removeOldPasswords(
+			@Parameter(description = "The name of the team.", example = "team-a") @PathVariable String team,
+			@Parameter(description = "Remove them also while processes use them.") @RequestParam(
+					defaultValue = "false") boolean force,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request)
+			throws KeeperException, TimeoutException, InterruptedException {
+		this.teams.removeOldPasswords(TeamName.of("team", team), force, Author.of(request, reason));
+	}
+
 	@Operation(summary = "Remove a team",
 			description = "Deletes all znodes of the team, its quota and its record. An interrupted removal can be "
 					+ "repeated.")
@@ -64,11 +91,13 @@ class TeamController {
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{team}")
 	void remove(@Parameter(description = "The name of the team.", example = "team-a") @PathVariable String team,
+			@Parameter(description = "Remove the team only if it has this id.",
+					example = "1000002a") @RequestParam(required = false) @Nullable String id,
 			@Parameter(description = "Remove the team also while its processes run.") @RequestParam(
 					defaultValue = "false") boolean force,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request)
 			throws KeeperException, TimeoutException, InterruptedException {
-		this.teams.remove(TeamName.of("team", team), force, Author.of(request, reason));
+		this.teams.remove(TeamName.of("team", team), id, force, Author.of(request, reason));
 	}
 
 }

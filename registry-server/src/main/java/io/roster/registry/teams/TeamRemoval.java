@@ -1,7 +1,6 @@
 package io.roster.registry.teams;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -9,7 +8,6 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.acl.SubtreeRemoval;
 import io.roster.coordination.acl.SubtreeRemoval.Ownership;
-import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.problem.Problem;
@@ -23,14 +21,13 @@ import org.apache.zookeeper.Quotas;
 
 /**
  * One removal of a team. The record is marked first and deleted last, so that any replica
- * can end a removal that was interrupted.
+ * can end a removal that was interrupted. All writes go through the session that holds
+ * the {@link TeamLock}.
  */
 @RequiredArgsConstructor
 final class TeamRemoval {
 
 	private final Coordination coordination;
-
-	private final TeamStore store;
 
 	private final Stored team;
 
@@ -41,12 +38,15 @@ final class TeamRemoval {
 	 */
 	void run(boolean force, Supplier<Op> change) throws KeeperException, TimeoutException, InterruptedException {
 		try (SubtreeRemoval removal = SubtreeRemoval.open(this.coordination, users())) {
+			Znodes session = TeamLock.acquire(removal.znodes(), this.team).znodes();
 			long czxid = check(removal, force);
-			requireUnchanged();
-			delete(removal, (this.team.record().removing() != null) ? this.team : mark(czxid, change.get()),
-					czxid != 0);
+			Stored marked = (this.team.record().removing() != null) ? this.team : mark(session, czxid, change.get());
+			delete(removal, marked, czxid != 0);
+			TeamStore.done(session
+				.commit(List.of(TeamLock.release(marked), Op.delete(marked.name().recordPath(), marked.version()))));
+			// It stays if there are other teams.
+			TeamStore.decided(session.commit(List.of(Op.delete(ZnodeRoots.TEAMS, Znodes.ANY))));
 		}
-		TeamStore.decided(commit(Op.delete(ZnodeRoots.TEAMS, Znodes.ANY)));
 	}
 
 	/** None if the password of this server has changed without the record. */
@@ -54,10 +54,7 @@ final class TeamRemoval {
 		if (!this.coordination.access().closed()) {
 			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user. Set roster.zookeeper.username.");
 		}
-		return TeamUsers
-			.decrypt(this.team.name(), this.team.record().passwords(), TeamUsers.keys(this.coordination.access().own()))
-			.map(TeamUsers::both)
-			.orElse(List.of());
+		return this.team.record().users(this.team.name(), TeamUsers.keys(this.coordination.access().own()));
 	}
 
 	/**
@@ -73,8 +70,7 @@ final class TeamRemoval {
 			if (top == null) {
 				return 0;
 			}
-			if (!top.users().contains(record.ownerId()) && !Long.valueOf(top.czxid()).equals(record.removing())) {
-				requireUnchanged();
+			if (!record.hasOwnerIn(top.users()) && !Long.valueOf(top.czxid()).equals(record.removing())) {
 				throw Problem.TEAM_REFUSED
 					.exception(("The ACL of '%s' does not name the user of the team, so the znode "
 							+ "may be another program's. Delete the znode yourself, and repeat the removal.")
@@ -93,27 +89,11 @@ final class TeamRemoval {
 		}
 	}
 
-	/**
-	 * The check can take long. The version of the record does not tell whether the team
-	 * was removed and added again meanwhile.
-	 */
-	private void requireUnchanged() throws KeeperException, TimeoutException, InterruptedException {
-		TeamStore.done(this.store.znodes().sync());
-		if (!this.team.equals(this.store.find(this.team.name()))) {
-			throw Problem.TEAM_REFUSED.exception(("Another call has just changed or removed the team '%s'. "
-					+ "Read the list of the teams before you repeat the removal.")
-				.formatted(this.team.name().text()));
-		}
-	}
-
-	private Stored mark(long czxid, Op change) throws KeeperException, TimeoutException, InterruptedException {
-		TeamRecord marked = new TeamRecord(this.team.record().owner(), this.team.record().passwords(), czxid);
-		KeeperException failure = TeamStore.decided(commit(this.team.replaceWith(marked), change)).failure();
-		if (failure != null) {
-			requireUnchanged();
-			throw failure;
-		}
-		return new Stored(this.team.name(), marked, this.team.version() + 1);
+	private Stored mark(Znodes session, long czxid, Op change)
+			throws KeeperException, TimeoutException, InterruptedException {
+		TeamRecord marked = this.team.record().withRemoving(czxid);
+		TeamStore.done(session.commit(List.of(this.team.replaceWith(marked), change)));
+		return new Stored(this.team.name(), this.team.id(), marked, this.team.version() + 1);
 	}
 
 	private void delete(SubtreeRemoval removal, Stored marked, boolean hasZnode)
@@ -129,18 +109,12 @@ final class TeamRemoval {
 		catch (NoAuthException | NotEmptyException ex) {
 			throw Problem.TEAM_PARTLY_REMOVED.exception(notDeletable(ex));
 		}
-		// Another replica may have been faster.
-		TeamStore.decided(commit(Op.delete(name.recordPath(), marked.version())));
 	}
 
 	private static String notDeletable(KeeperException failure) {
 		return ("The ZooKeeper users that this server knows may not delete '%s'. Delete this znode as its owner, "
 				+ "and repeat the removal.")
 			.formatted(failure.getPath());
-	}
-
-	private CompletableFuture<Reply> commit(Op... changes) {
-		return this.store.znodes().commit(List.of(changes));
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.roster.registry.teams;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -9,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
-import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.SeparateSession;
 import io.roster.registry.acl.AclProperties;
 import io.roster.registry.teams.TeamStore.Stored;
 import jakarta.annotation.PostConstruct;
@@ -21,7 +23,6 @@ import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Stat;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
@@ -39,6 +40,8 @@ import org.springframework.stereotype.Component;
 class TeamRounds {
 
 	private static final Duration RETRY = Duration.ofSeconds(2);
+
+	private static final int LARGEST_ANSWER = 1 << 20;
 
 	private final Coordination coordination;
 
@@ -61,7 +64,7 @@ class TeamRounds {
 			for (TeamName name : store.names()) {
 				Stored team = store.find(name);
 				if (team != null && team.record().removing() == null) {
-					keep(store, team);
+					keep(team);
 				}
 			}
 			pause = this.properties.aclInterval();
@@ -80,48 +83,64 @@ class TeamRounds {
 		}
 	}
 
-	private void keep(TeamStore store, Stored team) throws Exception {
-		ZnodeAccess access = this.coordination.access();
-		TeamRecord record = team.record();
-		String path = team.name().path();
-		// Without the owner, the znode is another program's, or its removal has begun.
-		boolean changed = keepAcl(path, record.acl(access),
-				(acl) -> acl.stream().anyMatch((entry) -> entry.getId().equals(record.ownerId())));
-		for (String quota : List.of(Quotas.quotaPath(path), Quotas.limitPath(path), Quotas.statPath(path))) {
-			changed |= keepAcl(quota, access.acl(ZnodeGrant.READABLE), (acl) -> true);
+	private void keep(Stored team) throws Exception {
+		TeamRecord renewed = team.record().encryptedFor(team.name(), TeamUsers.keys(this.coordination.access().own()));
+		boolean changed = !renewed.equals(team.record());
+		if (!changed && corrections(team).isEmpty()) {
+			return;
 		}
-		changed |= keepPasswords(store, team, TeamUsers.keys(access.own()));
+		try (SeparateSession session = SeparateSession.open(this.coordination, List.of(), LARGEST_ANSWER)) {
+			TeamStore store = TeamLock.acquire(session.znodes(), team);
+			if (changed) {
+				TeamStore.done(store.znodes().commit(List.of(team.replaceWith(renewed))));
+			}
+			for (Map.Entry<String, List<ACL>> correction : corrections(team).entrySet()) {
+				changed |= setAcl(session, correction.getKey(), correction.getValue());
+			}
+		}
 		if (changed) {
 			log.info("The team {} now has the ZooKeeper users of this server", team.name().text());
 		}
 	}
 
-	private boolean keepAcl(String path, List<ACL> wanted, Predicate<List<ACL>> isOfTeam) throws Exception {
-		try {
-			Stat stat = new Stat();
-			List<ACL> now = this.coordination.client().getACL().storingStatIn(stat).forPath(path);
-			if (!isOfTeam.test(now) || Set.copyOf(now).equals(Set.copyOf(wanted))) {
-				return false;
+	/** The ACLs that znodes are to get, by their paths. */
+	private Map<String, List<ACL>> corrections(Stored team) throws Exception {
+		ZnodeAccess access = this.coordination.access();
+		String path = team.name().path();
+		Map<String, List<ACL>> corrections = new LinkedHashMap<>();
+		// Without the owner, the znode is another program's, or its removal has begun.
+		if (differs(path, team.record().acl(access),
+				(acl) -> team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList()))) {
+			corrections.put(path, team.record().acl(access));
+		}
+		for (String quota : List.of(Quotas.quotaPath(path), Quotas.limitPath(path), Quotas.statPath(path))) {
+			if (differs(quota, access.acl(ZnodeGrant.READABLE), (acl) -> true)) {
+				corrections.put(quota, access.acl(ZnodeGrant.READABLE));
 			}
-			this.coordination.client().setACL().withVersion(stat.getAversion()).withACL(wanted).forPath(path);
+		}
+		return corrections;
+	}
+
+	private boolean differs(String path, List<ACL> wanted, Predicate<List<ACL>> isOfTeam) throws Exception {
+		try {
+			List<ACL> now = this.coordination.client().getACL().forPath(path);
+			return isOfTeam.test(now) && !Set.copyOf(now).equals(Set.copyOf(wanted));
+		}
+		catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
+			log.debug("The ACL of {} cannot be read", path, ex);
+			return false;
+		}
+	}
+
+	private static boolean setAcl(SeparateSession session, String path, List<ACL> acl) throws Exception {
+		try {
+			session.setAcl(path, acl);
 			return true;
 		}
 		catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
 			log.debug("The ACL of {} stays as it is", path, ex);
 			return false;
 		}
-	}
-
-	private static boolean keepPasswords(TeamStore store, Stored team, List<DigestCredentials> keys) throws Exception {
-		List<String> texts = team.record().passwords();
-		TeamUsers users = TeamUsers.decrypt(team.name(), texts, keys).orElse(null);
-		if (users == null || (texts.size() == keys.size()
-				&& keys.stream().allMatch((key) -> TeamUsers.decrypt(team.name(), texts, List.of(key)).isPresent()))) {
-			return false;
-		}
-		TeamRecord renewed = new TeamRecord(team.record().owner(), users.encrypt(keys), null);
-		TeamStore.done(store.znodes().commit(List.of(team.replaceWith(renewed))));
-		return true;
 	}
 
 	@PreDestroy

@@ -15,6 +15,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.registry.ZnodeRoots;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +44,11 @@ record TeamStore(Znodes znodes) {
 	@Nullable Stored find(TeamName team) throws KeeperException, TimeoutException, InterruptedException {
 		Node node = read(team.recordPath());
 		TeamRecord record = (node != null) ? TeamRecord.read(node) : null;
-		return (node != null && record != null)
-				? new Stored(team, record, Objects.requireNonNull(node.stat()).getVersion()) : null;
+		if (node == null || record == null) {
+			return null;
+		}
+		Stat stat = Objects.requireNonNull(node.stat());
+		return new Stored(team, Long.toHexString(stat.getCzxid()), record, stat.getVersion());
 	}
 
 	/** A znode; {@code null} if it does not exist. */
@@ -79,10 +83,11 @@ record TeamStore(Znodes znodes) {
 	 * A record as it was read.
 	 *
 	 * @param name the team
+	 * @param id differs for each team that has had the name
 	 * @param record the data
 	 * @param version the version of the data
 	 */
-	record Stored(TeamName name, TeamRecord record, int version) {
+	record Stored(TeamName name, String id, TeamRecord record, int version) {
 
 		/** Fails a transaction if somebody has written the record since. */
 		Op check() {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists, adds and removes teams. All methods block.
+ * Lists, adds and removes teams, and replaces their passwords. All methods block.
  */
 @Slf4j
 @Component
@@ -62,24 +63,29 @@ class Teams {
 		TeamStore store = TeamStore.of(this.coordination);
 		List<TeamView> teams = new ArrayList<>();
 		for (String path : this.configured) {
-			teams.add(view(store, path, State.CONFIGURED));
+			teams.add(view(store, path, null));
 		}
 		for (TeamName name : store.names()) {
 			Stored team = store.find(name);
 			if (team != null) {
-				teams.add(view(store, name.path(), (team.record().removing() != null) ? State.REMOVING : State.ADDED));
+				teams.add(view(store, name.path(), team));
 			}
 		}
 		teams.sort(Comparator.comparing(TeamView::name));
 		return teams;
 	}
 
-	private static TeamView view(TeamStore store, String path, State state)
+	/** A team in the properties has no record. */
+	private static TeamView view(TeamStore store, String path, @Nullable Stored team)
 			throws KeeperException, TimeoutException, InterruptedException {
 		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
 		StatsTrack quota = numbers(store.read(Quotas.limitPath(path)));
-		return new TeamView(path.substring(1), path, state, known(used.getCount()), known(quota.getCountHardLimit()),
-				known(used.getBytes()), known(quota.getByteHardLimit()));
+		State state = (team == null) ? State.CONFIGURED
+				: (team.record().removing() != null) ? State.REMOVING : State.ADDED;
+		Boolean replacing = (team != null && team.record().next() != null) ? Boolean.TRUE : null;
+		return new TeamView(path.substring(1), path, (team != null) ? team.id() : null, state, replacing,
+				known(used.getCount()), known(quota.getCountHardLimit()), known(used.getBytes()),
+				known(quota.getByteHardLimit()));
 	}
 
 	private static StatsTrack numbers(@Nullable Node node) {
@@ -111,9 +117,8 @@ class Teams {
 					+ ((existing.record().removing() != null) ? " Its removal has not ended: repeat it first." : ""));
 		}
 		TeamUsers users = TeamUsers.random(name);
-		TeamRecord record = new TeamRecord(users.servers().id().getId(), users.encrypt(keys), null);
-		List<Op> creation = creation(store.znodes(), name, record, quota);
-		creation.add(this.changes.toOperation(Change.ofZnode(Change.Action.CREATED, name.path(), author)));
+		List<Op> creation = creation(store.znodes(), name, TeamRecord.of(users, keys), quota);
+		creation.add(change(Change.Action.CREATED, name, author).get());
 		Reply reply = TeamStore.decided(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
 		KeeperException failure = reply.failure();
 		if (failure != null && reply.outcome() == Outcome.EXISTS) {
@@ -178,21 +183,62 @@ class Teams {
 				znodes.creation(name.recordPath(), record.bytes(), ZnodeGrant.PRIVATE, mode)));
 	}
 
+	/** Gives a team new passwords. The old ones stay valid. */
+	NewPasswords addPasswords(TeamName name, Author author)
+			throws KeeperException, TimeoutException, InterruptedException {
+		TeamUsers users = replacement(name, author).begin();
+		log.info("The new passwords of the team {} were given to {}", name.text(), author.by());
+		return NewPasswords.of(users);
+	}
+
+	/**
+	 * Ends the old passwords of a team.
+	 * @param force whether to do so while processes use them
+	 */
+	void removeOldPasswords(TeamName name, boolean force, Author author)
+			throws KeeperException, TimeoutException, InterruptedException {
+		replacement(name, author).finish(force);
+		log.info("The old passwords of the team {} were removed by {}", name.text(), author.by());
+	}
+
+	private PasswordReplacement replacement(TeamName name, Author author)
+			throws KeeperException, TimeoutException, InterruptedException {
+		Stored team = existing(name);
+		requirePossible(TeamUsers.keys(this.coordination.access().own()));
+		if (team.record().removing() != null) {
+			throw Problem.TEAM_REFUSED.exception("The removal of the team '%s' has begun.".formatted(name.text()));
+		}
+		return new PasswordReplacement(this.coordination, team, change(Change.Action.CHANGED, name, author));
+	}
+
 	/**
 	 * Removes a team, or ends a removal that was interrupted.
+	 * @param id the id that the caller has seen; {@code null} for any team of this name
 	 * @param force whether to remove a team whose processes still run
 	 */
-	void remove(TeamName name, boolean force, Author author)
+	void remove(TeamName name, @Nullable String id, boolean force, Author author)
 			throws KeeperException, TimeoutException, InterruptedException {
+		Stored team = existing(name);
+		if (id != null && !id.equals(team.id())) {
+			throw Problem.TEAM_REFUSED.exception(("The team '%s' was removed and added again: its id is %s. "
+					+ "Read the list of the teams before you repeat the removal.")
+				.formatted(name.text(), team.id()));
+		}
+		new TeamRemoval(this.coordination, team).run(force, change(Change.Action.DELETED, name, author));
+		log.info("The team {} was removed by {}", name.text(), author.by());
+	}
+
+	private Stored existing(TeamName name) throws KeeperException, TimeoutException, InterruptedException {
 		requireNotReserved(name);
-		TeamStore store = TeamStore.of(this.coordination);
-		Stored team = store.find(name);
+		Stored team = TeamStore.of(this.coordination).find(name);
 		if (team == null) {
 			throw Problem.NO_SUCH_TEAM.exception("There is no team '%s'.".formatted(name.text()));
 		}
-		new TeamRemoval(this.coordination, store, team).run(force,
-				() -> this.changes.toOperation(Change.ofZnode(Change.Action.DELETED, name.path(), author)));
-		log.info("The team {} was removed by {}", name.text(), author.by());
+		return team;
+	}
+
+	private Supplier<Op> change(Change.Action action, TeamName name, Author author) {
+		return () -> this.changes.toOperation(Change.ofZnode(action, name.path(), author));
 	}
 
 }

@@ -187,6 +187,10 @@ class ExitCodesIT {
 			row("events --since 1h30m",                    " 0 69  0  1  -  0").shows("mode: old → new"),
 			row("teams add blue",                          " 0 69  0  1  -  1").after(noTeam).makes("/teams", "blue"),
 			row("teams",                                   " 0 69  0  1  -  1").after(this::addTeam).shows("blue"),
+			row("teams passwords <blue>",                  " 0 69  0  1  1  1")
+				.after(() -> { noTeam.run(); addTeam(); }).makes("/teams", "replacingPasswords"),
+			row("teams passwords <blue> --finish",         " 0 69  0  1  1  1")
+				.after(() -> { addTeam(); change("POST", "/teams/blue/passwords", ""); }).ends("/teams", "replacingPasswords"),
 			row("teams remove <blue> --yes",               " 0 69  0  1  1  1").after(this::addTeam).ends("/teams", "blue"),
 			// Without --wait, the command waits until the server is back.
 			row("lock free -- true",                       " 0  -  0  1  -  1").after(noTeam),

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import com.grack.nanojson.JsonObject;
 
 /**
- * What the processes of a new team need, ready to be copied.
+ * What the processes of a team need, ready to be copied.
  *
  * @param team the answer of the server
  */
@@ -20,6 +20,27 @@ record TeamSettings(JsonObject team) {
 
 	String text() {
 		return String.join("\n", notes(), ofServers(), ofApplications(), secret(), values());
+	}
+
+	/** What the team adds in the first step of a replacement. */
+	String ofNewPasswords() {
+		return """
+				Old and new passwords are now valid. The team follows 'Replace a ZooKeeper user or password'.
+				When no process has an old password, run: roster teams passwords %1$s --finish
+
+				# Step 1: add to registry-server and lock-service of the team
+				roster.zookeeper.additional[0].username=%1$s
+				roster.zookeeper.additional[0].password=%2$s
+				roster.zookeeper.clients[1].username=%3$s
+				roster.zookeeper.clients[1].password=%4$s
+
+				# With Helm: add to the Secret of the team
+				stringData:
+				  additional-username: "%1$s"
+				  additional-password: "%2$s"
+				  client-additional-username: "%3$s"
+				  client-additional-password: "%4$s"
+				""".formatted(field("username"), field("password"), field("clientUsername"), field("clientPassword"));
 	}
 
 	private String notes() {

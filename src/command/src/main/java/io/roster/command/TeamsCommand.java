@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Lists, adds and removes the teams that share an ensemble.
+ * Lists, adds and removes the teams that share an ensemble, and replaces their passwords.
  */
 @Command(name = "teams", synopsisSubcommandLabel = "[COMMAND]",
 		description = "Show the teams that share the ensemble, with their use and quota. Add and remove teams.")
@@ -48,7 +48,8 @@ final class TeamsCommand implements Callable<Integer> {
 		List<List<String>> rows = new ArrayList<>(
 				List.of(List.of("TEAM", "ZNODES", "MAX ZNODES", "DATA", "MAX DATA", "STATE")));
 		teams(found).forEach((team) -> rows.add(List.of(team.getString("name"), count(team, "znodes"),
-				count(team, "maxZnodes"), size(team, "bytes"), size(team, "maxBytes"), team.getString("state"))));
+				count(team, "maxZnodes"), size(team, "bytes"), size(team, "maxBytes"),
+				team.getString("state") + (team.getBoolean("replacingPasswords") ? ", replacing passwords" : ""))));
 		this.roster.terminal.printTable(rows);
 		return 0;
 	}
@@ -78,34 +79,75 @@ final class TeamsCommand implements Callable<Integer> {
 		return 0;
 	}
 
+	@Command(description = "Give a team new passwords. The old ones stay valid until --finish.",
+			footer = "Until --finish, the command prints the same new passwords.")
+	int passwords(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
+			@Option(names = "--finish", description = "Remove the old passwords.") boolean finish,
+			@Option(names = "--force", description = "With --finish: also while processes use them.") boolean force,
+			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
+		if (force && !finish) {
+			throw new Failure(Failure.USAGE, "--force needs --finish");
+		}
+		added(name, "To replace its password, change that property");
+		if (finish) {
+			send("DELETE", Api.path("/teams/%s/passwords/old?force=%s", name, force), why);
+			report(Map.of("finished", name), "Removed the old passwords of the team " + name + ".");
+		}
+		else {
+			JsonObject users = send("POST", Api.path("/teams/%s/passwords", name), why);
+			report(users, new TeamSettings(users).ofNewPasswords());
+		}
+		return 0;
+	}
+
 	@Command(description = "Delete all znodes of a team, its quota and its users. Asks first.",
 			footer = "An interrupted removal can be repeated.")
 	int remove(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
 			@Option(names = "--force", description = "Remove the team also while its processes run.") boolean force,
 			@Option(names = "--yes", description = "Do not ask.") boolean yes,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
-		Api api = this.roster.server.api();
-		JsonObject team = teams(api.get("/teams")).stream()
+		JsonObject team = added(name, "To remove it, see 'Several teams' in the documentation");
+		if (!yes) {
+			ask(team);
+		}
+		// While the question waits, another team may get the name.
+		String id = team.has("id") ? Api.path("&id=%s", team.getString("id")) : "";
+		send("DELETE", Api.path("/teams/%s?force=%s", name, force) + id, why);
+		report(Map.of("removed", name), "Removed the team " + name + ".");
+		return 0;
+	}
+
+	/**
+	 * Finds a team that was added.
+	 * @param advice for a team in the properties
+	 */
+	private JsonObject added(String name, String advice) {
+		JsonObject team = teams(this.roster.server.api().get("/teams")).stream()
 			.filter((each) -> name.equals(each.getString("name")))
 			.findFirst()
 			.orElseThrow(() -> new Failure(Failure.REFUSED, "there is no team " + name + ". See: roster teams"));
 		if (team.getString("state").equals("CONFIGURED")) {
-			throw new Failure(Failure.REFUSED, "the team " + name + " is in roster.zookeeper.teams of registry-server. "
-					+ "To remove it, see 'Several teams' in the documentation");
+			throw new Failure(Failure.REFUSED,
+					"the team " + name + " is in roster.zookeeper.teams of registry-server. " + advice);
 		}
-		if (!yes) {
-			ask(team);
-		}
-		String call = Api.path("/teams/%s?force=%s", name, force) + ((why != null) ? Api.path("&reason=%s", why) : "");
-		// Many znodes take their time.
-		api.transfer("DELETE", call, (connection) -> Api.exchange(connection, null)).require();
+		return team;
+	}
+
+	/** Many znodes take their time. */
+	private JsonObject send(String method, String call, @Nullable String why) {
+		String reason = (why != null) ? (call.contains("?") ? "&" : "?") + Api.path("reason=%s", why) : "";
+		return this.roster.server.api()
+			.transfer(method, call + reason, (connection) -> Api.exchange(connection, null))
+			.require();
+	}
+
+	private void report(Map<String, ?> json, String text) {
 		if (this.roster.json) {
-			this.roster.terminal.printJson(Map.of("removed", name));
+			this.roster.terminal.printJson(json);
 		}
 		else {
-			this.roster.terminal.print("Removed the team " + name + ".");
+			text.lines().map(Terminal::shown).forEach(this.roster.terminal::print);
 		}
-		return 0;
 	}
 
 	/** Not on the standard output, which may be JSON. */

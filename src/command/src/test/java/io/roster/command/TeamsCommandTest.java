@@ -43,6 +43,29 @@ class TeamsCommandTest {
 		assertThat(this.server.run("teams", "remove", "a", "--yes").lines()).containsExactly("Removed the team a.");
 	}
 
+	@Test
+	void aRemovalNamesTheIdOfTheTeamThatWasShown() {
+		this.server.answer("GET /teams", "{'teams':[{'name':'a','id':'2a','state':'ADDED'}]}");
+		this.server.answer("DELETE /teams/a?force=false&id=2a", 204, "");
+		assertThat(this.server.run("teams", "remove", "a", "--yes").lines()).containsExactly("Removed the team a.");
+	}
+
+	@Test
+	void newPasswordsArePrintedAsSettings() {
+		this.server.answer("POST /teams/a/passwords?reason=leak", 200,
+				"{'username':'a','password':'one','clientUsername':'a-apps','clientPassword':'two'}");
+		assertThat(this.server.run("teams", "passwords", "a", "--why", "leak").lines())
+			.contains("roster.zookeeper.additional[0].password=one", "roster.zookeeper.clients[1].password=two");
+	}
+
+	@Test
+	void oldPasswordsAreRemovedOnlyByFinish() {
+		this.server.run("teams", "passwords", "a", "--force").assertFailed(Failure.USAGE, "--force needs --finish");
+		this.server.answer("DELETE /teams/a/passwords/old?force=false", 204, "");
+		assertThat(this.server.run("teams", "passwords", "a", "--finish").lines())
+			.containsExactly("Removed the old passwords of the team a.");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "b, roster.zookeeper.teams", "c, there is no team c" })
 	void aConfiguredOrUnknownTeamIsNotRemoved(String team, String message) {

@@ -14,6 +14,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.znode.SeparateSession;
+import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -66,6 +67,14 @@ public final class SubtreeRemoval implements AutoCloseable {
 	public static SubtreeRemoval open(Coordination coordination, List<DigestCredentials> owners)
 			throws KeeperException, InterruptedException {
 		return new SubtreeRemoval(SeparateSession.open(coordination, owners, LARGEST_LIST), coordination.access());
+	}
+
+	/**
+	 * Reads and writes single znodes in the session of this removal.
+	 * @return the znodes
+	 */
+	public Znodes znodes() {
+		return this.session.znodes();
 	}
 
 	/**
