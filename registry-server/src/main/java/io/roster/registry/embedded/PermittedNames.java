@@ -73,7 +73,7 @@ record PermittedNames(List<String> domains) {
 		}
 		if (!domain.matches(DOMAIN)) {
 			throw new FailureAnalyzedException("'" + domain + "' is no domain and no IP network.",
-					"Correct it in " + SecretProperties.DOMAINS + ", as in roster.example.com,10.1.0.0/16.");
+					"Correct it in " + SecretProperties.DOMAINS + ", as in example.com,10.1.0.0/16.");
 		}
 		return new GeneralName(GeneralName.dNSName, domain);
 	}

@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * roster.embedded.tls-secret. The certificate always names this member, server.address
  * and the loopback addresses
  * @param tlsDomains the domains and IP networks for which ca.crt is valid, as in
- * roster.example.com,10.1.0.0/16. By default all. Java clients ignore this limit
+ * example.com,10.1.0.0/16. By default all. Java clients ignore this limit
  */
 @ConfigurationProperties("roster.embedded")
 record SecretProperties(@DefaultValue List<String> tlsSecret, @DefaultValue List<String> tlsNames,
