@@ -8,7 +8,7 @@ const HEARTBEAT = 5_000;
 /** A browser has six connections to one server for all of its tabs: one that nobody sees gives its own up after this. */
 const UNSEEN = 30_000;
 /** A stream that the server ends after this time goes on without a word: the token of a session lasts only minutes. */
-const LONG = 60_000;
+const LONG = 30_000;
 const FIRST_RETRY = 500;
 const LAST_RETRY = 5_000;
 

@@ -66,7 +66,9 @@ class AccessReviewTests {
 				.forOperations(other.transactionOp().delete().forPath("/config"),
 						other.transactionOp().create().withACL(ofStranger).forPath("/config"));
 			await().atMost(BOUND).until(() -> output.toString().contains("Another ZooKeeper user owns /config."));
-			assertThat(output.toString()).containsOnlyOnce("The znode / is open").containsOnlyOnce("key rk_demo");
+			assertThat(output.toString()).containsOnlyOnce("The znode / is open")
+				.containsOnlyOnce("key rk_demo")
+				.containsOnlyOnce("made for other services");
 
 			other.setACL().withACL(ofStranger).forPath("/");
 			assertThat(codes(api)).contains("znodes-foreign").doesNotContain("root-open");

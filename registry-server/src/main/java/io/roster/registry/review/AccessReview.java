@@ -65,10 +65,10 @@ class AccessReview {
 
 	@EventListener(ApplicationReadyEvent.class)
 	void logSettings() {
-		// Sessions logs a weak key itself, also in lock-service.
+		// Both services log these two where they read the settings.
 		logOnce(this.http.findings()
 			.stream()
-			.filter((finding) -> !finding.code().equals(HttpReview.SESSION_KEY))
+			.filter((finding) -> !Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE).contains(finding.code()))
 			.toList());
 		logOnce(this.zooKeeper.findings());
 	}

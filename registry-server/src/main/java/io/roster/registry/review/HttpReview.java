@@ -24,6 +24,8 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 
 	static final String SESSION_KEY = "session-key";
 
+	static final String NO_AUDIENCE = "no-audience";
+
 	private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
 	/** The hash of {@code rk_demo} in compose.yaml. */
@@ -46,7 +48,7 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 					"Set roster.access.session.key to the output of: openssl rand -hex 32"));
 		}
 		if (acceptsTokens() && list(JWT + "audiences", String.class).isEmpty()) {
-			found.add(Finding.warning("no-audience", "Tokens that the issuer made for other services are accepted.",
+			found.add(Finding.warning(NO_AUDIENCE, "Tokens that the issuer made for other services are accepted.",
 					"Set " + JWT + "audiences."));
 		}
 		if (isOnNetwork() && (!Ssl.isEnabled(this.server.getSsl()) || isSet("roster.access.plain-port"))) {

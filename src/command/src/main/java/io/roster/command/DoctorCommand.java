@@ -200,7 +200,7 @@ final class DoctorCommand implements Callable<Integer> {
 		}
 		JsonArray findings = answer.require().getArray("findings");
 		if (findings.isEmpty()) {
-			good("The server finds nothing open.");
+			good("The server finds nothing open. A separate lock-service warns only in its log.");
 		}
 		findings.stream().map(JsonObject.class::cast).forEach(this::finding);
 	}

@@ -91,7 +91,9 @@ final class TeamsCommand implements Callable<Integer> {
 		added(name, "To replace its password, change that property");
 		if (finish) {
 			send("DELETE", Api.path("/teams/%s/passwords/old?force=%s", name, force), why);
-			report(Map.of("finished", name), "Removed the old passwords of the team " + name + ".");
+			report(Map.of("finished", name), "Removed the old passwords of the team " + name + "." + (force
+					? " A server of the team that has both passwords puts the old ones back: in that case, remove them there, and replace the passwords again."
+					: ""));
 		}
 		else {
 			JsonObject users = send("POST", Api.path("/teams/%s/passwords", name), why);

@@ -29,7 +29,8 @@ class DoctorCommandTest {
 	void showsWhatIsOpenAndKeepsItsExitCode() throws Exception {
 		this.server.answer("GET /access", NONE);
 		Run closed = this.server.run("doctor");
-		assertThat(closed.lines()).endsWith("Access", "ok  The server finds nothing open.");
+		assertThat(closed.lines()).endsWith("Access",
+				"ok  The server finds nothing open. A separate lock-service warns only in its log.");
 		this.server.answer("GET /access", """
 				{'findings':[{'code':'root-open','severity':'warning','detail':'/ is open.','action':'Close it.'},
 				{'code':'http-plain','severity':'note','detail':'No TLS.','action':'Encrypt.'}]}""");

@@ -1,11 +1,14 @@
 package io.roster.http.access;
 
 import java.time.Clock;
+import java.util.List;
 
 import io.roster.coordination.Coordination;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,6 +19,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration;
@@ -60,6 +65,10 @@ import org.springframework.security.web.context.SecurityContextRepository;
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @EnableConfigurationProperties(AccessProperties.class)
 public final class AccessAutoConfiguration {
+
+	private static final Logger log = LoggerFactory.getLogger(AccessAutoConfiguration.class);
+
+	private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
 	/**
 	 * A console and the API's description, in a browser: everything comes from this
@@ -123,12 +132,18 @@ public final class AccessAutoConfiguration {
 	@Bean
 	AccessMode accessMode(AccessProperties properties, ObjectProvider<JwtDecoder> decoder,
 			ObjectProvider<Sessions> sessions, ServerProperties server,
-			ObjectProvider<ManagementServerProperties> otherPort) {
+			ObjectProvider<ManagementServerProperties> otherPort, Environment environment) {
 		ApiKeys keys = ApiKeys.of(properties.apiKeys());
 		JwtDecoder tokens = decoder.getIfAvailable();
 		if (keys.isEmpty() && tokens == null && sessions.getIfAvailable() == null) {
 			LoopbackCheck.requireLoopback(server, otherPort.getIfAvailable());
 			return AccessMode.open();
+		}
+		if (tokens != null && Binder.get(environment)
+			.bind(AUDIENCES, Bindable.listOf(String.class))
+			.orElseGet(List::of)
+			.isEmpty()) {
+			log.warn("Open access: Tokens that the issuer made for other services are accepted. Set {}.", AUDIENCES);
 		}
 		return AccessMode.closed(new BearerAuthenticator(keys,
 				(tokens != null) ? new JwtCallers(tokens, new RoleClaims(properties.jwt())) : null,

@@ -2,6 +2,7 @@ package io.roster.http.access;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.regex.Pattern;
 
 import ch.qos.logback.classic.Level;
@@ -27,6 +28,11 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 			+ "(?i:(?:bearer|basic) +|(?:_token|-token|[?&]token|secret)\"?[=:] ?[\"\\[]?)(?=[\\w.~+/=%*!$-]{16}))"
 			+ "[\\w.~+/=%*!$-]+");
 
+	/**
+	 * They trace the bytes of a connection in pieces, which may begin inside of a key.
+	 */
+	private static final List<String> RAW_BYTES = List.of("org.apache.coyote.", "org.apache.tomcat.");
+
 	private final LoggerContext logback;
 
 	private CredentialsMask(LoggerContext logback) {
@@ -45,6 +51,9 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 			Object @Nullable [] arguments, @Nullable Throwable thrown) {
 		if (format == null || !level.isGreaterOrEqual(logger.getEffectiveLevel()) || isAudit(logger)) {
 			return FilterReply.NEUTRAL;
+		}
+		if (level.equals(Level.TRACE) && RAW_BYTES.stream().anyMatch(logger.getName()::startsWith)) {
+			return FilterReply.DENY;
 		}
 		FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
 		String text = line.getMessage() + stackTrace((thrown != null) ? thrown : line.getThrowable());

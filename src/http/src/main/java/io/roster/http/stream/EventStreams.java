@@ -39,6 +39,12 @@ public final class EventStreams implements SmartLifecycle {
 
 	private static final Logger log = LoggerFactory.getLogger(EventStreams.class);
 
+	/**
+	 * A stream ends so long before its credentials are refused, because its source may
+	 * call another service with them.
+	 */
+	private static final Duration BEFORE_REFUSAL = Duration.ofSeconds(15);
+
 	/** For Spring MVC. */
 	private static final long UNBOUNDED = 0;
 
@@ -182,10 +188,10 @@ public final class EventStreams implements SmartLifecycle {
 	}
 
 	private void beat() {
-		Instant now = Instant.now();
+		Instant soon = Instant.now().plus(BEFORE_REFUSAL);
 		this.streams.forEach((stream, reader) -> {
 			try {
-				if (reader.caller().filter((caller) -> caller.isExpired(now)).isPresent()) {
+				if (reader.caller().filter((caller) -> caller.isExpired(soon)).isPresent()) {
 					stream.end();
 				}
 				else {
