@@ -34,8 +34,6 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 
 	static final String PERSON = "person";
 
-	private static final BooleanSupplier NEVER = () -> false;
-
 	/**
 	 * The name of everybody where nobody is asked for credentials; no one else has it.
 	 */
@@ -47,7 +45,7 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	private static final int MAX_NAME_CHARS = 256;
 
 	Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type) {
-		this(name, role, expiresAt, type, NEVER);
+		this(name, role, expiresAt, type, () -> false);
 	}
 
 	/**
