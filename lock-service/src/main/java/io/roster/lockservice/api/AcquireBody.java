@@ -45,7 +45,13 @@ record AcquireBody(
 		@Schema(description = "Strings that are shown in the queue. The service does not interpret them.",
 				example = "{\"invoice\":\"42\"}") @Nullable Map<String, String> metadata){
 
-	static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
+	private static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
+
+	static LeaseCall toCall(@Nullable AcquireBody body, String lock, UUID lease, Requester requester,
+			Duration defaultTtl) {
+		return new LeaseCall.Acquire(
+				((body != null) ? body : EMPTY).toRequest(List.of(lock), lease, requester, defaultTtl), false);
+	}
 
 	AcquireRequest toRequest(List<String> locks, UUID lease, Requester requester, Duration defaultTtl) {
 		return new AcquireRequest(locks, lease, this.owner, parseMode(),

@@ -15,13 +15,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.http.access.Caller;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.WriterThreads;
+import io.roster.locks.LockNames;
+import io.roster.locks.replica.ZooKeeperLocks;
+import io.roster.lockservice.problem.Problem;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.CloseReason.CloseCodes;
 import jakarta.websocket.Endpoint;
@@ -60,20 +65,28 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	/** Also the web server's keep-alive-timeout. */
 	private static final Duration IDLE = Duration.ofSeconds(75);
 
+	/** Bytes of an answer that names a hundred holders. */
+	private static final int LARGE_ANSWER = 32 * 1024;
+
+	/** How many calls of all connections should be unanswered at once. */
+	private static final int MAX_UNANSWERED = OpenRequestLimit.inHalfOfTheHeap(LARGE_ANSWER);
+
 	private static final int ANSWERS_IN_A_MESSAGE = 100;
 
 	/** Also a message ends here, as soon as an answer is complete. */
 	private static final int LONG_MESSAGE_CHARS = 65_536;
 
-	private final ConnectionCalls calls;
+	private final LeaseCalls calls;
+
+	private final CallReports reports;
+
+	private final ZooKeeperLocks locks;
 
 	private final WriterThreads writers;
 
 	private final JsonMapper json;
 
 	private final Caller caller;
-
-	private final Requester requester;
 
 	private final String remote;
 
@@ -82,9 +95,12 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	/** All connections of this replica, with this one as long as it is open. */
 	private final Set<CallConnection> open;
 
+	/** The calls of all these connections whose answers are not written yet. */
+	private final AtomicInteger unansweredInAll;
+
 	private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-	private final Set<ConnectionCalls.Begun<?>> waiting = ConcurrentHashMap.newKeySet();
+	private final Set<LeaseCalls.Pending> waiting = ConcurrentHashMap.newKeySet();
 
 	private final StringBuilder message = new StringBuilder();
 
@@ -101,7 +117,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	public void onOpen(Session opened, EndpointConfig config) {
 		this.session = opened;
 		try {
-			CompletableFuture<?> unused = this.limit.admit(this.requester.principal(), () -> this.ended);
+			CompletableFuture<?> unused = this.limit.admit(this.caller.principal().orElse(null), () -> this.ended);
 		}
 		catch (ProblemException ex) {
 			// Before anything of the client is answered, so that it goes on over HTTP.
@@ -135,7 +151,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			return;
 		}
 		if (!this.calls.available()) {
-			close(CloseCodes.TRY_AGAIN_LATER, "This replica does not reach ZooKeeper.");
+			close(CloseCodes.TRY_AGAIN_LATER, "This replica stops, or does not reach ZooKeeper.");
 			return;
 		}
 		List<ConnectionCall> taken = read(whole);
@@ -176,36 +192,42 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	private void begin(ConnectionCall call) {
-		long start = System.nanoTime();
 		int unanswered = this.waiting.size() + unread();
-		if (this.calls.isTooMany(unanswered, this.open.size())) {
+		// While there is memory left, a connection may take more than its share.
+		if (this.unansweredInAll.get() >= MAX_UNANSWERED
+				&& unanswered >= MAX_UNANSWERED / Math.max(1, this.open.size())) {
 			close(CloseCodes.TRY_AGAIN_LATER, "%d calls have no answer yet.".formatted(unanswered));
 		}
 		if (this.closing) {
 			return;
 		}
-		try {
-			follow(call, start, this.calls.begin(call, this.requester));
+		this.unansweredInAll.incrementAndGet();
+		LeaseRoute route = LeaseRoute.parse(call.method(), call.path());
+		IntConsumer report = this.reports.begin(route, call.method(), call.path(), this.caller, this.remote);
+		if (route != null && call.method().equals("DELETE") && LockNames.isLease(route.lease())) {
+			// The client wants to hear no more of it.
+			this.locks.forget(UUID.fromString(route.lease()));
 		}
-		catch (RuntimeException ex) {
-			answer(call, start, this.calls.refused(ex));
-		}
-	}
-
-	private <T> void follow(ConnectionCall call, long start, ConnectionCalls.Begun<T> begun) {
-		this.waiting.add(begun);
-		CompletableFuture<?> unused = begun.outcome()
-			.thenApply(begun.toResponse())
-			.exceptionally(this.calls::refused)
-			.thenAccept((response) -> {
-				this.waiting.remove(begun);
-				if (begun.lease() != null && response.getStatusCode().value() == HttpStatus.OK.value()) {
-					listen(begun.lease());
-				}
-				answer(call, start, response);
-			});
+		LeaseCalls.Pending pending = (route != null) ? this.calls.begin(route, call::body, Requester.of(this.caller))
+				: this.calls.refuse(Problem.NOT_FOUND
+					.exception("A connection does not have the call %s %s.".formatted(call.method(), call.path())));
+		this.waiting.add(pending);
+		CompletableFuture<?> unused = pending.response().thenAccept((response) -> {
+			this.waiting.remove(pending);
+			int status = response.getStatusCode().value();
+			if (status == HttpStatus.OK.value() && pending.call() instanceof LeaseCall.Acquire acquire) {
+				listen(acquire.request().lease());
+			}
+			if (status == HttpStatus.OK.value() && pending.call() instanceof LeaseCall.Renew renew) {
+				listen(renew.claim().lease());
+			}
+			answer(new Answer(Reply.of(call, response), () -> {
+				this.unansweredInAll.decrementAndGet();
+				report.accept(status);
+			}));
+		});
 		if (this.closing) {
-			begun.clientLeft();
+			pending.interrupt();
 		}
 	}
 
@@ -217,10 +239,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		if (this.closing) {
 			return;
 		}
-		this.calls.onEnd(lease, this);
+		this.locks.onEnd(lease, this);
 		if (this.closing) {
 			// Perhaps since it was forgotten.
-			this.calls.forget(this);
+			this.locks.forget(this);
 		}
 	}
 
@@ -228,11 +250,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		synchronized (this.answers) {
 			return this.answers.size();
 		}
-	}
-
-	private void answer(ConnectionCall call, long start, ResponseEntity<Object> response) {
-		answer(new Answer(Reply.of(call, response), () -> this.calls.report(call, this.caller, this.remote,
-				response.getStatusCode().value(), Duration.ofNanos(System.nanoTime() - start))));
 	}
 
 	/**
@@ -350,8 +367,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		this.closing = true;
 		this.open.remove(this);
 		this.ended.complete(null);
-		this.waiting.forEach(ConnectionCalls.Begun::clientLeft);
-		this.calls.forget(this);
+		this.waiting.forEach(LeaseCalls.Pending::interrupt);
+		this.locks.forget(this);
 	}
 
 	@Override

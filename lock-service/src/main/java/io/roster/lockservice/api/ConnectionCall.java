@@ -2,8 +2,6 @@ package io.roster.lockservice.api;
 
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -18,17 +16,7 @@ import tools.jackson.databind.JsonNode;
  */
 record ConnectionCall(long id, String method, String path, @Nullable JsonNode body) {
 
-	/** The path of a lease of one lock. */
-	static final String LEASE = "/api/v1/locks/{lock}/leases/{lease}";
-
-	/** The path of all leases of several locks. */
-	static final String MULTI_LOCKS = "/api/v1/multi-locks";
-
 	private static final Set<String> METHODS = Set.of("DELETE", "GET", "PATCH", "POST", "PUT");
-
-	/** Without a semicolon, which PathFirewall refuses in a request. */
-	private static final Pattern PATH = Pattern
-		.compile("/api/v1/(?:locks/([^/?;]+)/leases|multi-locks)(/[^/?;]+)?(/renew)?");
 
 	ConnectionCall {
 		Objects.requireNonNull(method, "method");
@@ -37,19 +25,6 @@ record ConnectionCall(long id, String method, String path, @Nullable JsonNode bo
 		if (!METHODS.contains(method) || path.chars().anyMatch((character) -> character <= ' ' || character > '~')) {
 			throw new IllegalArgumentException("the method or the path is none of the API");
 		}
-	}
-
-	/**
-	 * The path as the API's description has it.
-	 * @return such as {@link #LEASE}, or {@code UNKNOWN}
-	 */
-	String template() {
-		Matcher match = PATH.matcher(this.path);
-		if (!match.matches()) {
-			return "UNKNOWN";
-		}
-		String leases = (match.group(1) != null) ? "/api/v1/locks/{lock}/leases" : MULTI_LOCKS;
-		return leases + ((match.group(2) != null) ? "/{lease}" : "") + ((match.group(3) != null) ? "/renew" : "");
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,6 +15,7 @@ import io.roster.http.access.Caller;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.WriterThreads;
 import io.roster.locks.LocksUnavailableException;
+import io.roster.locks.replica.ZooKeeperLocks;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -44,7 +46,11 @@ class ConnectionController implements SmartLifecycle {
 
 	private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
 
-	private final ConnectionCalls calls;
+	private final LeaseCalls calls;
+
+	private final CallReports reports;
+
+	private final ZooKeeperLocks locks;
 
 	private final WriterThreads writers;
 
@@ -54,11 +60,15 @@ class ConnectionController implements SmartLifecycle {
 
 	private final Set<CallConnection> open = ConcurrentHashMap.newKeySet();
 
+	private final AtomicInteger unanswered = new AtomicInteger();
+
 	private volatile boolean running;
 
-	ConnectionController(ConnectionCalls calls, WriterThreads writers, JsonMapper json, OpenRequestLimit openRequests,
-			MeterRegistry meters) {
+	ConnectionController(LeaseCalls calls, CallReports reports, ZooKeeperLocks locks, WriterThreads writers,
+			JsonMapper json, OpenRequestLimit openRequests, MeterRegistry meters) {
 		this.calls = calls;
+		this.reports = reports;
+		this.locks = locks;
 		this.writers = writers;
 		this.json = json;
 		// Apart from the calls that wait: many clients share a key, and each has a
@@ -73,11 +83,10 @@ class ConnectionController implements SmartLifecycle {
 	@GetMapping(PATH)
 	void connect(HttpServletRequest request, HttpServletResponse response) throws IOException, DeploymentException {
 		if (!this.calls.available()) {
-			throw LocksUnavailableException.because("this replica does not reach ZooKeeper");
+			throw LocksUnavailableException.because("this replica stops, or does not reach ZooKeeper");
 		}
-		CallConnection connection = new CallConnection(this.calls, this.writers, this.json,
-				Caller.of(request).orElseThrow(), Requester.of(request), request.getRemoteAddr(), this.limit,
-				this.open);
+		CallConnection connection = new CallConnection(this.calls, this.reports, this.locks, this.writers, this.json,
+				Caller.of(request).orElseThrow(), request.getRemoteAddr(), this.limit, this.open, this.unanswered);
 		ServerContainer container = (ServerContainer) request.getServletContext()
 			.getAttribute(ServerContainer.class.getName());
 		container.upgradeHttpToWebSocket(request, response,

@@ -1,161 +1,191 @@
 package io.roster.lockservice.api;
 
 import java.io.IOException;
-import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 
+import io.roster.http.access.AccessCheck;
 import io.roster.http.access.Caller;
-import io.roster.lockservice.api.LeaseCalls.Answer;
-import io.roster.lockservice.direct.DirectCalls;
-import io.roster.lockservice.direct.DirectRoute;
+import io.roster.http.stream.WaitingConnections;
 import jakarta.servlet.AsyncContext;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import lombok.RequiredArgsConstructor;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.http.server.PathContainer;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
-import org.springframework.web.filter.ServerHttpObservationFilter;
-import org.springframework.web.util.ServletRequestPathUtils;
-import org.springframework.web.util.pattern.PathPattern;
-import org.springframework.web.util.pattern.PathPatternParser;
 
 /**
- * Passes the calls that make up nearly all load to the {@link LeaseController} without
- * Spring MVC, which takes more processor time than the locks: acquire, renew and release.
- * The last filter, so that credentials, roles and limits are checked before. The
- * {@link DirectCalls} serve further calls like this one on the same connection.
+ * Passes the calls that make up nearly all load to {@link LeaseCalls}: acquire, renew and
+ * release. It stands before Spring Security's filters and Spring MVC, which take more
+ * processor time than the locks, and asks {@link AccessCheck} who may call.
  * <p>
- * Spring MVC still serves each request that is unusual, with the same methods of the
- * controller: one with parameters, with a body that is large or no JSON, or for an answer
- * that is no JSON.
+ * Every other request goes on to them: one that is not allowed, and one with parameters,
+ * with a body that is large or no JSON, or for an answer that is no JSON.
  */
 @Component
+// Spring Boot's filter for the headers of a proxy has the same order, and comes first.
+@Order(Ordered.HIGHEST_PRECEDENCE)
 @RequiredArgsConstructor
 class LeaseCallFilter extends HttpFilter {
 
 	private static final long serialVersionUID = 1L;
 
-	private static final PathPattern LEASE = PathPatternParser.defaultInstance
-		.parse("/api/v1/locks/{lock}/leases/{lease:[0-9a-fA-F-]+}");
+	private static final Pattern JSON = Pattern.compile("(?i)application/json(; ?charset=utf-8)?");
 
-	private static final PathPattern RENEW = PathPatternParser.defaultInstance
-		.parse(LEASE.getPatternString() + "/renew");
-
-	/** Bytes. Only larger bodies can be refused while they are read. */
-	private static final int USUAL_BODY = 8 * 1024;
+	private final transient AccessCheck access;
 
 	private final transient LeaseCalls calls;
 
-	private final transient AsyncAnswers answers;
+	private final transient CallReports reports;
 
-	private final transient DirectCalls direct;
+	private final transient WaitingConnections connections;
+
+	private final transient JsonMapper json;
 
 	@Override
 	protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
-		PathPattern pattern = pattern(request.getMethod());
-		PathPattern.PathMatchInfo path = (pattern != null && isUsual(request)) ? pattern.matchAndExtract(path(request))
-				: null;
-		if (pattern == null || path == null) {
+		String path = request.getRequestURI();
+		LeaseRoute route = LeaseRoute.parse(request.getMethod(), path.substring(request.getContextPath().length()));
+		Caller caller = (route != null && isUsual(request)) ? this.access.admit(request) : null;
+		if (route == null || caller == null) {
 			chain.doFilter(request, response);
 			return;
 		}
-		String method = request.getMethod();
-		ServerHttpObservationFilter.findObservationContext(request)
-			.ifPresent((observation) -> observation.setPathPattern(LeaseCalls.template(method)));
+		IntConsumer report = this.reports.begin(route, request.getMethod(), path, caller, request.getRemoteAddr());
 		ResponseHeaders.forbidCaching(response);
-		Map<String, String> names = path.getUriVariables();
-		Requester requester = Requester.of(request);
-		Object result = this.calls.call(method, names.getOrDefault("lock", ""), names.getOrDefault("lease", ""),
-				(request.getContentLengthLong() > 0) ? request.getInputStream() : null, requester,
-				this.answers.watch(request));
-		if (result instanceof LaterAnswer later) {
-			Optional<DirectRoute> route = Caller.of(request)
-				.map((caller) -> this.calls.route(method, caller, requester, request.getRemoteAddr()));
-			later.whenThere(request, response,
-					() -> route.ifPresent((further) -> this.direct.allow(request, response, further)),
-					(there, open) -> answerLater(this.calls.toAnswer(there), open, response));
+		this.access.writeHeaders(request, response);
+		byte[] body;
+		try {
+			body = hasBody(request) ? request.getInputStream().readNBytes(request.getContentLength()) : new byte[0];
 		}
-		else {
-			answerNow(this.calls.toAnswer(result), response);
+		catch (IOException ex) {
+			// Tomcat answers a body that has not come whole.
+			report.accept(response.getStatus());
+			return;
 		}
-	}
-
-	private static @Nullable PathPattern pattern(String method) {
-		return switch (method) {
-			case "PUT", "DELETE" -> LEASE;
-			case "POST" -> RENEW;
-			default -> null;
-		};
+		LeaseCalls.Pending pending = this.calls.begin(route,
+				() -> (body.length > 0) ? this.json.readValue(body, JsonNode.class) : null, Requester.of(caller));
+		new Exchange(request, pending, report).begin();
 	}
 
 	private static boolean isUsual(HttpServletRequest request) {
 		String accept = request.getHeader(HttpHeaders.ACCEPT);
-		return request.getQueryString() == null && (request.getMethod().equals("DELETE") || hasUsualBody(request))
-				&& (accept == null || accept.equals(MediaType.ALL_VALUE)
-						|| accept.equals(MediaType.APPLICATION_JSON_VALUE))
-				&& ServletRequestPathUtils.hasParsedRequestPath(request);
-	}
-
-	/** Without a length, there may be a body or none. */
-	private static boolean hasUsualBody(HttpServletRequest request) {
-		long length = request.getContentLengthLong();
 		String type = request.getContentType();
-		return length >= 0 && length <= USUAL_BODY
-				&& (MediaType.APPLICATION_JSON_VALUE.equals(type) || (length == 0 && type == null));
+		return request.getQueryString() == null && request.getHeader(HttpHeaders.TRANSFER_ENCODING) == null
+				&& ((type != null) ? JSON.matcher(type).matches() : !hasBody(request)) && (accept == null
+						|| accept.contains(MediaType.APPLICATION_JSON_VALUE) || accept.contains(MediaType.ALL_VALUE))
+				// HTTP/2 can send a body without its length.
+				&& (request.getContentLength() >= 0 || request.getProtocol().startsWith("HTTP/1"));
 	}
 
-	private static PathContainer path(HttpServletRequest request) {
-		return ServletRequestPathUtils.getParsedRequestPath(request).pathWithinApplication();
+	private static boolean hasBody(HttpServletRequest request) {
+		return request.getContentLength() > 0 && !request.getMethod().equals("DELETE");
 	}
 
-	/**
-	 * The thread may be ZooKeeper's event thread, so nothing is written to the connection
-	 * here: the answer stays in its buffer until Tomcat completes the request.
-	 */
-	private static void answerLater(Answer answer, AsyncContext open, HttpServletResponse response) {
-		if (answer.text.length < response.getBufferSize()) {
-			complete(answer, open, response);
-		}
-		else {
-			open.start(() -> {
-				response.setContentLength(answer.text.length);
-				complete(answer, open, response);
-			});
-		}
-	}
+	/** Keeps a request open until its answer is there, or its client has gone. */
+	private final class Exchange implements AsyncListener {
 
-	private static void complete(Answer answer, AsyncContext open, HttpServletResponse response) {
-		try {
-			write(answer, response);
-			open.complete();
-		}
-		catch (IOException | IllegalStateException ex) {
-			// The client has gone. The call has ended as it did.
-		}
-	}
+		private final AsyncContext open;
 
-	private static void answerNow(Answer answer, HttpServletResponse response) {
-		response.setContentLength(answer.text.length);
-		try {
-			write(answer, response);
-		}
-		catch (IOException ex) {
-			// The client has gone. The call has ended as it did.
-		}
-	}
+		private final HttpServletResponse response;
 
-	private static void write(Answer answer, HttpServletResponse response) throws IOException {
-		response.setStatus(answer.status);
-		answer.headers.forEach((name, values) -> values.forEach((value) -> response.addHeader(name, value)));
-		response.getOutputStream().write(answer.text);
+		private final LeaseCalls.Pending pending;
+
+		private final IntConsumer report;
+
+		private final Runnable forget;
+
+		/** Tomcat gives the response to another request after the end. */
+		private boolean ended;
+
+		Exchange(HttpServletRequest request, LeaseCalls.Pending pending, IntConsumer report) {
+			this.open = request.startAsync();
+			this.response = (HttpServletResponse) this.open.getResponse();
+			this.pending = pending;
+			this.report = report;
+			this.forget = LeaseCallFilter.this.connections.add(request, pending::interrupt);
+		}
+
+		void begin() {
+			this.open.setTimeout(0);
+			this.open.addListener(this);
+			CompletableFuture<?> unused = this.pending.response().thenAccept(this::answer);
+		}
+
+		/**
+		 * The thread may be ZooKeeper's event thread. A small answer stays in the buffer
+		 * of the response until Tomcat completes the request on a thread of its own.
+		 */
+		private synchronized void answer(ResponseEntity<Object> answer) {
+			if (this.ended) {
+				return;
+			}
+			byte[] text = LeaseCallFilter.this.json.writeValueAsBytes(answer.getBody());
+			this.response.setStatus(answer.getStatusCode().value());
+			this.response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+			answer.getHeaders().forEach((name, values) -> this.response.setHeader(name, values.get(0)));
+			if (text.length < this.response.getBufferSize()) {
+				complete(text);
+			}
+			else {
+				this.response.setContentLength(text.length);
+				this.open.start(() -> complete(text));
+			}
+		}
+
+		private void complete(byte[] text) {
+			try {
+				this.response.getOutputStream().write(text);
+				this.open.complete();
+			}
+			catch (IOException | IllegalStateException ex) {
+				// The client has gone, and Tomcat ends the request.
+			}
+		}
+
+		/** Tomcat may call this twice if the client has reset its connection. */
+		@Override
+		public void onComplete(AsyncEvent event) {
+			synchronized (this) {
+				if (this.ended) {
+					return;
+				}
+				this.ended = true;
+			}
+			this.forget.run();
+			this.pending.interrupt();
+			CompletableFuture<?> unused = this.pending.response()
+				.thenAccept((answer) -> this.report.accept(answer.getStatusCode().value()));
+		}
+
+		@Override
+		public void onError(AsyncEvent event) {
+			onComplete(event);
+			this.open.complete();
+		}
+
+		@Override
+		public void onTimeout(AsyncEvent event) {
+		}
+
+		@Override
+		public void onStartAsync(AsyncEvent event) {
+		}
+
 	}
 
 }

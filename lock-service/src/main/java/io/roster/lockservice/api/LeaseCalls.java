@@ -1,130 +1,244 @@
 package io.roster.lockservice.api;
 
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-import io.roster.http.access.AuditLog;
-import io.roster.http.access.Caller;
-import io.roster.lockservice.direct.DirectRoute;
-import io.roster.lockservice.direct.Exchange;
+import io.roster.http.problem.ProblemException;
+import io.roster.http.stream.OpenRequestLimit;
+import io.roster.locks.AcquireRequest;
+import io.roster.locks.AcquireResult;
+import io.roster.locks.FindResult;
+import io.roster.locks.InvalidLockRequestException;
+import io.roster.locks.replica.ZooKeeperLocks;
+import io.roster.lockservice.LockServiceProperties;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import org.springframework.http.ProblemDetail;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * Passes acquire, renew and release to the {@link LeaseController} without Spring MVC:
- * for the {@link LeaseCallFilter}, and for the direct calls that follow on its
- * connection.
+ * Passes each {@link LeaseCall} to the locks, and answers it. No thread waits.
+ * <p>
+ * When the replica stops, all calls that wait for a lock are answered that they still
+ * wait. Their nodes are kept, and the clients repeat the calls at another replica. If a
+ * client closes its connection, its call ends in the same way. The nodes of a call that
+ * does not want to wait are deleted in both cases.
  */
 @Component
 @RequiredArgsConstructor
-class LeaseCalls {
+class LeaseCalls implements SmartLifecycle {
 
-	/** Only names that need no decoding, and that no filter refuses. */
-	private static final Pattern PLAIN_PATH = Pattern
-		.compile("/api/v1/locks/([\\w:@~-][\\w.:@~-]*)/leases/([0-9a-fA-F-]+)(/renew)?");
+	/** How much later than the locks this class ends a call that they do not answer. */
+	private static final Duration GRACE = Duration.ofSeconds(10);
 
-	private final LeaseController controller;
+	private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
 
-	private final ConnectionCalls calls;
+	private final ZooKeeperLocks locks;
+
+	private final OpenRequestLimit openRequests;
+
+	private final LockProblems problems;
+
+	private final LockServiceProperties properties;
 
 	private final JsonMapper json;
 
+	/** The acquires that have no answer yet. */
+	private final Set<Pending> waiting = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean running;
+
+	private volatile boolean stopping;
+
 	/**
-	 * Makes a call.
-	 * @param method {@code PUT} acquires, {@code POST} renews, and {@code DELETE}
-	 * releases
-	 * @param watch watches the client, as {@link AsyncAnswers} needs it
-	 * @return the answer, or a {@link LaterAnswer}
+	 * Begins the call of a request.
+	 * @param body reads the body, and returns {@code null} if there is none
 	 */
-	Object call(String method, String lock, String lease, @Nullable InputStream body, Requester requester,
-			UnaryOperator<Runnable> watch) {
+	Pending begin(LeaseRoute route, Supplier<@Nullable JsonNode> body, Requester requester) {
 		try {
-			return switch (method) {
-				case "PUT" -> this.controller.acquire(requester, watch, lock, lease, read(body, AcquireBody.class));
-				case "POST" -> this.controller.renew(requester, lock, lease, read(body, RenewBody.class));
-				default -> this.controller.release(requester, lock, lease);
-			};
+			return begin(route.toCall(body.get(), this.json, requester, this.properties.defaultTtl()), requester);
 		}
 		catch (RuntimeException ex) {
-			return this.calls.refused(ex);
+			return refuse(ex);
 		}
 	}
 
-	private <T> @Nullable T read(@Nullable InputStream body, Class<T> type) {
-		return (body != null) ? this.json.readValue(body, type) : null;
+	/** Answers a call that never reaches the locks. */
+	Pending refuse(RuntimeException cause) {
+		return new Pending(null, CompletableFuture.completedFuture(this.problems.toResponse(cause)), null);
 	}
 
-	/** What is sent for the answer of a call, or for its failure. */
-	Answer toAnswer(Object result) {
-		ResponseEntity<?> answer = (result instanceof ResponseEntity<?> there) ? there
-				: this.calls.refused((Throwable) result);
-		HttpHeaders headers = HttpHeaders.copyOf(answer.getHeaders());
-		headers.set(HttpHeaders.CONTENT_TYPE, (answer.getBody() instanceof ProblemDetail)
-				? MediaType.APPLICATION_PROBLEM_JSON_VALUE : MediaType.APPLICATION_JSON_VALUE);
-		return new Answer(answer.getStatusCode().value(), headers, this.json.writeValueAsBytes(answer.getBody()));
+	/**
+	 * Begins a call.
+	 * @throws InvalidLockRequestException if the locks refuse it at once
+	 */
+	Pending begin(LeaseCall call, Requester requester) {
+		if (call instanceof LeaseCall.Acquire acquire) {
+			return acquire(acquire, requester);
+		}
+		if (call instanceof LeaseCall.Renew renew) {
+			return new Pending(call, answer(this.locks.renew(renew.claim(), renew.fencingToken(), renew.endAfter()),
+					(result) -> MultiLease.ifSeveral(renew.claim().lock() == null, LeaseResponses.renewed(result)),
+					Duration.ZERO), null);
+		}
+		return new Pending(call,
+				answer(this.locks.release(((LeaseCall.Release) call).claim()), LeaseResponses::released, Duration.ZERO),
+				null);
 	}
 
-	/** The path of the calls with a method, as the API's description has it. */
-	static String template(String method) {
-		return method.equals("POST") ? ConnectionCall.LEASE + "/renew" : ConnectionCall.LEASE;
+	private Pending acquire(LeaseCall.Acquire call, Requester requester) {
+		AcquireRequest request = call.request();
+		CompletableFuture<AcquireResult> outcome;
+		try {
+			outcome = acquireWithinLimit(request);
+		}
+		catch (InvalidLockRequestException ex) {
+			// Below /multi-locks, one lock alone is a list too.
+			throw (call.several() && ex.field().equals("lock"))
+					? new InvalidLockRequestException("locks", String.valueOf(ex.getMessage())) : ex;
+		}
+		CompletableFuture<ResponseEntity<Object>> answered = outcome
+			.thenApply((result) -> LeaseResponses.acquired(result, requester))
+			.exceptionallyCompose((failure) -> outcome.isCancelled() ? interrupted(request)
+					: CompletableFuture.failedFuture(failure));
+		Pending pending = new Pending(call,
+				answer(answered, (response) -> MultiLease.ifSeveral(call.several(), response), request.maxWait()),
+				outcome);
+		this.waiting.add(pending);
+		CompletableFuture<?> unused = pending.response().thenRun(() -> {
+			this.waiting.remove(pending);
+			// It has not ended if the answer is that there was none in time.
+			pending.interrupt();
+		});
+		if (this.stopping) {
+			pending.interrupt();
+		}
+		return pending;
 	}
 
-	/** The role that a call needs depends on its method, and not on its lock or lease. */
-	DirectRoute route(String method, Caller caller, Requester requester, String remote) {
-		boolean renewal = method.equals("POST");
-		return (path, body, exchange) -> {
-			Matcher parts = PLAIN_PATH.matcher(path);
-			if (!parts.matches() || renewal != (parts.group(3) != null)
-					|| (caller.expiresAt() != null && caller.expiresAt().isBefore(Instant.now()))) {
-				return false;
+	private CompletableFuture<ResponseEntity<Object>> interrupted(AcquireRequest request) {
+		return this.locks.find(request.claim())
+			.exceptionally((failure) -> new FindResult.Gone())
+			.thenApply(LeaseResponses::interrupted);
+	}
+
+	/**
+	 * A call that wants to wait counts for the limit of calls that wait. At the limit, it
+	 * still gets locks that are free.
+	 */
+	private CompletableFuture<AcquireResult> acquireWithinLimit(AcquireRequest request) {
+		if (request.maxWait().isZero()) {
+			return this.locks.acquire(request);
+		}
+		try {
+			return this.openRequests.admit(request.principal(), () -> this.locks.acquire(request));
+		}
+		catch (ProblemException tooMany) {
+			return acquireIfFree(request, tooMany);
+		}
+	}
+
+	private CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request, ProblemException tooMany) {
+		CompletableFuture<AcquireResult> tried = this.locks.acquireIfFree(request);
+		CompletableFuture<AcquireResult> outcome = tried.thenApply((result) -> {
+			if (result instanceof AcquireResult.Refused || result instanceof AcquireResult.Waiting) {
+				throw tooMany;
 			}
-			long began = System.nanoTime();
-			Object result = call(method, parts.group(1), parts.group(2),
-					(body.length > 0) ? new ByteArrayInputStream(body) : null, requester, exchange::onClientLeft);
-			whenThere(result, exchange, (answer) -> {
-				exchange.answer(answer.status, answer.headers, answer.text);
-				this.calls.report(new AuditLog.Call(method, path, remote, renewal), template(method), caller,
-						answer.status, Duration.ofNanos(System.nanoTime() - began));
-			});
-			return true;
-		};
+			return result;
+		});
+		// If the client has gone, nobody needs the locks.
+		CompletableFuture<?> unused = outcome.whenComplete((result, failure) -> tried.cancel(false));
+		return outcome;
 	}
 
-	private void whenThere(Object result, Exchange exchange, Consumer<Answer> writer) {
-		if (result instanceof LaterAnswer later) {
-			later.whenThere(exchange, (there) -> writer.accept(toAnswer(there)));
-		}
-		else {
-			writer.accept(toAnswer(result));
-		}
+	/**
+	 * Answers any call of the locks.
+	 * @param extraTime how much longer than other calls it may take
+	 * @return a future that never fails
+	 */
+	<T> CompletableFuture<ResponseEntity<Object>> answer(CompletableFuture<T> outcome,
+			Function<T, ResponseEntity<Object>> toResponse, Duration extraTime) {
+		return outcome.thenApply(toResponse)
+			.orTimeout(this.properties.answerWithin().plus(extraTime).plus(GRACE).toMillis(), TimeUnit.MILLISECONDS)
+			.exceptionally(this.problems::toResponse);
 	}
 
-	/** An answer with its body as JSON. */
-	static final class Answer {
+	/** Whether a client should send its calls to this replica. */
+	boolean available() {
+		return !this.stopping && this.locks.available();
+	}
 
-		final int status;
+	@Override
+	public void start() {
+		this.stopping = false;
+		this.running = true;
+	}
 
-		final HttpHeaders headers;
+	@Override
+	public void stop() {
+		stop(() -> {
+		});
+	}
 
-		final byte[] text;
+	@Override
+	public void stop(Runnable callback) {
+		this.stopping = true;
+		this.running = false;
+		List<Pending> interrupted = List.copyOf(this.waiting);
+		interrupted.forEach(Pending::interrupt);
+		CompletableFuture<?> unused = CompletableFuture
+			.allOf(interrupted.stream().map(Pending::response).toArray(CompletableFuture<?>[]::new))
+			.orTimeout(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS)
+			.whenComplete((done, failure) -> callback.run());
+	}
 
-		private Answer(int status, HttpHeaders headers, byte[] text) {
-			this.status = status;
-			this.headers = headers;
-			this.text = text;
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	// Before the web server's graceful shutdown, which would wait for the calls.
+	@Override
+	public int getPhase() {
+		return DEFAULT_PHASE;
+	}
+
+	/** A call on its way. */
+	@RequiredArgsConstructor
+	static final class Pending {
+
+		private final @Nullable LeaseCall call;
+
+		private final CompletableFuture<ResponseEntity<Object>> response;
+
+		private final @Nullable CompletableFuture<AcquireResult> acquire;
+
+		/** Returns {@code null} if the request was refused before it became a call. */
+		@Nullable LeaseCall call() {
+			return this.call;
+		}
+
+		/** Never fails. Mostly completes on ZooKeeper's event thread: do not block it. */
+		CompletableFuture<ResponseEntity<Object>> response() {
+			return this.response;
+		}
+
+		/** Ends the wait of an acquire. A release or a renewal goes on. */
+		void interrupt() {
+			// Each cancel makes an exception with a stack trace.
+			if (this.acquire != null && !this.acquire.isDone()) {
+				this.acquire.cancel(false);
+			}
 		}
 
 	}

@@ -1,11 +1,8 @@
 package io.roster.lockservice.api;
 
 import java.net.URI;
-import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
-import io.roster.locks.AcquireRequest;
 import io.roster.locks.Claim;
 import io.roster.locks.LockNames;
 import io.roster.locks.replica.ZooKeeperLocks;
@@ -26,7 +23,8 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /**
  * The calls about leases. {@link LeaseApi} describes them to their users. Its annotations
- * also bind the parameters.
+ * also bind the parameters. {@link LeaseCallFilter} serves the usual requests for
+ * acquire, renew and release.
  */
 @RestController
 @RequestMapping("/api/v1/locks/{lock}/leases")
@@ -45,29 +43,18 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PutMapping("/{lease}")
 	public Object acquire(String lock, String lease, @Nullable AcquireBody body) {
-		return acquire(Requester.of(this.http), this.answers.watch(this.http), lock, lease, body);
-	}
-
-	Object acquire(Requester requester, UnaryOperator<Runnable> watch, String lock, String lease,
-			@Nullable AcquireBody body) {
-		return acquire(requester, watch, lock, LockNames.parseLease(lease), body, UnaryOperator.identity());
+		return this.answers.answer(toCall(lock, LockNames.parseLease(lease), body));
 	}
 
 	@Override
 	@PostMapping
 	public Object acquireAnonymously(String lock, @Nullable AcquireBody body) {
 		UUID lease = UUID.randomUUID();
-		return acquire(Requester.of(this.http), this.answers.watch(this.http), lock, lease, body,
-				(response) -> withLocation(lock, lease, response));
+		return this.answers.answer(toCall(lock, lease, body), (response) -> withLocation(lock, lease, response));
 	}
 
-	private Object acquire(Requester requester, UnaryOperator<Runnable> watch, String lock, UUID lease,
-			@Nullable AcquireBody body, UnaryOperator<ResponseEntity<Object>> adaptResponse) {
-		AcquireRequest request = ((body != null) ? body : AcquireBody.EMPTY).toRequest(List.of(lock), lease, requester,
-				this.properties.defaultTtl());
-		return this.answers.answer(watch, request,
-				(result) -> adaptResponse.apply(LeaseResponses.acquired(result, requester)),
-				(found) -> adaptResponse.apply(LeaseResponses.interrupted(found)));
+	private LeaseCall toCall(String lock, UUID lease, @Nullable AcquireBody body) {
+		return AcquireBody.toCall(body, lock, lease, Requester.of(this.http), this.properties.defaultTtl());
 	}
 
 	private static ResponseEntity<Object> withLocation(String lock, UUID lease, ResponseEntity<Object> response) {
@@ -82,12 +69,7 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lock, String lease, @Nullable RenewBody body) {
-		return renew(Requester.of(this.http), lock, lease, body);
-	}
-
-	Object renew(Requester requester, String lock, String lease, @Nullable RenewBody body) {
-		Claim claim = requester.claim(lock, LockNames.parseLease(lease));
-		return this.answers.answer(RenewBody.renew(body, this.locks, claim), LeaseResponses::renewed);
+		return this.answers.answer(RenewBody.toCall(body, claim(lock, lease)));
 	}
 
 	@Override
@@ -102,12 +84,7 @@ class LeaseController implements LeaseApi {
 		Claim claim = claim(lock, lease);
 		return RevokeBody.isForced(force, reason) ? this.answers.answer(
 				this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
-				LeaseResponses::forced) : release(Requester.of(this.http), lock, lease);
-	}
-
-	Object release(Requester requester, String lock, String lease) {
-		Claim claim = requester.claim(lock, LockNames.parseLease(lease));
-		return this.answers.answer(this.locks.release(claim), LeaseResponses::released);
+				LeaseResponses::forced) : this.answers.answer(new LeaseCall.Release(claim));
 	}
 
 	@Override

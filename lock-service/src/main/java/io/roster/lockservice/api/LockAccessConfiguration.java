@@ -17,9 +17,9 @@ class LockAccessConfiguration {
 
 	private static final String LEASES = "/api/v1/locks/{lock}/leases";
 
-	private static final String LEASE = LEASES + "/{lease}";
+	private static final String LEASE = LeaseRoute.LEASE;
 
-	private static final String MULTI_LOCKS = "/api/v1/multi-locks";
+	private static final String MULTI_LOCKS = LeaseRoute.MULTI_LOCKS;
 
 	@Bean
 	AccessRules lockAccessRules() {

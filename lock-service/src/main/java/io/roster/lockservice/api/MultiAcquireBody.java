@@ -43,6 +43,13 @@ record MultiAcquireBody(
 		@Schema(description = "Strings that are shown in the queues. The service does not interpret them.",
 				example = "{\"transfer\":\"42\"}") @Nullable Map<String, String> metadata){
 
+	static LeaseCall toCall(@Nullable MultiAcquireBody body, Requester requester, Duration defaultTtl) {
+		if (body == null) {
+			throw new InvalidRequestException("body", "The body is missing.");
+		}
+		return new LeaseCall.Acquire(body.toRequest(requester, defaultTtl), true);
+	}
+
 	AcquireRequest toRequest(Requester requester, Duration defaultTtl) {
 		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();
 		return new AcquireBody(this.owner, null, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,

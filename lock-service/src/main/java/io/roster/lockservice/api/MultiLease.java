@@ -7,6 +7,8 @@ import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.http.ResponseEntity;
+
 /**
  * The answer about a lease of several locks.
  *
@@ -22,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 record MultiLease(String lease, @Nullable String owner, List<String> locks, LeaseState state,
 		@Nullable String fencingToken, String ttl, long expiresInMs) {
 
-	static MultiLease of(Lease lease) {
-		return new MultiLease(lease.lease(), lease.owner(), lease.locks(), lease.state(), lease.fencingToken(),
-				lease.ttl(), lease.expiresInMs());
+	/** Makes the answer about a lease of several locks out of that about one. */
+	static ResponseEntity<Object> ifSeveral(boolean several, ResponseEntity<Object> answer) {
+		return (several && answer.getBody() instanceof Lease lease) ? ResponseEntity.status(answer.getStatusCode())
+			.body(new MultiLease(lease.lease(), lease.owner(), lease.locks(), lease.state(), lease.fencingToken(),
+					lease.ttl(), lease.expiresInMs()))
+				: answer;
 	}
 
 }

@@ -1,11 +1,6 @@
 package io.roster.lockservice.api;
 
-import java.util.function.Supplier;
-
-import io.roster.locks.AcquireRequest;
 import io.roster.locks.Claim;
-import io.roster.locks.InvalidLockRequestException;
-import io.roster.locks.Lease;
 import io.roster.locks.LockNames;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.LockServiceProperties;
@@ -13,7 +8,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -41,47 +35,27 @@ class MultiLockController implements MultiLockApi {
 	@Override
 	@PostMapping
 	public Object acquire(MultiAcquireBody body) {
-		Requester requester = Requester.of(this.http);
-		AcquireRequest request = body.toRequest(requester, this.properties.defaultTtl());
-		return checked(() -> this.answers.answer(this.answers.watch(this.http), request,
-				(result) -> several(LeaseResponses.acquired(result, requester)),
-				(found) -> several(LeaseResponses.interrupted(found))));
-	}
-
-	/** One lock alone is a list here too. */
-	static <T> T checked(Supplier<T> acquire) {
-		try {
-			return acquire.get();
-		}
-		catch (InvalidLockRequestException ex) {
-			throw ex.field().equals("lock") ? new InvalidLockRequestException("locks", String.valueOf(ex.getMessage()))
-					: ex;
-		}
-	}
-
-	/** The answer about a lease of several locks, in place of that about one. */
-	static ResponseEntity<Object> several(ResponseEntity<Object> answer) {
-		return (answer.getBody() instanceof Lease lease)
-				? ResponseEntity.status(answer.getStatusCode()).body(MultiLease.of(lease)) : answer;
+		return this.answers
+			.answer(MultiAcquireBody.toCall(body, Requester.of(this.http), this.properties.defaultTtl()));
 	}
 
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lease, @Nullable RenewBody body) {
-		return this.answers.answer(RenewBody.renew(body, this.locks, claim(lease)),
-				(result) -> several(LeaseResponses.renewed(result)));
+		return this.answers.answer(RenewBody.toCall(body, claim(lease)));
 	}
 
 	@Override
 	@GetMapping("/{lease}")
 	public Object find(String lease) {
-		return this.answers.answer(this.locks.find(claim(lease)), (result) -> several(LeaseResponses.found(result)));
+		return this.answers.answer(this.locks.find(claim(lease)),
+				(result) -> MultiLease.ifSeveral(true, LeaseResponses.found(result)));
 	}
 
 	@Override
 	@DeleteMapping("/{lease}")
 	public Object release(String lease) {
-		return this.answers.answer(this.locks.release(claim(lease)), LeaseResponses::released);
+		return this.answers.answer(new LeaseCall.Release(claim(lease)));
 	}
 
 	private Claim claim(String lease) {

@@ -1,11 +1,8 @@
 package io.roster.lockservice.api;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 import io.roster.locks.Claim;
-import io.roster.locks.RenewResult;
-import io.roster.locks.replica.ZooKeeperLocks;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +19,9 @@ record RenewBody(
 
 	private static final RenewBody EMPTY = new RenewBody(null, null);
 
-	static CompletableFuture<RenewResult> renew(@Nullable RenewBody optional, ZooKeeperLocks locks, Claim claim) {
+	static LeaseCall toCall(@Nullable RenewBody optional, Claim claim) {
 		RenewBody body = (optional != null) ? optional : EMPTY;
-		return locks.renew(claim, body.fencingToken,
+		return new LeaseCall.Renew(claim, body.fencingToken,
 				(body.endAfter != null) ? DurationText.parse("endAfter", body.endAfter, Duration.ZERO) : null);
 	}
 

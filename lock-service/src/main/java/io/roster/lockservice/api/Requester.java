@@ -1,6 +1,5 @@
 package io.roster.lockservice.api;
 
-import java.util.Optional;
 import java.util.UUID;
 
 import io.roster.http.access.Caller;
@@ -23,9 +22,11 @@ import org.jspecify.annotations.Nullable;
 record Requester(@Nullable String principal, @Nullable String type, boolean operator) {
 
 	static Requester of(HttpServletRequest request) {
-		Optional<Caller> caller = Caller.of(request);
-		return new Requester(caller.flatMap(Caller::principal).orElse(null), caller.map(Caller::type).orElse(null),
-				caller.map(Caller::role).filter((role) -> role.includes(Role.OPERATOR)).isPresent());
+		return Caller.of(request).map(Requester::of).orElseGet(() -> new Requester(null, null, false));
+	}
+
+	static Requester of(Caller caller) {
+		return new Requester(caller.principal().orElse(null), caller.type(), caller.role() == Role.OPERATOR);
 	}
 
 	Claim claim(@Nullable String lock, UUID lease) {

@@ -7,11 +7,10 @@
  * node in the queue of the lock, and grant. A lease has a node in each of its locks. If a
  * lock has a znode that this replica has not read yet, {@code readLocks} comes first.
  * <ol>
- * <li>{@code LeaseCallFilter} passes the {@code PUT} through {@code LeaseCalls} to
- * {@code LeaseController}, without Spring MVC. For further calls on the connection,
- * {@code DirectCalls} does so. {@code LeaseController} makes a request of the
- * {@code PUT}, and passes it to {@code AsyncAnswers}. {@code AsyncAnswers} calls
- * {@code ZooKeeperLocks.acquire}, waits for the result, and sends it to the client.</li>
+ * <li>{@code LeaseCallFilter} takes the {@code PUT}, or {@code CallConnection} takes the
+ * same call from a WebSocket. {@code LeaseRoute} makes a {@code LeaseCall} of it, and
+ * {@code LeaseCalls} passes it to {@code ZooKeeperLocks.acquire}. An unusual request
+ * reaches {@code LeaseCalls} through {@code LeaseController}.</li>
  * <li>{@code ZooKeeperLocks} checks the request, and submits it to the
  * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} gives it to
  * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with its id, and
@@ -30,7 +29,7 @@
  * {@code LeaseDriver}. The event adds the node to the {@code ReplicaState}. There the
  * {@code LockQueue} says who holds the lock. Until the reply, no rule applies to the
  * lease. Then {@code grant} chooses the answer, and {@code LeaseDriver} completes the
- * future for which {@code AsyncAnswers} waits.</li>
+ * future for which {@code LeaseCalls} waits.</li>
  * <li>If the lock is not free, the steps depend on {@code wait} in the request. Without
  * {@code wait}, they are {@code refuseToWait}, {@code deleteRefused} and
  * {@code answerRefused}, and the client gets the status 409.</li>

@@ -70,14 +70,6 @@ public final class AccessAutoConfiguration {
 
 	private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
-	/**
-	 * A console and the API's description, in a browser: everything comes from this
-	 * server, and nobody puts it into a page of his own. Styles are set by attributes in
-	 * both; images may be in the styles.
-	 */
-	private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; style-src 'self' 'unsafe-inline'; "
-			+ "img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-
 	@Bean
 	SecurityContextRepository callersOfRequests() {
 		return new RequestAttributeSecurityContextRepository();
@@ -191,8 +183,7 @@ public final class AccessAutoConfiguration {
 		http.securityContext((context) -> context.securityContextRepository(callers));
 		// There are no sessions, and so nothing to manage.
 		http.sessionManagement(AbstractHttpConfigurer::disable);
-		http.headers((headers) -> headers
-			.contentSecurityPolicy((policy) -> policy.policyDirectives(CONTENT_SECURITY_POLICY)));
+		http.headers((headers) -> headers.defaultsDisabled().addHeaderWriter(AccessCheck.HEADERS));
 		// A browser sends no bearer token by itself, so that no other page can make it
 		// send one.
 		http.csrf(AbstractHttpConfigurer::disable);
@@ -213,6 +204,12 @@ public final class AccessAutoConfiguration {
 		filter.setAuthenticationEntryPoint(accessProblemHandler);
 		filter.setAuthenticationFailureHandler(accessProblemHandler::commence);
 		return filter;
+	}
+
+	@Bean
+	AccessCheck accessCheck(PathFirewall firewall, AllowedHosts hosts, JsonMapper json, AccessMode mode,
+			AccessRules rules, BodyLimitFilter bodies) {
+		return new AccessCheck(firewall, new ForeignSiteFilter(hosts, json), mode, rules, bodies);
 	}
 
 	@Bean

@@ -60,10 +60,6 @@ enum AccessProblem implements ProblemType {
 		return new Text(this.status, this.title, this.advice);
 	}
 
-	void write(HttpServletResponse response, JsonMapper json, String fact) throws IOException {
-		write(response, json, because(fact));
-	}
-
 	static void write(HttpServletResponse response, JsonMapper json, ProblemDetail problem) throws IOException {
 		if (response.isCommitted()) {
 			return;

@@ -51,6 +51,11 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		this.accessProblemHandler = accessProblemHandler;
 	}
 
+	/** Whether a request says a length that this filter never refuses. */
+	boolean isSmall(HttpServletRequest request) {
+		return request.getContentLengthLong() <= Math.min(this.limit, LimitedBody.UNCOUNTED);
+	}
+
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
 		return this.rules.takesLargeBody(request);

@@ -9,9 +9,11 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.ProblemDetail;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -42,18 +44,23 @@ final class ForeignSiteFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		// Not the server name, which a forwarded header may have set.
-		String host = request.getHeader(HttpHeaders.HOST);
-		if (!this.hosts.allow(host, request.getLocalAddr())) {
-			AccessProblem.FOREIGN_HOST.write(response, this.json, "The header Host names '" + host + "'.");
-		}
-		else if (isOfOtherSite(request) && !isSafe(request.getMethod())) {
-			AccessProblem.CROSS_SITE.write(response, this.json,
-					"A browser sent this request for a page that is not of this service.");
+		ProblemDetail refusal = refusal(request);
+		if (refusal != null) {
+			AccessProblem.write(response, this.json, refusal);
 		}
 		else {
 			chain.doFilter(request, response);
 		}
+	}
+
+	@Nullable ProblemDetail refusal(HttpServletRequest request) {
+		// Not the server name, which a forwarded header may have set.
+		String host = request.getHeader(HttpHeaders.HOST);
+		if (!this.hosts.allow(host, request.getLocalAddr())) {
+			return AccessProblem.FOREIGN_HOST.because("The header Host names '" + host + "'.");
+		}
+		return (isOfOtherSite(request) && !isSafe(request.getMethod())) ? AccessProblem.CROSS_SITE
+			.because("A browser sent this request for a page that is not of this service.") : null;
 	}
 
 	/**

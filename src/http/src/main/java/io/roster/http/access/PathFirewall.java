@@ -21,6 +21,8 @@ final class PathFirewall extends StrictHttpFirewall {
 		setAllowUrlEncodedPeriod(true);
 		setAllowUrlEncodedPercent(true);
 		setAllowBackSlash(true);
+		// After decoding, %00 is three characters of a name.
+		getDecodedUrlBlocklist().removeIf((part) -> part.startsWith("%"));
 	}
 
 	@Override

@@ -15,7 +15,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * through all other filters. Spring Security's set headers on that way, and Tomcat's
  * headers are not for two threads: of a thousand streams that open at once a few broke.
  */
-public final class AfterFilters extends OncePerRequestFilter {
+final class AfterFilters extends OncePerRequestFilter {
 
 	private static final String ACTION = AfterFilters.class.getName();
 
@@ -27,7 +27,7 @@ public final class AfterFilters extends OncePerRequestFilter {
 	 * @param request the request, whose answer comes later
 	 * @param action runs on the thread of the request, and must not block
 	 */
-	public static void run(ServletRequest request, Runnable action) {
+	static void run(ServletRequest request, Runnable action) {
 		request.setAttribute(ACTION, action);
 	}
 

@@ -10,7 +10,6 @@ import org.apache.coyote.Response;
 import org.apache.coyote.UpgradeToken;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.util.net.NioChannel;
-import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,24 +20,12 @@ import org.springframework.http.MediaType;
  * Tomcat's HTTP/1.1, with or without TLS, whose connections can be asked whether their
  * client is still there. Made by Tomcat, by its name.
  */
-public class ProbedHttpProtocol extends Http11NioProtocol {
+public final class ProbedHttpProtocol extends Http11NioProtocol {
 
 	private static final Logger log = LoggerFactory.getLogger(ProbedHttpProtocol.class);
 
 	/** Bytes; as many as Tomcat reads of a WebSocket at once. */
 	private static final int WEB_SOCKET_BUFFER = 8 * 1024;
-
-	/** Called by Tomcat. */
-	public ProbedHttpProtocol() {
-	}
-
-	/**
-	 * For a service that does more with its connections.
-	 * @param endpoint has the connections
-	 */
-	protected ProbedHttpProtocol(NioEndpoint endpoint) {
-		super(endpoint);
-	}
 
 	/**
 	 * For each response, in bytes and in characters: as much as its connection has.

@@ -47,10 +47,7 @@ public final class WaitingConnections
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		// A service may have set a subclass.
-		if (factory.getProtocol().equals(TomcatServletWebServerFactory.DEFAULT_PROTOCOL)) {
-			factory.setProtocol(ProbedHttpProtocol.class.getName());
-		}
+		factory.setProtocol(ProbedHttpProtocol.class.getName());
 		factory.addConnectorCustomizers(this::follow);
 	}
 
