@@ -71,8 +71,8 @@ public final class LeaseProtocol {
 			AcquireRules::answerRemoved, AcquireRules::create, RenewalRules::answerAbsent,
 			// The lease has nodes
 			RenewalRules::listNames, RenewalRules::find, OwnershipRules::deleteIncomplete,
-			KindRules::recreateAsOtherKind, RenewalRules::renew, RenewalRules::answerRenewed,
-			AcquireRules::answerRevoked, KindRules::refuseWrongKind,
+			KindRules::recreateAsOtherKind, RenewalRules::refuseOtherTokenOrMode, RenewalRules::answerRenewed,
+			RenewalRules::renew, AcquireRules::answerRevoked, KindRules::refuseWrongKind,
 			// An acquire holds its locks, or waits for them
 			AcquireRules::listNames, AcquireRules::grant, AcquireRules::refuseToWait, AcquireRules::beginWait,
 			AcquireRules::endWait, AcquireRules::keepWaiting,

@@ -368,8 +368,11 @@ public abstract sealed class PendingRequest<R> {
 			if (this.endAfter != null) {
 				return node.endingAfter(this.endAfter);
 			}
-			return (this.request != null && this.request.mode() == node.mode())
-					? LeaseData.of(this.request).mergedInto(node) : node;
+			return (this.request != null) ? LeaseData.of(this.request).mergedInto(node) : node;
+		}
+
+		boolean asksForOtherMode(LeaseData node) {
+			return this.request != null && this.request.mode() != node.mode();
 		}
 
 		@Override

@@ -62,6 +62,28 @@ final class RenewalRules {
 	}
 
 	/**
+	 * A refused call changes nothing, so this comes before any write. A token of other
+	 * nodes is refused after a sync: this replica may not have seen those nodes yet.
+	 */
+	static @Nullable Step refuseOtherTokenOrMode(RuleInput input) {
+		LeaseNodes leaseNodes = input.leaseNodes();
+		if (leaseNodes == null) {
+			return null;
+		}
+		for (PendingRequest.Renew request : input.lease().renewals) {
+			Long token = request.token();
+			if (token != null && !input.conditions().tokens().isOf(token, leaseNodes.czxid())) {
+				return request.isSynced ? Step.Answer.ended(request) : input.sync();
+			}
+			if (request.asksForOtherMode(leaseNodes.data())) {
+				// AcquireResult.of turns a lease of another mode into the refusal.
+				return renewed(request, input, leaseNodes);
+			}
+		}
+		return null;
+	}
+
+	/**
 	 * Renews the lease for each new call that keeps or acquires it. No such call is
 	 * answered with the lease before a write that was made for this call.
 	 */
@@ -103,20 +125,25 @@ final class RenewalRules {
 	}
 
 	/**
-	 * A renewal with the holder's token is held wherever the lease stands: this replica
-	 * may still see a released node in front.
+	 * Answers a renewal as soon as its write is confirmed. A later call may find that
+	 * this write has ended the lease.
 	 */
 	static @Nullable Step answerRenewed(RuleInput input) {
 		LeaseNodes leaseNodes = input.leaseNodes();
-		if (leaseNodes == null || input.lease().renewals.isEmpty()) {
-			return null;
+		for (PendingRequest.Renew request : input.lease().renewals) {
+			if (leaseNodes != null && request.hasWrittenTo(leaseNodes)) {
+				return renewed(request, input, leaseNodes);
+			}
 		}
-		PendingRequest.Renew request = input.lease().renewals.get(0);
+		return null;
+	}
+
+	/**
+	 * A renewal with the holder's token is held wherever the lease stands: this replica
+	 * may still see a released node in front.
+	 */
+	private static Step renewed(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
 		Long token = request.token();
-		if (token != null && !input.conditions().tokens().isOf(token, leaseNodes.czxid())) {
-			// It was given with nodes that were there before these.
-			return Step.Answer.ended(request);
-		}
 		if (token != null) {
 			return new Step.Answer<>(request,
 					new RenewResult.Renewed(input.heldWith(token, leaseNodes, request.arrival())));

@@ -167,6 +167,16 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
+	void anExtensionWithAnotherTokenChangesNothing() throws Exception {
+		UUID id = UUID.randomUUID();
+		Lease lease = held(locks().acquire(exclusive(id, Duration.ZERO)));
+		AcquireRequest longer = exclusive(id, TTL.multipliedBy(2), Duration.ZERO)
+			.withFencingToken(Long.toString(Results.token(lease) - 1));
+		assertThat(get(locks().acquire(longer))).isEqualTo(new AcquireResult.Gone());
+		assertThat(renewed(locks().renew(this.lock, id, lease.fencingToken())).ttl()).isEqualTo(lease.ttl());
+	}
+
+	@Test
 	void aSecondReleaseFindsNothing() throws Exception {
 		UUID id = UUID.randomUUID();
 		held(locks().acquire(exclusive(id, Duration.ZERO)));

@@ -2,13 +2,16 @@ package io.roster.locks.lease;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import io.roster.coordination.znode.Outcome;
+import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Claim;
 import io.roster.locks.FindResult;
 import io.roster.locks.LockEvent;
+import io.roster.locks.Mode;
 import io.roster.locks.RenewResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
@@ -107,14 +110,53 @@ class RenewalRulesTest extends OneLeaseTest {
 	@Test
 	void aRenewalIsAnsweredAfterAWriteThatWasMadeForIt() {
 		held(List.of("a"));
-		PendingRequest.Renew other = renew(1L, "a");
 		PendingRequest.Renew renewal = renew(last().czxid(), "a");
 		written(ask(Step.Renew.class));
-		assertThat(next()).isEqualTo(new Step.Answer<>(other, new RenewResult.Gone()));
-		this.state.remove(this.lease, other);
 		Step.Answer<?> answer = (Step.Answer<?>) next();
 		assertThat(answer.request()).isEqualTo(renewal);
 		assertThat(answer.result()).isInstanceOf(RenewResult.Renewed.class);
+	}
+
+	@Test
+	void aRenewalWithTheTokenOfAnEarlierLeaseIsNotWritten() {
+		held(List.of("a"));
+		PendingRequest.Renew late = add(new PendingRequest.Renew(new Claim("a", this.id, null), 1L, Duration.ZERO));
+		PendingRequest.Renew renewal = renew(last().czxid(), "a");
+		synced();
+		assertThat(next()).isEqualTo(new Step.Answer<>(late, new RenewResult.Gone()));
+		this.state.remove(this.lease, late);
+		Step.Renew write = ask(Step.Renew.class);
+		assertThat(write.requests()).containsExactly(renewal);
+		assertThat(write.data().ends()).isFalse();
+	}
+
+	/** The token may be that of nodes which this replica has not seen yet. */
+	@Test
+	void aReplicaCatchesUpBeforeItRefusesAToken() {
+		held(List.of("a"));
+		renew(last().czxid() + 1, "a");
+		assertThat(next()).isInstanceOf(Step.Sync.class);
+	}
+
+	@Test
+	void anExtensionInAnotherModeIsNotWritten() {
+		held(List.of("a"));
+		add(new PendingRequest.Renew(
+				new AcquireRequest("a", this.id, "alice", Mode.SHARED, TTL, Duration.ZERO, Map.of(), null)
+					.withFencingToken(Long.toString(last().czxid()))));
+		assertThat(next()).isInstanceOfSatisfying(Step.Answer.class,
+				(answer) -> assertThat(AcquireResult.of((RenewResult) answer.result(), Mode.SHARED))
+					.isEqualTo(new AcquireResult.OtherMode(Mode.EXCLUSIVE)));
+	}
+
+	@Test
+	void theLastRenewalIsNotRefusedBecauseAnotherHasComeDuringItsWrite() {
+		held(List.of("a"));
+		add(new PendingRequest.Renew(new Claim("a", this.id, null), null, Duration.ofSeconds(5)));
+		Step.Renew write = ask(Step.Renew.class);
+		renew(null, "a");
+		written(write);
+		assertThat(((Step.Answer<?>) next()).result()).isInstanceOf(RenewResult.Renewed.class);
 	}
 
 	@Test

@@ -103,14 +103,16 @@ final class LocksModel implements Locks {
 	}
 
 	private RenewResult renew(ModelPlace place, long arrival, @Nullable Long token, LeaseData wanted) {
-		String revoked = place.revoked();
-		if (revoked != null) {
-			return new RenewResult.Revoked(revoked);
-		}
-		this.queues.write(place, (wanted.mode() == place.mode()) ? wanted.mergedInto(place.data()) : place.data());
-		place.vouch(arrival);
 		if (token != null && !place.token().equals(Long.toString(token))) {
 			return new RenewResult.Gone();
+		}
+		if (wanted.mode() == place.mode()) {
+			String revoked = place.revoked();
+			if (revoked != null) {
+				return new RenewResult.Revoked(revoked);
+			}
+			this.queues.write(place, wanted.mergedInto(place.data()));
+			place.vouch(arrival);
 		}
 		return new RenewResult.Renewed(place.asLease(arrival, now()));
 	}

@@ -28,6 +28,7 @@ import io.roster.locks.RenewResult;
 import io.roster.locks.lease.LeaseProtocol.Conditions;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.lease.PendingRequest;
+import io.roster.locks.lease.Refusals;
 import io.roster.locks.lease.TrackedLease;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
@@ -42,8 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * One history of three replicas that lag, lose their connections and crash, and of
  * clients that repeat their calls at others. No two clients may ever hold one lock, its
- * tokens must grow, a refusal must leave nothing behind, and nor must the end. All of it
- * runs on one thread, by clocks of its own, and is chosen by a seed.
+ * tokens must grow, a refused call must change nothing, and the end must leave nothing
+ * behind. All of it runs on one thread, by clocks of its own, and is chosen by a seed.
  */
 final class Simulation {
 
@@ -97,6 +98,9 @@ final class Simulation {
 	/** The refusals because of nodes that were about to leave. */
 	private final List<AcquireResult> refusedForNothing = new ArrayList<>();
 
+	/** The refusals of calls that have changed their lease. */
+	private final List<Step> refusedTooLate = new ArrayList<>();
+
 	private final Random random;
 
 	private final Fault fault;
@@ -106,6 +110,9 @@ final class Simulation {
 
 	/** In every other history clients repeat calls that are not answered yet. */
 	private final boolean isImpatient;
+
+	/** In every fifth history calls come with the token of an earlier lease. */
+	private final boolean hasOldTokens;
 
 	/** The calls that their replicas have not got yet. They may overtake each other. */
 	private final List<Letter> underway = new ArrayList<>();
@@ -130,6 +137,7 @@ final class Simulation {
 		this.story = story;
 		this.isImpatient = seed % 2 != 0;
 		this.isBusy = seed / 2 % 2 != 0;
+		this.hasOldTokens = seed % 5 == 0;
 		this.start = this.random.nextLong();
 		this.now = this.start;
 	}
@@ -162,6 +170,7 @@ final class Simulation {
 		}
 		settle();
 		assertThat(this.refusedForNothing).as("refused for nothing").isEmpty();
+		assertThat(this.refusedTooLate).as("refused after a write").isEmpty();
 		for (String lock : this.ensemble.names("/locks")) {
 			assertThat(this.ensemble.names("/locks/" + lock)).as(lock).isEmpty();
 		}
@@ -286,9 +295,13 @@ final class Simulation {
 			return made;
 		}
 
-		/** Chooses the next step, and looks whether it refuses a lease for nothing. */
+		/** Chooses the next step, and checks it if it is a refusal. */
 		private Step next(TrackedLease lease, Queues queues, Conditions now) {
 			Step step = Simulation.this.fault.next(lease, queues, now);
+			if (Refusals.leavesAChange(step, lease, queues, now)) {
+				note("%s is refused after a write: %s", String.valueOf(lease.id()), step);
+				Simulation.this.refusedTooLate.add(step);
+			}
 			if (step instanceof Step.Refuse refuse && refuse.refusal() instanceof AcquireResult.Refused refused
 					&& now.time() - refuse.request().arrival() < MOST_FOR_DELETES) {
 				boolean isFree = refuse.request()
@@ -436,6 +449,9 @@ final class Simulation {
 		}
 
 		void act() {
+			if (Simulation.this.hasOldTokens && this.state != State.IDLE && Simulation.this.random.nextInt(4) == 0) {
+				renewWithAnOldToken();
+			}
 			boolean isPatient = !Simulation.this.isImpatient
 					|| Simulation.this.random.nextInt(Simulation.this.isBusy ? 4 * LOOKS : LOOKS) > 0;
 			if (this.call != null && isPatient) {
@@ -500,6 +516,12 @@ final class Simulation {
 		private void renew() {
 			Long held = (this.token != null) ? Long.valueOf(this.token) : null;
 			this.call = any().send(new PendingRequest.Renew(claim(), held, null), this.lease);
+		}
+
+		/** A late call for an earlier lease of this id. Nobody waits for its answer. */
+		private void renewWithAnOldToken() {
+			Duration endAfter = Simulation.this.random.nextBoolean() ? Duration.ZERO : null;
+			CompletableFuture<?> unused = any().send(new PendingRequest.Renew(claim(), 1L, endAfter), this.lease);
 		}
 
 		/** Stops, but keeps others out for a moment. */
