@@ -300,7 +300,7 @@ class LockClientConnectionTest {
 
 	/** A lock that is held while the client has its connection. */
 	private HeldLock connected() throws InterruptedException {
-		// The first calls of a client open none, until it has held a lock for a second.
+		// If the connection opens slowly, the first call is an HTTP request.
 		try (HeldLock first = this.client.acquire(this.lock)) {
 			awaitConnections(1);
 			assertThat(first.isHeld()).isTrue();

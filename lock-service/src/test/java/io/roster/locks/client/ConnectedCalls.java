@@ -20,8 +20,8 @@ public final class ConnectedCalls {
 
 	public ConnectedCalls(URI url, String key) {
 		HttpClient client = HttpClient.newBuilder().executor(this.threads).build();
-		this.replica = new Replica(() -> client, new FirstCalls(TIMEOUT, System::nanoTime, this.threads), this.threads,
-				url, new BearerToken(() -> key), TIMEOUT, System::nanoTime, (lease) -> {
+		this.replica = new Replica(client, this.threads, url, new BearerToken(() -> key), TIMEOUT, System::nanoTime,
+				(lease) -> {
 				}, () -> {
 				});
 	}
@@ -33,7 +33,7 @@ public final class ConnectedCalls {
 	public <T> CompletableFuture<T> send(String method, String path, String body,
 			BiFunction<Integer, String, T> answer) {
 		return this.replica
-			.send(new Request(method, path, body, TIMEOUT, false), new Replicas.Caller(new CompletableFuture<>()))
+			.send(new Request(method, path, body, TIMEOUT), new Replicas.Caller(new CompletableFuture<>()))
 			.thenApplyAsync((answered) -> answer.apply(answered.status(), answered.body().toString()), this.threads);
 	}
 

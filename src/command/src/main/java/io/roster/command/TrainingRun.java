@@ -7,6 +7,10 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.concurrent.Executors;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -25,6 +29,10 @@ final class TrainingRun {
 			"locks":[{"name":"training","holders":1,"waiters":0}],
 			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";
 
+	private static final int SWITCHING_PROTOCOLS = 101;
+
+	private static final String WEB_SOCKET_GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
 	private TrainingRun() {
 	}
 
@@ -38,12 +46,33 @@ final class TrainingRun {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		HttpServer server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
 		server.createContext("/", TrainingRun::answer);
+		server.createContext("/api/v1/connection", TrainingRun::acceptWebSocket);
+		// A thread stays with the WebSocket.
+		server.setExecutor(Executors.newCachedThreadPool());
 		server.start();
 		String url = new URI("http", null, loopback.getHostAddress(), server.getAddress().getPort(), null, null, null)
 			.toString();
 		System.exit(Roster.run("status", "--url", url) | Roster.run("services", "--url", url, "--json")
 				| Roster.run("locks", "--url", url)
 				| Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true"));
+	}
+
+	/**
+	 * Answers the handshake (RFC 6455, section 4.2.2), and no message. So the lock client
+	 * loads the classes of its WebSocket, and then those of HTTP.
+	 */
+	private static void acceptWebSocket(HttpExchange exchange) throws IOException {
+		try (exchange) {
+			String key = exchange.getRequestHeaders().getFirst("Sec-WebSocket-Key") + WEB_SOCKET_GUID;
+			byte[] digest = MessageDigest.getInstance("SHA-1").digest(key.getBytes(StandardCharsets.US_ASCII));
+			exchange.getResponseHeaders().set("Connection", "Upgrade");
+			exchange.getResponseHeaders().set("Upgrade", "websocket");
+			exchange.getResponseHeaders().set("Sec-WebSocket-Accept", Base64.getEncoder().encodeToString(digest));
+			exchange.sendResponseHeaders(SWITCHING_PROTOCOLS, -1);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IOException("this Java has no SHA-1", ex);
+		}
 	}
 
 	private static void answer(HttpExchange exchange) throws IOException {

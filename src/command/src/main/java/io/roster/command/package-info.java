@@ -5,7 +5,8 @@
  * <p>
  * A command must start within 300 ms. So a run makes only the subcommand that was asked
  * for, and calls by {@link java.net.HttpURLConnection}: Java's newer HTTP client needs
- * 300 ms more.
+ * 300 ms more. Only {@code roster lock} uses that client, through the lock client, and
+ * must start its command within 600 ms.
  */
 @NullMarked
 package io.roster.command;

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * may say more or less than this client knows.
  *
  * <p>
- * The parser is a small one: in a new process, that of Jackson needs as much processor
- * time as everything else that the first lock needs.
+ * The parser is a small one: loading the classes of Jackson would delay the first lock of
+ * a process.
  *
  * @param value a map, a list, a string, a number, a boolean, or {@code null} where the
  * value is missing or {@code null}

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A context for Java's HTTP client that asks for the real one at each new connection with
- * TLS. So a client of http URLs never loads the trusted certificates, which would take
- * more processor time than all else that the first lock of a process needs. And a client
- * of https URLs uses certificates that have been replaced.
+ * TLS. So a client of http URLs never loads the trusted certificates, which would delay
+ * the first lock of a process. And a client of https URLs uses certificates that have
+ * been replaced.
  */
 final class LazyTls extends SSLContextSpi {
 

@@ -169,8 +169,8 @@ final class LeaseCalls {
 			body.put("fencingToken", fencingToken);
 		}
 		Duration timeout = wait.plus(this.client.answerTimeout());
-		return this.several ? new Request("POST", SEVERAL, Json.write(body), timeout, renewed())
-				: new Request("PUT", path(""), Json.write(body), timeout, renewed());
+		return this.several ? new Request("POST", SEVERAL, Json.write(body), timeout)
+				: new Request("PUT", path(""), Json.write(body), timeout);
 	}
 
 	private Duration callWait(long waitUntil) {
@@ -190,7 +190,7 @@ final class LeaseCalls {
 		Duration part = this.ttl.dividedBy(ANSWERS_PER_TTL);
 		Duration timeout = shorter((part.compareTo(SHORTEST_ANSWER) < 0) ? SHORTEST_ANSWER : part,
 				this.client.answerTimeout());
-		Request renewal = new Request("POST", path("/renew"), body, timeout, renewed());
+		Request renewal = new Request("POST", path("/renew"), body, timeout);
 		return this.client.replicas().send(() -> renewal, giveUpAt);
 	}
 
@@ -213,7 +213,7 @@ final class LeaseCalls {
 	 */
 	CompletableFuture<Answer> release() {
 		long giveUpAt = now() + Math.max(this.ttl.toNanos(), this.client.answerTimeout().toNanos());
-		Request release = new Request("DELETE", path(""), "", this.client.answerTimeout(), renewed());
+		Request release = new Request("DELETE", path(""), "", this.client.answerTimeout());
 		CompletableFuture<Answer> sent = this.client.replicas()
 			.send(() -> release, giveUpAt)
 			.whenComplete(this::report);
@@ -245,7 +245,7 @@ final class LeaseCalls {
 	private Request lastRenewal(long fencingToken, long time) {
 		Duration rest = Duration.ofNanos(Math.max(0, time - now()));
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken), "endAfter", rest.toString()));
-		return new Request("POST", path("/renew"), body, this.client.answerTimeout(), renewed());
+		return new Request("POST", path("/renew"), body, this.client.answerTimeout());
 	}
 
 	/**

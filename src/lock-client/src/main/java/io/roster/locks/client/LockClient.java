@@ -16,7 +16,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -40,14 +39,12 @@ import org.jspecify.annotations.Nullable;
  * If a replica does not answer, the client sends the same call to the next replica. A
  * repeated call never takes a second place in the queue.
  * <p>
- * The first calls of a client are HTTP requests. Later calls share one WebSocket
- * connection to a replica. If no connection can be opened, each call is an HTTP request.
- * Besides the threads for HTTP, the client has one thread for timers and one for
- * listeners. Both are daemon threads, and end after 10 s without work.
+ * All calls share one WebSocket connection to a replica. The first call opens the
+ * connection. If that fails or takes long, each call is an HTTP request. Besides the
+ * threads for HTTP, the client has one thread for timers and one for listeners. Both are
+ * daemon threads, and end after 10 s without work.
  */
 public final class LockClient implements AutoCloseable {
-
-	private final Supplier<HttpClient> http;
 
 	private final Replicas replicas;
 
@@ -93,12 +90,17 @@ public final class LockClient implements AutoCloseable {
 		this.timer = (builder.timer != null) ? builder.timer : this.threads;
 		this.owner = (builder.owner != null) ? builder.owner : process();
 		this.workers = ClientThreads.workers();
-		this.http = new LazyHttp(builder, this.workers);
-		FirstCalls first = new FirstCalls(builder.connectTimeout, builder.ticker, this.workers);
+		HttpClient http = HttpClient.newBuilder()
+			.version(HttpClient.Version.HTTP_1_1)
+			.connectTimeout(builder.connectTimeout)
+			.executor(this.workers)
+			.sslContext(LazyTls.of(builder.sslContexts))
+			.sslParameters(builder.sslParameters)
+			.build();
 		BearerToken token = new BearerToken(builder.bearerToken);
 		this.replicas = new Replicas(builder.urls.stream()
-			.map((url) -> new Replica(this.http, first, this.workers, url, token, builder.connectTimeout,
-					builder.ticker, this::check, this::checkAll))
+			.map((url) -> new Replica(http, this.workers, url, token, builder.connectTimeout, builder.ticker,
+					this::check, this::checkAll))
 			.toList(), builder.ticker, this.workers);
 	}
 
@@ -422,10 +424,6 @@ public final class LockClient implements AutoCloseable {
 	 * call about this lease on the same connection.
 	 */
 	private void checkAll() {
-		if (!this.held.isEmpty()) {
-			// It takes time, and no renewal should wait for it.
-			HttpClient unused = this.http.get();
-		}
 		this.held.values().forEach(HeldLock::checkIfRenewed);
 	}
 

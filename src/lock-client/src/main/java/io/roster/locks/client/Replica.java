@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,9 +44,7 @@ final class Replica {
 	/** When the holder of a lock is known after the answer to its call. */
 	private static final Duration SOON = Duration.ofMillis(500);
 
-	private final Supplier<HttpClient> http;
-
-	private final FirstCalls first;
+	private final HttpClient http;
 
 	private final Executor threads;
 
@@ -78,10 +75,9 @@ final class Replica {
 
 	private boolean closed;
 
-	Replica(Supplier<HttpClient> http, FirstCalls first, Executor threads, URI url, BearerToken token,
-			Duration connectTimeout, LongSupplier ticker, Consumer<String> leaseEnds, Runnable connected) {
+	Replica(HttpClient http, Executor threads, URI url, BearerToken token, Duration connectTimeout, LongSupplier ticker,
+			Consumer<String> leaseEnds, Runnable connected) {
 		this.http = http;
-		this.first = first;
 		this.threads = threads;
 		this.url = url;
 		this.token = token;
@@ -107,13 +103,6 @@ final class Replica {
 	 */
 	CompletableFuture<Answer> send(Request request, Replicas.Caller caller) {
 		String shown = this.token.header();
-		if (this.first.take(this.url, request)) {
-			// The client needs a connection if it still holds a lock then.
-			return this.first.send(URI.create(this.url + request.path()), request, shown, caller)
-				.thenCompose((answer) -> (answer != null) ? CompletableFuture.completedFuture(answer)
-						: byHttp(request, shown, caller))
-				.whenComplete((answer, failure) -> tellLater(FirstCalls.TIME));
-		}
 		return onConnection(request, shown, caller)
 			.thenCompose((answer) -> (answer != null) ? CompletableFuture.completedFuture(answer)
 					: onConnection(request, shown, caller))
@@ -137,23 +126,17 @@ final class Replica {
 	 */
 	private void tellIfConnected() {
 		Connection open = connection();
-		if (open != null && open.isOpen()) {
-			tellLater(SOON);
+		if (open != null && open.isOpen() && this.untold.getAndIncrement() == 0) {
+			tellSoon();
 		}
 	}
 
-	private void tellLater(Duration time) {
-		if (this.untold.getAndIncrement() == 0) {
-			tellAfter(time);
-		}
-	}
-
-	private void tellAfter(Duration time) {
+	private void tellSoon() {
 		int told = this.untold.get();
-		CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS, this.threads).execute(() -> {
+		CompletableFuture.delayedExecutor(SOON.toMillis(), TimeUnit.MILLISECONDS, this.threads).execute(() -> {
 			this.connected.run();
 			if (!this.untold.compareAndSet(told, 0)) {
-				tellAfter(SOON);
+				tellSoon();
 			}
 		});
 	}
@@ -181,7 +164,7 @@ final class Replica {
 
 	private CompletableFuture<@Nullable Connection> open(String shown) {
 		Connection opening = new Connection(this.ticker, this.threads, this.leaseEnds);
-		WebSocket.Builder handshake = this.http.get().newWebSocketBuilder().connectTimeout(this.connectTimeout);
+		WebSocket.Builder handshake = this.http.newWebSocketBuilder().connectTimeout(this.connectTimeout);
 		if (!shown.isEmpty()) {
 			handshake.header("Authorization", shown);
 		}
@@ -229,7 +212,7 @@ final class Replica {
 		long sentAt = this.ticker.getAsLong();
 		CompletableFuture<Answer> answer = new CompletableFuture<Answer>().orTimeout(request.timeout().toMillis(),
 				TimeUnit.MILLISECONDS);
-		CompletableFuture<?> exchange = this.http.get()
+		CompletableFuture<?> exchange = this.http
 			.sendAsync(sent.build(),
 					(response) -> BodySubscribers
 						.mapping(BodySubscribers.ofByteArray(),

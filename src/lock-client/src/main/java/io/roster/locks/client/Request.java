@@ -9,10 +9,8 @@ import java.time.Duration;
  * @param path the path, percent-encoded
  * @param body the body as JSON, or an empty text
  * @param timeout how long the answer may take
- * @param isRenewed whether the call is about a lease that is renewed for as long as it is
- * held
  */
-record Request(String method, String path, String body, Duration timeout, boolean isRenewed) {
+record Request(String method, String path, String body, Duration timeout) {
 
 	/**
 	 * The call as it travels on a {@link Connection}.

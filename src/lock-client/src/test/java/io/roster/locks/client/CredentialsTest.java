@@ -37,9 +37,6 @@ class CredentialsTest {
 	private static final Step NOT_YOURS = answers(403,
 			"{\"type\":\"urn:roster:problem:not-your-lease\",\"detail\":\"another principal's\"}");
 
-	/** The first call of a client needs a second one to read the reason for a 401. */
-	private static final int MOST_CALLS = 2;
-
 	private final MovedTime time = new MovedTime();
 
 	private final List<LostLock> lost = new CopyOnWriteArrayList<>();
@@ -102,7 +99,7 @@ class CredentialsTest {
 		assertThatExceptionOfType(LockAccessDeniedException.class).isThrownBy(() -> client().acquire("a"))
 			.withMessageContaining("unknown key")
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(status));
-		assertThat(asked.calls()).hasSizeLessThanOrEqualTo(MOST_CALLS);
+		assertThat(asked.calls()).hasSize(1);
 	}
 
 	@Test
@@ -110,7 +107,7 @@ class CredentialsTest {
 		ScriptedReplica asked = replica(answers(401, "<html>Unauthorized</html>"));
 		assertThatExceptionOfType(LockAccessDeniedException.class).isThrownBy(() -> client().acquire("a"))
 			.withMessageContaining("401");
-		assertThat(asked.calls()).hasSizeLessThanOrEqualTo(MOST_CALLS);
+		assertThat(asked.calls()).hasSize(1);
 	}
 
 	@Test

@@ -393,7 +393,7 @@ class LockClientTest {
 		CompletableFuture<Answer> call;
 		try (LockClient client = client()) {
 			asked = client.replicas();
-			call = asked.send(() -> new Request("GET", "/", "", Duration.ofSeconds(5), true), Long.MAX_VALUE / 2);
+			call = asked.send(() -> new Request("GET", "/", "", Duration.ofSeconds(5)), Long.MAX_VALUE / 2);
 			await().atMost(Duration.ofSeconds(30)).until(() -> replica.calls().size() >= 3);
 			assertThat(call.getNumberOfDependents()).isOne();
 			call.cancel(true);
