@@ -1,8 +1,8 @@
 package io.roster.coordination;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.lang.reflect.Field;
 
+import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.ZooKeeper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
  * ZooKeeper tells its clients of no election. A client sees the zxid of each event, the
  * zxids in each stat, and the zxid at which its server stood with each answer. The high
  * 32 bits of a zxid are the epoch of the leader that gave it (ZooKeeper's
- * {@code ZxidUtils}). ZooKeeper's client keeps the zxid of the last answer and shows it
- * in one public place, the text of its handle. A text that has none costs nothing but
- * lateness: the events remain.
+ * {@code ZxidUtils}). ZooKeeper's client keeps the zxid of the last answer in its
+ * {@link ClientCnxn}, which a handle shows only to subclasses. Applications bring their
+ * own handles, so this class reads the field. If that fails, the events remain.
  * <p>
  * An election is no transaction: a new epoch shows with its first transaction that the
  * server of this connection has, or at once where that server leads. Mirrors that hear
@@ -26,8 +26,6 @@ import org.slf4j.LoggerFactory;
 final class Elections {
 
 	private static final Logger logger = LoggerFactory.getLogger(Coordination.class);
-
-	private static final Pattern LAST_ZXID = Pattern.compile("\\blastZxid:(\\d{1,18})\\b");
 
 	private static final long NONE = -1;
 
@@ -93,8 +91,15 @@ final class Elections {
 	}
 
 	static long lastZxid(ZooKeeper handle) {
-		Matcher text = LAST_ZXID.matcher(handle.toString());
-		return text.find() ? Long.parseLong(text.group(1)) : 0;
+		try {
+			Field connection = ZooKeeper.class.getDeclaredField("cnxn");
+			connection.setAccessible(true);
+			return ((ClientCnxn) connection.get(handle)).getLastZxid();
+		}
+		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
+			logger.debug("This version of ZooKeeper's client does not show the zxid of its last answer", ex);
+			return 0;
+		}
 	}
 
 	private static long epochOf(long zxid) {
