@@ -8,6 +8,8 @@ server:
     connection-timeout: 10s
     # Load balancers keep an idle connection for 60 seconds. The service must not close it first.
     keep-alive-timeout: 75s
+    # New connections wait here while idle ones are closed to make room.
+    accept-count: 1024
     threads:
       # Until JDK 21, which has virtual threads, a request keeps a thread while its body arrives.
       max: 1000

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ConnectionBuffers implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
-	/** Bytes; more than nearly every request and answer of this API has. */
+	/** Bytes; more than nearly every answer of this API has. */
 	private static final int SIZE = 1024;
 
 	@Override
@@ -23,7 +23,6 @@ class ConnectionBuffers implements WebServerFactoryCustomizer<TomcatServletWebSe
 	}
 
 	private static void keepSmall(Connector connector) {
-		connector.setProperty("socket.appReadBufSize", Integer.toString(SIZE));
 		connector.setProperty("socket.appWriteBufSize", Integer.toString(SIZE));
 	}
 

@@ -354,8 +354,7 @@ class AccessTests {
 	void halfRequestsHaveABound() {
 		assertThat(((WebServerApplicationContext) this.context).getWebServer()).isInstanceOfSatisfying(
 				TomcatWebServer.class,
-				(server) -> assertThat(server.getTomcat().getConnector().getProperty("maxConnections"))
-					.isEqualTo(1_400));
+				(server) -> assertThat(server.getTomcat().getConnector().getProperty("maxRequests")).isEqualTo(1_400));
 	}
 
 	@Test

@@ -34,7 +34,7 @@ class ConsulPort implements WebServerFactoryCustomizer<TomcatServletWebServerFac
 			throw new IllegalStateException("roster.consul.port would be open without TLS, but server.ssl is set: "
 					+ "remove roster.consul.port, and let clients of Consul use server.port");
 		}
-		Connector connector = new Connector();
+		Connector connector = new Connector(factory.getProtocol());
 		connector.setThrowOnFailure(true);
 		connector.setPort(this.properties.port());
 		if (connector.getProtocolHandler() instanceof AbstractProtocol<?> protocol && factory.getAddress() != null) {

@@ -117,7 +117,15 @@ public final class EventStreams implements SmartLifecycle {
 		}
 		CompletableFuture<Void> ended = new CompletableFuture<>();
 		Optional<Caller> caller = Caller.of(this.request);
-		CompletableFuture<Void> unused = this.limit.admit(caller.flatMap(Caller::principal).orElse(null), () -> ended);
+		try {
+			CompletableFuture<Void> unused = this.limit.admit(caller.flatMap(Caller::principal).orElse(null),
+					() -> ended);
+		}
+		catch (ProblemException ex) {
+			// The reader has opened the connection for this stream alone.
+			ex.getHeaders().set(HttpHeaders.CONNECTION, "close");
+			throw ex;
+		}
 		try {
 			return open(new Reader(source, caller), ended);
 		}

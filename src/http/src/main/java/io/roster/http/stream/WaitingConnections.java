@@ -47,7 +47,6 @@ public final class WaitingConnections
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		factory.setProtocol(ProbedHttpProtocol.class.getName());
 		factory.addConnectorCustomizers(this::follow);
 	}
 

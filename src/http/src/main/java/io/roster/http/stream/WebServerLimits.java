@@ -2,6 +2,9 @@ package io.roster.http.stream;
 
 import java.time.Duration;
 
+import org.apache.catalina.Lifecycle;
+import org.apache.catalina.connector.Connector;
+
 import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -9,10 +12,10 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
- * Limits the connections to what the memory holds, and ends idle threads soon. A
- * connection takes memory from its first byte on, and nobody needs credentials to open
- * one: at Tomcat's own limit of 8,192 connections, half requests fill a heap of 256 MB. A
- * configured limit stays.
+ * Limits requests and connections to what the memory holds, and ends idle threads soon. A
+ * request takes memory from its first byte on, and nobody needs credentials to send one:
+ * at Tomcat's own limit of 8,192 connections, half requests fill a heap of 256 MB. A
+ * configured limit of connections stays.
  */
 final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
 
@@ -24,6 +27,12 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	 * second keep a hundred threads alive.
 	 */
 	private static final Duration IDLE_THREAD = Duration.ofSeconds(5);
+
+	/** Bytes of the heap for each idle connection, which takes a quarter of them. */
+	private static final int HEAP_PER_IDLE = 24 * 1024;
+
+	/** The same with TLS, whose four buffers each hold a record of 16 KB. */
+	private static final int HEAP_PER_IDLE_TLS = 320 * 1024;
 
 	private final OpenRequestLimit open;
 
@@ -39,12 +48,52 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		factory.addConnectorCustomizers(
-				(connector) -> connector.setProperty("threadsMaxIdleTime", Long.toString(IDLE_THREAD.toMillis())));
-		if (!this.environment.containsProperty("server.tomcat.max-connections")) {
-			long others = Math.max(this.open.max() / 2, LEAST_OTHERS);
-			this.tomcat.setMaxConnections((int) Math.min(this.open.max() + others, Integer.MAX_VALUE));
+		factory.setProtocol(ProbedHttpProtocol.class.getName());
+		factory.addConnectorCustomizers(this::limit);
+		if (!isConfigured()) {
+			// For the port of the management, which gets nothing but the properties.
+			this.tomcat.setMaxConnections(maxRequests());
 		}
+	}
+
+	private void limit(Connector connector) {
+		connector.setProperty("threadsMaxIdleTime", Long.toString(IDLE_THREAD.toMillis()));
+		// An idle connection keeps both buffers. An answer takes a write for each buffer.
+		connector.setProperty("socket.appReadBufSize", "1024");
+		connector.setProperty("socket.appWriteBufSize", "4096");
+		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol protocol) {
+			protocol.setMaxRequests(maxRequests());
+			if (!isConfigured()) {
+				// Spring Boot sets its properties and TLS after this customizer.
+				connector.addLifecycleListener((event) -> {
+					if (Lifecycle.BEFORE_START_EVENT.equals(event.getType())) {
+						limitIdle(protocol);
+					}
+				});
+			}
+		}
+	}
+
+	private void limitIdle(ProbedHttpProtocol protocol) {
+		if (protocol.isSSLEnabled()) {
+			protocol.setMaxIdle(inHeap(HEAP_PER_IDLE_TLS));
+		}
+		else {
+			protocol.setMaxConnections((int) Math.min((long) maxRequests() + inHeap(HEAP_PER_IDLE), Integer.MAX_VALUE));
+		}
+	}
+
+	private int maxRequests() {
+		long others = Math.max(this.open.max() / 2, LEAST_OTHERS);
+		return (int) Math.min(this.open.max() + others, Integer.MAX_VALUE);
+	}
+
+	private static int inHeap(int bytes) {
+		return (int) Math.min(Runtime.getRuntime().maxMemory() / bytes, Integer.MAX_VALUE);
+	}
+
+	private boolean isConfigured() {
+		return this.environment.containsProperty("server.tomcat.max-connections");
 	}
 
 	/** Before Spring Boot applies the properties, also to the port of the management. */
