@@ -77,7 +77,11 @@ public final class Roster {
 	 * @param args the arguments; the first one that is no option is the subcommand
 	 */
 	public static void main(String[] args) {
-		System.exit(run(args));
+		int exitCode = run(args);
+		// At its exit, the JVM waits 300 ms for threads that are in a system call. The
+		// HTTP client of Java 17 has such a thread, and cannot be closed.
+		Thread.currentThread().getThreadGroup().interrupt();
+		System.exit(exitCode);
 	}
 
 	/**
