@@ -41,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Who keeps a connection near the limits. No timeout of Tomcat ends within a test. */
+@SuppressWarnings("NullAway.Init")
 class ConnectionLimitsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
