@@ -24,7 +24,9 @@
     <benchmark.members>1,3</benchmark.members>
     <!-- For the part "mutex": the path of etcd, or its name on the PATH. -->
     <benchmark.etcd>etcd</benchmark.etcd>
-    <!-- For the part "sick": the time of each row, and the paths of the proxies. -->
+    <!-- true: the same rows in three minutes for each ensemble. The figures are rough, because the compilers have not finished. -->
+    <benchmark.mutex.short>false</benchmark.mutex.short>
+    <!-- For the part "sick": the time of each row, and the paths of the proxies. The part "mutex" also uses nginx. -->
     <benchmark.sick.seconds>120</benchmark.sick.seconds>
     <benchmark.haproxy>/usr/sbin/haproxy</benchmark.haproxy>
     <benchmark.nginx>/usr/sbin/nginx</benchmark.nginx>
@@ -150,6 +152,7 @@
                 <argument>-Xmx1g</argument>
                 <argument>-Dconsole.browser=${console.browser}</argument>
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
+                <argument>-Dbenchmark.mutex.short=${benchmark.mutex.short}</argument>
                 <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>
                 <argument>-Dbenchmark.haproxy=${benchmark.haproxy}</argument>
                 <argument>-Dbenchmark.nginx=${benchmark.nginx}</argument>

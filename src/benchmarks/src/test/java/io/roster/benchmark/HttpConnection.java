@@ -25,7 +25,7 @@ final class HttpConnection implements AutoCloseable {
 
 	private static final String VERSION = "HTTP/1.1 ";
 
-	private static final String JSON = "Content-Type: application/json\r\n";
+	static final String JSON = "Content-Type: application/json\r\n";
 
 	private final URI service;
 

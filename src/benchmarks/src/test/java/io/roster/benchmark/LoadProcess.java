@@ -55,6 +55,10 @@ final class LoadProcess implements AutoCloseable {
 		return Outcomes.Told.parse(answer());
 	}
 
+	long pid() {
+		return this.process.pid();
+	}
+
 	private String answer() throws InterruptedException {
 		ChildProcess.Line answer = this.process.next(BOUND);
 		if (answer == null) {
@@ -75,12 +79,23 @@ final class LoadProcess implements AutoCloseable {
 	 * @param locks the name of their lock; with a {@code *} at its end, each has its own
 	 * @param rate pairs of acquire and release per second, of all clients together; 0 for
 	 * as many as they can
+	 * @param holdMillis how long a client holds its lock
 	 */
-	record Load(int clients, String locks, int rate) {
+	record Load(int clients, String locks, int rate, int holdMillis) {
+
+		Load(int clients, String locks, int rate) {
+			this(clients, locks, rate, 0);
+		}
+
+		static Load parse(String text) {
+			String[] parts = text.split(",", -1);
+			return new Load(Integer.parseInt(parts[0]), parts[1], Integer.parseInt(parts[2]),
+					Integer.parseInt(parts[3]));
+		}
 
 		@Override
 		public String toString() {
-			return this.clients + " " + this.locks + " " + this.rate;
+			return this.clients + "," + this.locks + "," + this.rate + "," + this.holdMillis;
 		}
 
 	}

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.roster.benchmark.LoadProcess.Load;
 import io.roster.coordination.Coordination;
 import io.roster.locks.client.LockClient;
 
@@ -34,22 +35,20 @@ final class LockLoad {
 	private final PairFactory factory;
 
 	/** What was measured, by what was asked for. */
-	private final Map<String, Outcomes> measured = new HashMap<>();
+	private final Map<Load, Outcomes> measured = new HashMap<>();
 
 	private LockLoad(PairFactory factory) {
 		this.factory = factory;
 	}
 
 	/**
-	 * Obeys {@code run <clients> <locks> <rate> <milliseconds>}, answered with
-	 * {@code ran} when it is done; {@code forget}, which ends the warm-up; and
-	 * {@code tell <clients> <locks> <rate>}, answered with {@link Outcomes#toString()}. A
-	 * name of locks that ends with a {@code *} means a lock for each client. The rate is
-	 * that of all clients together, in pairs of acquire and release per second; 0 means
-	 * as fast as they can.
-	 * @param args {@code client} or {@code http} and the address of a lock service,
-	 * {@code curator} and an ensemble, or {@code etcd} and the addresses of its members;
-	 * then, for TLS, the file with the certificate of the server
+	 * Obeys {@code run <load> <milliseconds>}, answered with {@code ran} when it is done;
+	 * {@code forget}, which ends the warm-up; and {@code tell <load>}, answered with
+	 * {@link Outcomes#toString()}. A load is written as {@link Load#toString()}.
+	 * @param args {@code client}, {@code http}, {@code axios} or {@code java} and the
+	 * address of a lock service, {@code curator} and an ensemble, or {@code etcd} and the
+	 * addresses of its members; then, for TLS, the file with the certificate of the
+	 * server
 	 */
 	public static void main(String[] args) throws Exception {
 		if (args.length > 2) {
@@ -69,8 +68,9 @@ final class LockLoad {
 			ClientPairs pairs = new ClientPairs(LockClient.builder().url(URI.create(address)).build());
 			return pairs::pair;
 		}
-		if (kind.equals("http")) {
-			RestPairs pairs = new RestPairs(URI.create(address));
+		String headers = RestPairs.HEADERS.get(kind);
+		if (headers != null) {
+			RestPairs pairs = new RestPairs(URI.create(address), headers);
 			return pairs::pair;
 		}
 		if (kind.equals("etcd")) {
@@ -85,29 +85,31 @@ final class LockLoad {
 	private void obey(String[] words) throws Exception {
 		switch (words[0]) {
 			case "run" -> {
-				run(Integer.parseInt(words[1]), words[2], Integer.parseInt(words[3]),
-						Duration.ofMillis(Long.parseLong(words[4])), outcomes(words));
+				run(Load.parse(words[1]), Duration.ofMillis(Long.parseLong(words[2])));
 				ChildProcess.say("ran");
 			}
 			case "forget" -> {
 				this.measured.clear();
 				ChildProcess.say("forgotten");
 			}
-			case "tell" -> ChildProcess.say(outcomes(words).toString());
+			case "tell" -> ChildProcess.say(outcomes(Load.parse(words[1])).toString());
 			default -> throw new IllegalArgumentException(words[0]);
 		}
 	}
 
-	private Outcomes outcomes(String[] words) {
-		return this.measured.computeIfAbsent(String.join(" ", words[1], words[2], words[3]), (key) -> new Outcomes());
+	private Outcomes outcomes(Load load) {
+		return this.measured.computeIfAbsent(load, (key) -> new Outcomes());
 	}
 
-	private void run(int clients, String locks, int rate, Duration time, Outcomes outcomes) throws Exception {
+	private void run(Load load, Duration time) throws Exception {
+		int clients = load.clients();
+		Outcomes outcomes = outcomes(load);
 		ExecutorService threads = Executors.newFixedThreadPool(clients);
 		try {
 			List<Pair> pairs = new ArrayList<>();
 			for (int client = 0; client < clients; client++) {
-				pairs.add(this.factory.create(locks.endsWith("*") ? locks.replace("*", "-" + client) : locks));
+				Pair pair = this.factory.create(load.locks().replace("*", "-" + client));
+				pairs.add((load.holdMillis() > 0) ? new HoldingPair(pair, load.holdMillis()) : pair);
 			}
 			long start = System.nanoTime();
 			long end = start + time.toNanos();
@@ -115,11 +117,11 @@ final class LockLoad {
 			List<Future<Void>> loops = new ArrayList<>();
 			for (int client = 0; client < clients; client++) {
 				Pair pair = pairs.get(client);
-				if (rate == 0) {
+				if (load.rate() == 0) {
 					loops.add(threads.submit(loop(pair, end, outcomes)));
 				}
 				else {
-					long interval = TimeUnit.SECONDS.toNanos(clients) / rate;
+					long interval = TimeUnit.SECONDS.toNanos(clients) / load.rate();
 					loops.add(threads
 						.submit(steadyLoop(pair, start + interval * client / clients, interval, end, outcomes)));
 				}
@@ -189,6 +191,27 @@ final class LockLoad {
 
 		@Override
 		void close() throws Exception;
+
+	}
+
+	/** A client that holds its lock for a time, and needs no processor meanwhile. */
+	private record HoldingPair(Pair pair, int millis) implements Pair {
+
+		@Override
+		public void acquire() throws Exception {
+			this.pair.acquire();
+			Thread.sleep(this.millis);
+		}
+
+		@Override
+		public void release() throws Exception {
+			this.pair.release();
+		}
+
+		@Override
+		public void close() throws Exception {
+			this.pair.close();
+		}
 
 	}
 

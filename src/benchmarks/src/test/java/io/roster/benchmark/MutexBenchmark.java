@@ -3,31 +3,41 @@ package io.roster.benchmark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.RunningApplication;
 import io.roster.benchmark.LoadProcess.Load;
 import io.roster.benchmark.Outcomes.Told;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Acquire and give back, as fast as the clients can, and then at a fixed rate:
  * {@code LockClient}, and plain HTTP with a connection for each client, against Curator's
  * {@code InterProcessMutex} on the same ensemble, and against the locks of etcd. Each
  * load runs in a process of its own, in turn.
+ * <p>
+ * The HTTP clients send the headers of different libraries, but use none: they write to a
+ * socket. So they need less processor time than an application, and than
+ * {@code LockClient}. This counts, because clients and servers share the processors.
  */
-final class MutexBenchmark {
+final class MutexBenchmark implements AutoCloseable {
 
-	private static final int ROUNDS = 5;
+	private static final boolean SHORT = Boolean.getBoolean("benchmark.mutex.short");
 
-	private static final Duration ROUND = Duration.ofSeconds(4);
+	private static final int ROUNDS = SHORT ? 2 : 5;
+
+	private static final Duration ROUND = Duration.ofSeconds(SHORT ? 1 : 4);
 
 	/** Of the warm-up. It ends when a round is hardly faster than the one before. */
-	private static final Duration WARM_UP_ROUND = Duration.ofSeconds(10);
+	private static final Duration WARM_UP_ROUND = Duration.ofSeconds(SHORT ? 3 : 10);
 
 	private static final double FASTER = 1.05;
 
@@ -49,6 +59,8 @@ final class MutexBenchmark {
 		LOADS.put("64 clients, own locks", OWN_LOCKS);
 		LOADS.put("512 clients, own locks", new Load(512, "own*", 0));
 		LOADS.put("64 clients, one lock", ONE_LOCK);
+		LOADS.put("64 clients, own locks, held for 5 ms", new Load(64, "own*", 0, 5));
+		LOADS.put("64 clients, one lock, held for 5 ms", new Load(64, "one", 0, 5));
 		LOADS.put("64 clients, own locks, at a fixed rate", STEADY);
 	}
 
@@ -56,59 +68,68 @@ final class MutexBenchmark {
 
 	private final LoadProcess client;
 
-	private final LoadProcess http;
+	/** The clients of lock-service, by what their rows add to the name of a load. */
+	private final Map<String, LoadProcess> ours = new LinkedHashMap<>();
 
 	/** By name. */
-	private final Map<String, LoadProcess> peers;
-
-	private final List<LoadProcess> all;
+	private final Map<String, LoadProcess> peers = new LinkedHashMap<>();
 
 	private final Report report;
 
-	private MutexBenchmark(RunningApplication service, LoadProcess client, LoadProcess http,
-			Map<String, LoadProcess> peers, Report report) {
+	private MutexBenchmark(RunningApplication service, Report report) throws IOException {
 		this.service = service;
-		this.client = client;
-		this.http = http;
-		this.peers = peers;
-		this.all = Stream.concat(Stream.of(client, http), peers.values().stream()).toList();
 		this.report = report;
+		this.client = new LoadProcess("client", service.uri("").toString());
+		this.ours.put("", this.client);
 	}
 
 	static void run(RunningApplication service, String connectString, Path folder, Report report) throws Exception {
 		try (EtcdCluster etcd = EtcdCluster.start(connectString.split(",", -1).length, folder, report);
-				LoadProcess client = new LoadProcess("client", service.uri("").toString());
-				LoadProcess http = new LoadProcess("http", service.uri("").toString());
-				LoadProcess curator = new LoadProcess("curator", connectString);
-				LoadProcess etcdLoad = (etcd != null) ? new LoadProcess("etcd", etcd.clientUrls()) : null) {
-			Map<String, LoadProcess> peers = new LinkedHashMap<>();
-			peers.put("Curator", curator.awaitReady());
-			if (etcd != null && etcdLoad != null) {
-				etcd.awaitReady();
-				peers.put("etcd", etcdLoad.awaitReady());
-			}
-			new MutexBenchmark(service, client.awaitReady(), http.awaitReady(), peers, report).measure();
+				ReverseProxy nginx = ReverseProxy.start(service.uri(""), folder, report);
+				MutexBenchmark benchmark = new MutexBenchmark(service, report)) {
+			benchmark.startRestClients(nginx);
+			benchmark.startPeers(connectString, etcd);
+			benchmark.measure();
 		}
+	}
+
+	private void startRestClients(@Nullable ReverseProxy nginx) throws IOException {
+		String url = this.service.uri("").toString();
+		this.ours.put(", over HTTP", new LoadProcess("http", url));
+		this.ours.put(", over HTTP with the headers of axios", new LoadProcess("axios", url));
+		this.ours.put(", over HTTP with the headers of `LockClient`", new LoadProcess("java", url));
+		if (nginx != null) {
+			nginx.awaitReady();
+			this.ours.put(", over HTTP behind nginx", new LoadProcess("http", nginx.url().toString()));
+		}
+	}
+
+	private void startPeers(String connectString, @Nullable EtcdCluster etcd) throws IOException {
+		this.peers.put("Curator", new LoadProcess("curator", connectString));
+		if (etcd != null) {
+			etcd.awaitReady();
+			this.peers.put("etcd", new LoadProcess("etcd", etcd.clientUrls()));
+		}
+	}
+
+	private List<LoadProcess> all() {
+		return Stream.concat(this.ours.values().stream(), this.peers.values().stream()).toList();
 	}
 
 	private void measure() throws Exception {
 		declareSemaphore();
+		for (LoadProcess process : all()) {
+			process.awaitReady();
+		}
 		for (Load load : List.of(OWN_LOCKS, ONE_LOCK)) {
-			for (LoadProcess process : this.all) {
+			for (LoadProcess process : all()) {
 				warmUp(process, load);
 			}
 		}
 		for (Map.Entry<String, Load> load : LOADS.entrySet()) {
-			Map<LoadProcess, Duration> spent = new HashMap<>();
-			for (int round = 0; round < ROUNDS; round++) {
-				for (LoadProcess process : this.all) {
-					spent.merge(process, runRound(process, load.getValue()), Duration::plus);
-				}
-			}
-			report(load.getKey(), load.getValue());
-			this.report.row(load.getKey() + ", processor time of lock-service for a pair",
-					"`LockClient` " + perPair(spent, this.client, load.getValue()),
-					"over HTTP " + perPair(spent, this.http, load.getValue()), "");
+			Map<LoadProcess, Spent> spent = runRounds(load.getValue());
+			reportRates(load.getKey(), load.getValue());
+			reportProcessorTimes(load.getKey(), load.getValue(), spent);
 		}
 		for (int round = 0; round < ROUNDS; round++) {
 			this.client.run(SEMAPHORE, ROUND);
@@ -117,16 +138,40 @@ final class MutexBenchmark {
 				this.client.tell(ONE_LOCK));
 	}
 
-	/** Returns the processor time that lock-service has spent meanwhile. */
-	private Duration runRound(LoadProcess process, Load load) throws Exception {
-		Duration before = EurekaSide.processorTime(this.service.pid());
-		process.run(load, ROUND);
-		return EurekaSide.processorTime(this.service.pid()).minus(before);
+	/**
+	 * The order is reversed after each round, so that no process always follows the same
+	 * one, and pays for the work that this one has left to the servers.
+	 */
+	private Map<LoadProcess, Spent> runRounds(Load load) throws Exception {
+		Map<LoadProcess, Spent> spent = new HashMap<>();
+		List<LoadProcess> order = new ArrayList<>(all());
+		for (int round = 0; round < ROUNDS; round++) {
+			for (LoadProcess process : order) {
+				Spent before = spent(process);
+				process.run(load, ROUND);
+				spent.merge(process, spent(process).minus(before), Spent::plus);
+			}
+			Collections.reverse(order);
+		}
+		return spent;
 	}
 
-	private static String perPair(Map<LoadProcess, Duration> spent, LoadProcess process, Load load) throws Exception {
-		double millis = spent.getOrDefault(process, Duration.ZERO).toNanos() / 1e6;
-		return String.format(Locale.ROOT, "%.2f ms", millis / process.tell(load).done());
+	private Spent spent(LoadProcess process) {
+		return new Spent(EurekaSide.processorTime(this.service.pid()), EurekaSide.processorTime(process.pid()));
+	}
+
+	private void reportProcessorTimes(String name, Load load, Map<LoadProcess, Spent> spent) throws Exception {
+		for (Map.Entry<String, LoadProcess> way : this.ours.entrySet()) {
+			Spent all = Objects.requireNonNull(spent.get(way.getValue()));
+			int pairs = way.getValue().tell(load).done();
+			this.report.row(name + way.getKey() + ", processor time for a pair",
+					"lock-service " + perPair(all.service(), pairs) + ", clients " + perPair(all.clients(), pairs), "",
+					"");
+		}
+	}
+
+	private static String perPair(Duration spent, int pairs) {
+		return String.format(Locale.ROOT, "%.2f ms", spent.toNanos() / 1e6 / pairs);
 	}
 
 	/** The compilers of a service need some minutes, and then it runs for weeks. */
@@ -139,7 +184,7 @@ final class MutexBenchmark {
 			pairs = process.tell(load).done();
 			process.forget();
 		}
-		while (pairs > before * FASTER);
+		while (!SHORT && pairs > before * FASTER);
 	}
 
 	private void declareSemaphore() throws IOException {
@@ -152,11 +197,12 @@ final class MutexBenchmark {
 		}
 	}
 
-	private void report(String name, Load load) throws Exception {
+	private void reportRates(String name, Load load) throws Exception {
 		for (Map.Entry<String, LoadProcess> peer : this.peers.entrySet()) {
 			Told theirs = peer.getValue().tell(load);
-			row(name, load, this.client.tell(load), peer.getKey(), theirs);
-			row(name + ", over HTTP", load, this.http.tell(load), peer.getKey(), theirs);
+			for (Map.Entry<String, LoadProcess> way : this.ours.entrySet()) {
+				row(name + way.getKey(), load, way.getValue().tell(load), peer.getKey(), theirs);
+			}
 		}
 	}
 
@@ -173,6 +219,24 @@ final class MutexBenchmark {
 		}
 		return String.format(Locale.ROOT, "%,.0f pairs/s (%.1f/%.1f/%.1f ms)",
 				told.done() / (ROUNDS * ROUND.toMillis() / 1000.0), told.median(), told.p99(), told.p999());
+	}
+
+	@Override
+	public void close() {
+		all().forEach(LoadProcess::close);
+	}
+
+	/** Processor time of lock-service, and of the process of its clients. */
+	private record Spent(Duration service, Duration clients) {
+
+		Spent plus(Spent other) {
+			return new Spent(this.service.plus(other.service), this.clients.plus(other.clients));
+		}
+
+		Spent minus(Spent other) {
+			return new Spent(this.service.minus(other.service), this.clients.minus(other.clients));
+		}
+
 	}
 
 }

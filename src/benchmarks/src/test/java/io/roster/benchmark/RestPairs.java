@@ -14,20 +14,40 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RestPairs {
 
+	private static final String AXIOS = """
+			Accept: application/json, text/plain, */*\r
+			User-Agent: axios/1\r
+			Accept-Encoding: gzip, compress, deflate, br\r
+			Connection: keep-alive\r
+			""";
+
+	/** Those of a {@code LockClient} that has no WebSocket. */
+	private static final String JAVA = """
+			Accept: application/json, application/problem+json\r
+			User-Agent: Java-http-client/17\r
+			""";
+
+	/** The headers of each request, by the kind of client. */
+	static final Map<String, String> HEADERS = Map.of("http", HttpConnection.JSON, "axios", HttpConnection.JSON + AXIOS,
+			"java", HttpConnection.JSON + JAVA);
+
 	private static final String TOKEN = "\"fencingToken\":\"";
 
 	private static final String ACQUIRE = "{\"owner\":\"benchmark\",\"ttl\":\"30s\",\"wait\":\"60s\"}";
 
 	private final URI service;
 
+	private final String headers;
+
 	private final Map<String, AtomicLong> tokens = new ConcurrentHashMap<>();
 
-	RestPairs(URI service) {
+	RestPairs(URI service, String headers) {
 		this.service = service;
+		this.headers = headers;
 	}
 
 	LockLoad.Pair pair(String lock) throws IOException {
-		HttpConnection connection = new HttpConnection(this.service);
+		HttpConnection connection = new HttpConnection(this.service, this.headers);
 		String leases = "/api/v1/locks/" + lock + "/leases/";
 		boolean exclusive = !lock.startsWith("semaphore");
 		AtomicLong last = this.tokens.computeIfAbsent(lock, (name) -> new AtomicLong());
