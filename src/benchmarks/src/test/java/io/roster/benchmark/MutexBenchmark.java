@@ -36,7 +36,7 @@ final class MutexBenchmark implements AutoCloseable {
 
 	private static final Duration ROUND = Duration.ofSeconds(SHORT ? 1 : 4);
 
-	/** Of the warm-up. It ends when a round is hardly faster than the one before. */
+	/** The warm-up ends when a round is hardly faster or cheaper than the one before. */
 	private static final Duration WARM_UP_ROUND = Duration.ofSeconds(SHORT ? 3 : 10);
 
 	private static final double FASTER = 1.05;
@@ -176,15 +176,20 @@ final class MutexBenchmark implements AutoCloseable {
 
 	/** The compilers of a service need some minutes, and then it runs for weeks. */
 	static void warmUp(LoadProcess process, Load load) throws Exception {
-		int before;
-		int pairs = 0;
+		double rate = 0;
+		double cost = Double.POSITIVE_INFINITY;
+		boolean improves;
 		do {
-			before = pairs;
+			Duration before = EurekaSide.processorTime(process.pid());
 			process.run(load, WARM_UP_ROUND);
-			pairs = process.tell(load).done();
+			Told told = process.tell(load);
 			process.forget();
+			double nextCost = (double) EurekaSide.processorTime(process.pid()).minus(before).toNanos() / told.done();
+			improves = told.rate() > rate * FASTER || nextCost * FASTER < cost;
+			rate = told.rate();
+			cost = nextCost;
 		}
-		while (!SHORT && pairs > before * FASTER);
+		while (improves && !SHORT);
 	}
 
 	private void declareSemaphore() throws IOException {
@@ -208,7 +213,7 @@ final class MutexBenchmark implements AutoCloseable {
 
 	/** At a fixed rate, all do as many pairs, and the slowest of them are compared. */
 	private void row(String name, Load load, Told ours, String peer, Told theirs) {
-		double ratio = (load.rate() == 0) ? (double) ours.done() / theirs.done() : theirs.p999() / ours.p999();
+		double ratio = (load.rate() == 0) ? ours.rate() / theirs.rate() : theirs.p999() / ours.p999();
 		this.report.row(name, "Roster " + text(ours), peer + " " + text(theirs),
 				String.format(Locale.ROOT, "%.2f", ratio));
 	}
@@ -217,8 +222,8 @@ final class MutexBenchmark implements AutoCloseable {
 		if (told.failedCalls() > 0) {
 			throw new IllegalStateException(told.failedCalls() + " calls failed");
 		}
-		return String.format(Locale.ROOT, "%,.0f pairs/s (%.1f/%.1f/%.1f ms)",
-				told.done() / (ROUNDS * ROUND.toMillis() / 1000.0), told.median(), told.p99(), told.p999());
+		return String.format(Locale.ROOT, "%,.0f pairs/s (%.1f/%.1f/%.1f ms)", told.rate(), told.median(), told.p99(),
+				told.p999());
 	}
 
 	@Override

@@ -16,13 +16,21 @@ final class Outcomes {
 
 	private long longestGap;
 
+	private long begun;
+
+	/** Of all runs, each until its last pair was done. */
+	private long elapsed;
+
 	/** A run begins. The time since the last one is no gap. */
 	synchronized void begin(long now) {
+		this.begun = now;
 		this.lastDone = now;
 	}
 
 	synchronized void end() {
-		noteGap(System.nanoTime());
+		long now = System.nanoTime();
+		this.elapsed += now - this.begun;
+		noteGap(now);
 	}
 
 	/** A pair is done, which was due at that time. */
@@ -47,9 +55,9 @@ final class Outcomes {
 	/** For {@link Told#parse}. */
 	@Override
 	public synchronized String toString() {
-		return String.format(Locale.ROOT, "%d %d %f %f %f %f %f", this.times.count(), this.failedCalls,
+		return String.format(Locale.ROOT, "%d %d %f %f %f %f %f %f", this.times.count(), this.failedCalls,
 				this.times.median(), this.times.millis(99), this.times.millis(99.9), this.times.millis(100),
-				this.longestGap / 1e6);
+				this.longestGap / 1e6, this.times.count() * 1e9 / this.elapsed);
 	}
 
 	/**
@@ -58,14 +66,16 @@ final class Outcomes {
 	 * @param done how many pairs
 	 * @param failedCalls acquires and releases that were repeated
 	 * @param longestGap in which no pair was done
+	 * @param rate pairs per second
 	 */
-	record Told(int done, int failedCalls, double median, double p99, double p999, double longest, double longestGap) {
+	record Told(int done, int failedCalls, double median, double p99, double p999, double longest, double longestGap,
+			double rate) {
 
 		static Told parse(String line) {
 			String[] words = line.split(" ", -1);
 			return new Told(Integer.parseInt(words[0]), Integer.parseInt(words[1]), Double.parseDouble(words[2]),
 					Double.parseDouble(words[3]), Double.parseDouble(words[4]), Double.parseDouble(words[5]),
-					Double.parseDouble(words[6]));
+					Double.parseDouble(words[6]), Double.parseDouble(words[7]));
 		}
 
 	}
