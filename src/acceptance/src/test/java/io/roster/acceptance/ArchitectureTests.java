@@ -28,6 +28,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -52,6 +53,41 @@ class ArchitectureTests {
 	private static final Pattern WAY = Pattern.compile("(?s)<ol>.*?</ol>");
 
 	private static final Pattern CLASS_NAME = Pattern.compile("\\{@code\\s[\\s*]*([A-Z][a-z]\\w+)}");
+
+	/** What other libraries may change in any release. */
+	private static final Pattern INTERNALS = Pattern.compile("org\\.apache\\.(coyote|tomcat\\.util\\.net)\\..*"
+			+ "|org\\.apache\\.zookeeper\\.(server\\.|ClientCnxn|Testable|common\\.\\w*X509Util).*|(sun|jdk\\.internal)\\..*");
+
+	/** Calls that reach what the compiler would not allow. */
+	private static final Pattern REFLECTION = Pattern
+		.compile("java\\.lang\\.Class\\.(forName|getDeclared(Field|Method|Constructor)s?)\\(.*"
+				+ "|java\\.lang\\.(reflect|invoke)\\.\\w+\\.(setAccessible|trySetAccessible|privateLookupIn)\\(.*"
+				+ "|org\\.springframework\\.\\w+\\.(ReflectionUtils|DirectFieldAccessor)\\..*");
+
+	/** The classes that may use internals or reflection, each with its reason. */
+	private static final Map<String, String> USERS_OF_INTERNALS = Map.ofEntries(
+			entry("command.StopSignal", "Java has no public API for signals"),
+			entry("coordination.ClientTls", "finds out whether ZooKeeper's client takes an SSLContext"),
+			entry("coordination.DigestCredentials", "an ACL needs the digest that the server computes"),
+			entry("coordination.Elections", "a handle shows its last zxid only to subclasses"),
+			entry("coordination.TlsClientConfig", "names the client's socket and its settings for TLS"),
+			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),
+			entry("ensemble.MemberCertificates", "the server takes its check of certificates as a subclass"),
+			entry("ensemble.MemberRun", "runs ZooKeeper's server"),
+			entry("ensemble.MemberTls", "names the server's settings for TLS"),
+			entry("ensemble.RunningMember", "deletes old snapshots with the server's own code"),
+			entry("ensemble.SharedJvm", "reads the configuration of members that share a JVM"),
+			entry("ensemble.TransactionEpochs", "reads a member's transaction log"),
+			entry("http.access.PlainPort", "a second connector has no setter for its address"),
+			entry("http.stream.ProbedHttpProtocol",
+					"Tomcat neither sees that a waiting client has left, nor closes idle connections to make room"),
+			entry("http.stream.StreamConnection",
+					"a stream without the buffers of a request needs an upgraded connection"),
+			entry("lockservice.QuickReconnects", "the client's pause before a reconnect has no setting"),
+			entry("quickstart.DemoTether", "starts a main class by its name, and handles signals"),
+			entry("registry.backup.MemberArchive", "reads a member's snapshots with the server's own code"),
+			entry("registry.consul.ConsulPort", "a second connector has no setter for its address"),
+			entry("registry.embedded.MemberLogin", "names the server's login module"));
 
 	private static JavaClasses product;
 
@@ -97,6 +133,23 @@ class ArchitectureTests {
 			.dependOnClassesThat()
 			.haveFullyQualifiedName("org.apache.zookeeper.ZooKeeper")
 			.check(product);
+	}
+
+	@Test
+	void onlyTheNamedClassesUseTheInternalsOfOtherLibraries() {
+		assertThat(product.stream()
+			.filter(ArchitectureTests::usesInternals)
+			.map((type) -> type.getName().substring(ROOT.length()).replaceFirst("\\$.*", ""))
+			.distinct()).containsExactlyInAnyOrderElementsOf(USERS_OF_INTERNALS.keySet());
+	}
+
+	private static boolean usesInternals(JavaClass type) {
+		return type.getDirectDependenciesFromSelf()
+			.stream()
+			.anyMatch((dependency) -> INTERNALS.matcher(dependency.getTargetClass().getName()).matches())
+				|| type.getAccessesFromSelf()
+					.stream()
+					.anyMatch((access) -> REFLECTION.matcher(access.getTarget().getFullName()).matches());
 	}
 
 	@Test
