@@ -34,10 +34,10 @@ final class MutexBenchmark implements AutoCloseable {
 
 	private static final int ROUNDS = SHORT ? 2 : 5;
 
-	private static final Duration ROUND = Duration.ofSeconds(SHORT ? 1 : 4);
+	private static final Duration ROUND = Duration.ofSeconds(SHORT ? 2 : 4);
 
 	/** The warm-up ends when a round is hardly faster or cheaper than the one before. */
-	private static final Duration WARM_UP_ROUND = Duration.ofSeconds(SHORT ? 3 : 10);
+	private static final Duration WARM_UP_ROUND = Duration.ofSeconds(SHORT ? 8 : 10);
 
 	private static final double FASTER = 1.05;
 
