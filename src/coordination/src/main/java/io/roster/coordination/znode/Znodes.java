@@ -127,6 +127,15 @@ public interface Znodes {
 	}
 
 	/**
+	 * Deletes a znode, whatever its version is.
+	 * @param path its path
+	 * @return the reply
+	 */
+	default CompletableFuture<Reply> delete(String path) {
+		return commit(List.of(Op.delete(path, ANY)));
+	}
+
+	/**
 	 * Makes changes, all or none.
 	 * @param changes the changes; for a new znode take {@link #creation}
 	 * @return the reply, with a znode for each change. One that is created together with

@@ -3,7 +3,6 @@ package io.roster.http.access;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +16,6 @@ import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
-import org.apache.zookeeper.Op;
 
 /**
  * The sessions that people have signed out of, one znode each, mirrored by all replicas
@@ -82,8 +80,7 @@ public final class SignOuts implements AutoCloseable {
 		this.unwritten.removeIf((id) -> Session.endOf(id).isBefore(old));
 		for (Node node : this.mirror.snapshot().children(ROOT)) {
 			if (Session.endOf(node.name()).isBefore(old)) {
-				CompletableFuture<Reply> unused = Znodes.inStepWith(this.mirror)
-					.commit(List.of(Op.delete(node.path(), Znodes.ANY)));
+				CompletableFuture<Reply> unused = Znodes.inStepWith(this.mirror).delete(node.path());
 			}
 		}
 	}
