@@ -11,6 +11,7 @@ import io.roster.lockservice.problem.Problem;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,10 +43,11 @@ class LockServiceConfiguration {
 
 	/** Streams count among the calls that wait. */
 	@Bean
-	OpenRequestLimit openRequestLimit(LockServiceProperties properties, StreamProperties streams) {
+	OpenRequestLimit openRequestLimit(LockServiceProperties properties, StreamProperties streams,
+			ServerProperties server) {
 		int perPrincipal = properties.maxWaitsPerPrincipal();
 		return new OpenRequestLimit((perPrincipal > 0) ? perPrincipal : Integer.MAX_VALUE,
-				(streams.maxOpen() > 0) ? streams.maxOpen() : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL),
+				(streams.maxOpen() > 0) ? streams.maxOpen() : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server),
 				Problem.TOO_MANY_WAITS, Problem.TOO_MANY_WAITS_IN_ALL);
 	}
 

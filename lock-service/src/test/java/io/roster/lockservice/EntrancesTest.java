@@ -21,8 +21,10 @@ import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TestCertificates;
 import io.roster.http.access.TestKey;
 import io.roster.http.access.TokenIssuer;
+import io.roster.http.stream.OpenRequestLimit;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.PlainClient.Answer;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -216,6 +218,8 @@ class EntrancesTest {
 		assertRefused(403, request("PUT", path() + "/renew", "{}"));
 		assertRefused(413, request("PUT", path(), "{}" + " ".repeat(BODY_LIMIT)));
 		assertRefused(415, put.replace("application/json", "text/plain"));
+		assertRefused(406, put.replace("Host:", "Accept: text/plain\r\nHost:"));
+		assertThat(call(plain, request("GET", "/api/v1/locks/" + this.lock, "")).body()).contains("\"holders\":[]");
 		assertRefused(400, put.replace("/leases", ";a/leases"));
 		assertRefused(400, put.replace(this.lock, ".."));
 		assertRefused(400, put.replace("Content-Length: 2", "Content-Length: 2\r\nContent-Length: 0"));
@@ -224,6 +228,12 @@ class EntrancesTest {
 
 	private static void assertRefused(int status, String request) throws IOException {
 		assertThat(call(plain, request).status()).as(request).isEqualTo(status);
+	}
+
+	@Test
+	void fewerCallsMayWaitWithTlsWhichTakesMoreMemory() {
+		assertThat(tls.bean(OpenRequestLimit.class)).extracting("max", InstanceOfAssertFactories.INTEGER)
+			.isLessThan(OpenRequestLimit.inHalfOfTheHeap(150 * 1024));
 	}
 
 	@Test

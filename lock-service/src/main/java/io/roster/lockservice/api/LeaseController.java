@@ -50,18 +50,20 @@ class LeaseController implements LeaseApi {
 	@PostMapping
 	public Object acquireAnonymously(String lock, @Nullable AcquireBody body) {
 		UUID lease = UUID.randomUUID();
-		return this.answers.answer(toCall(lock, lease, body), (response) -> withLocation(lock, lease, response));
+		URI location = UriComponentsBuilder.fromPath(this.http.getContextPath() + LeaseRoute.LEASE)
+			.encode()
+			.build(lock, lease);
+		return this.answers.answer(toCall(lock, lease, body), (response) -> withLocation(location, response));
 	}
 
 	private LeaseCall toCall(String lock, UUID lease, @Nullable AcquireBody body) {
 		return AcquireBody.toCall(body, lock, lease, Requester.of(this.http), this.properties.defaultTtl());
 	}
 
-	private static ResponseEntity<Object> withLocation(String lock, UUID lease, ResponseEntity<Object> response) {
+	private static ResponseEntity<Object> withLocation(URI location, ResponseEntity<Object> response) {
 		if (!response.getStatusCode().is2xxSuccessful()) {
 			return response;
 		}
-		URI location = UriComponentsBuilder.fromPath("/api/v1/locks/{lock}/leases/{lease}").encode().build(lock, lease);
 		HttpStatus status = (response.getStatusCode() == HttpStatus.OK) ? HttpStatus.CREATED : HttpStatus.ACCEPTED;
 		return ResponseEntity.status(status).location(location).body(response.getBody());
 	}

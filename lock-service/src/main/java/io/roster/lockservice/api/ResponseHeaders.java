@@ -2,6 +2,7 @@ package io.roster.lockservice.api;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Map;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,10 +15,14 @@ import org.springframework.core.ResolvableType;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpOutputMessage;
+import org.springframework.http.MediaType;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.stereotype.Component;
 import org.springframework.util.FastByteArrayOutputStream;
+import org.springframework.web.HttpMediaTypeNotAcceptableException;
+import org.springframework.web.accept.HeaderContentNegotiationStrategy;
+import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
@@ -44,6 +49,7 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 	@Override
 	public void addInterceptors(InterceptorRegistry registry) {
 		registry.addInterceptor(this).addPathPatterns("/api/**");
+		registry.addInterceptor(new JsonAccepted()).addPathPatterns("/api/v1/locks/**", "/api/v1/multi-locks/**");
 	}
 
 	@Override
@@ -54,6 +60,26 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 
 	static void forbidCaching(HttpServletResponse response) {
 		response.setHeader(HttpHeaders.CACHE_CONTROL, NO_STORE);
+	}
+
+	/** Spring MVC would answer 406 only after the call has changed a lock. */
+	private static final class JsonAccepted implements HandlerInterceptor {
+
+		private static final List<MediaType> JSON = List.of(MediaType.APPLICATION_JSON,
+				new MediaType("application", "*+json"));
+
+		@Override
+		public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler)
+				throws HttpMediaTypeNotAcceptableException {
+			if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")
+					&& new HeaderContentNegotiationStrategy().resolveMediaTypes(new ServletWebRequest(request))
+						.stream()
+						.noneMatch((accepted) -> JSON.stream().anyMatch(accepted::isCompatibleWith))) {
+				throw new HttpMediaTypeNotAcceptableException(JSON);
+			}
+			return true;
+		}
+
 	}
 
 	private static final class SizedJsonConverter extends JacksonJsonHttpMessageConverter {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.http.ProblemDetail;
 
 /**
@@ -25,6 +27,9 @@ public final class OpenRequestLimit {
 	private static final Logger log = LoggerFactory.getLogger(OpenRequestLimit.class);
 
 	private static final int RETRY_AFTER_SECONDS = 5;
+
+	/** Bytes: a connection with TLS has four buffers of a record each, and its engine. */
+	private static final int TLS_BUFFERS = 128 * 1024;
 
 	private final int maxPerPrincipal;
 
@@ -62,6 +67,16 @@ public final class OpenRequestLimit {
 	 */
 	public static int inHalfOfTheHeap(int bytes) {
 		return (int) Math.max(1, Math.min(Runtime.getRuntime().maxMemory() / 2 / bytes, Integer.MAX_VALUE));
+	}
+
+	/**
+	 * The same for requests that each have a connection to a port.
+	 * @param bytes what one request takes without TLS
+	 * @param server says whether the port has TLS
+	 * @return their number
+	 */
+	public static int inHalfOfTheHeap(int bytes, ServerProperties server) {
+		return inHalfOfTheHeap(Ssl.isEnabled(server.getSsl()) ? bytes + TLS_BUFFERS : bytes);
 	}
 
 	/**

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jackson.autoconfigure.JsonFactoryBuilderCustomizer;
 import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
@@ -33,8 +34,8 @@ public final class StreamAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	OpenRequestLimit openRequestLimit(StreamProperties properties) {
-		return properties.toLimit();
+	OpenRequestLimit openRequestLimit(StreamProperties properties, ServerProperties server) {
+		return properties.toLimit(server);
 	}
 
 	@Bean

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 
 /**
  * Settings of the streams of server-sent events.
@@ -41,8 +42,8 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 		}
 	}
 
-	OpenRequestLimit toLimit() {
-		int max = (this.maxOpen > 0) ? this.maxOpen : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL);
+	OpenRequestLimit toLimit(ServerProperties server) {
+		int max = (this.maxOpen > 0) ? this.maxOpen : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
 		return new OpenRequestLimit((this.maxOpenPerPrincipal > 0) ? this.maxOpenPerPrincipal : Math.max(1, max / 2),
 				max, StreamProblem.TOO_MANY_WAITS, StreamProblem.TOO_MANY_WAITS_IN_ALL);
 	}

@@ -60,8 +60,8 @@ class AuditLogTests {
 	void aChangeIsOneLineWithWhoDidWhatAndHowItEnded() throws Exception {
 		service.send("POST", "/body?secret=s3cr3t", client.value(), BodyPublishers.ofString("a body"));
 		ILoggingEvent line = this.lines.awaitOne();
-		assertThat(pairs(line)).isEqualTo(Map.of("principal", "billing", "role", "client", "method", "POST", "path",
-				"/body", "status", 200, "outcome", "done", "remote", "127.0.0.1"));
+		assertThat(pairs(line)).isEqualTo(Map.of("principal", "billing", "principalType", "key", "role", "client",
+				"method", "POST", "path", "/body", "status", 200, "outcome", "done", "remote", "127.0.0.1"));
 		assertThat(line.getFormattedMessage()).isEqualTo("POST /body by billing (client) from 127.0.0.1: 200 done");
 	}
 
