@@ -23,9 +23,12 @@ import java.util.regex.Pattern;
  * If your program updates the row anyway, add the same condition to your own statement.
  * Then you need this class only to find out why no row was updated.
  * <p>
- * For H2 and PostgreSQL with the isolation level READ COMMITTED, the default of both.
- * With a stricter level, the database can reject one of two concurrent writes with the
- * SQLSTATE 40001. This write then has no effect.
+ * With JPA, do not map the column of the token, or map it with {@code updatable = false}.
+ * Otherwise JPA writes the old token back with the entity.
+ * <p>
+ * For H2, PostgreSQL, MySQL and MariaDB, each with its default isolation level. With a
+ * stricter level, the database can reject one of two concurrent writes with the SQLSTATE
+ * 40001. This write then has no effect.
  * <p>
  * Immutable, and safe for use by several threads.
  *
@@ -91,12 +94,17 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 			if (raise(connection, key, token)) {
 				return true;
 			}
-			OptionalLong last = lastToken(connection, key);
+			// Without the lock, MySQL would read the snapshot of the transaction.
+			OptionalLong last = lastToken(connection, key, " for update");
 			if (last.isEmpty()) {
 				return false;
 			}
 			if (last.getAsLong() > token) {
 				throw new StaleTokenException(shownAs, token, last.getAsLong());
+			}
+			if (last.getAsLong() == token) {
+				// MySQL's driver can be set to count only the rows that have changed.
+				return true;
 			}
 			// Inserted, or rolled back to a smaller token, between the two statements.
 		}
@@ -112,8 +120,12 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * @throws SQLException if the database reports an error
 	 */
 	public OptionalLong lastToken(Connection connection, Object key) throws SQLException {
+		return lastToken(connection, key, "");
+	}
+
+	OptionalLong lastToken(Connection connection, Object key, String lock) throws SQLException {
 		try (PreparedStatement select = connection.prepareStatement(
-				"select " + this.tokenColumn + " from " + this.table + " where " + this.keyColumn + " = ?")) {
+				"select " + this.tokenColumn + " from " + this.table + " where " + this.keyColumn + " = ?" + lock)) {
 			select.setObject(1, key);
 			try (ResultSet rows = select.executeQuery()) {
 				return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();

@@ -6,9 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 
@@ -28,9 +31,9 @@ import java.util.OptionalLong;
  * lower token never commits after a write with a greater token. It either commits first,
  * or is rejected.
  * <p>
- * Create the table {@code roster_fencing_token} with the statement from {@link #ddl()},
- * or use another table with the same columns. For H2 and PostgreSQL; for isolation
- * levels, see {@link FencedRow}.
+ * Create the table {@code roster_fencing_token} with the statement from
+ * {@link #ddl(Connection)}, or use another table with the same columns. For databases and
+ * isolation levels, see {@link FencedRow}.
  * <p>
  * Immutable, and safe for use by several threads.
  */
@@ -42,6 +45,9 @@ public final class FencingGuard {
 	private static final String CONSTRAINT = "23";
 
 	private static final int ATTEMPTS = 5;
+
+	/** The row that has the lowest token with which a row may be made. */
+	private static final String FLOOR = "";
 
 	private final FencedRow row;
 
@@ -68,7 +74,27 @@ public final class FencingGuard {
 	 * @return SQL for H2 and PostgreSQL
 	 */
 	public static String ddl() {
-		try (InputStream script = Objects.requireNonNull(FencingGuard.class.getResourceAsStream("schema.sql"))) {
+		return script("schema.sql");
+	}
+
+	/**
+	 * Returns the statement that creates the table in a database. That for MySQL and
+	 * MariaDB is on the class path as {@code io/roster/fencing/schema-mysql.sql}.
+	 * @param connection any connection to the database
+	 * @return SQL
+	 * @throws SQLException if the database reports an error
+	 */
+	public static String ddl(Connection connection) throws SQLException {
+		return isMySql(connection) ? script("schema-mysql.sql") : ddl();
+	}
+
+	private static boolean isMySql(Connection connection) throws SQLException {
+		String product = connection.getMetaData().getDatabaseProductName();
+		return product.equals("MySQL") || product.equals("MariaDB");
+	}
+
+	private static String script(String name) {
+		try (InputStream script = Objects.requireNonNull(FencingGuard.class.getResourceAsStream(name))) {
 			return new String(script.readAllBytes(), StandardCharsets.UTF_8);
 		}
 		catch (IOException ex) {
@@ -97,14 +123,76 @@ public final class FencingGuard {
 	 * keep changing the row (SQLSTATE 40001): repeat the transaction
 	 */
 	public void check(Connection connection, String resource, long token) throws SQLException {
+		if (isMySql(connection)) {
+			checkInMySql(connection, resource, token);
+			return;
+		}
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-			if (this.row.check(connection, resource, token, resource) || insert(connection, resource, token)) {
+			if (this.row.check(connection, resource, token, resource)) {
+				return;
+			}
+			if (insert(connection, resource, token)) {
+				requireGreatest(connection, resource, token, "");
 				return;
 			}
 		}
 		throw new SQLTransactionRollbackException(
 				"the row of " + resource + " in " + this.row.table() + " keeps changing: repeat the transaction",
 				"40001");
+	}
+
+	/**
+	 * An update of a row that is missing locks its gap, and two first writes in one gap
+	 * are then a deadlock. An insert locks only its row.
+	 */
+	private void checkInMySql(Connection connection, String resource, long token) throws SQLException {
+		FencingTokens.check(token);
+		FencedRow.requireTransaction(connection);
+		try (PreparedStatement raise = connection.prepareStatement("insert into " + this.row.table()
+				+ " (resource, last_token) values (?, ?) on duplicate key update last_token = greatest(last_token, ?)")) {
+			raise.setString(1, resource);
+			raise.setLong(2, token);
+			raise.setLong(3, token);
+			raise.executeUpdate();
+		}
+		requireGreatest(connection, resource, token, " lock in share mode");
+	}
+
+	/** Compares a token with the row of the resource, and with the floor. */
+	private void requireGreatest(Connection connection, String resource, long token, String lock) throws SQLException {
+		// MySQL would read a small table whole for a list of both, and lock all rows.
+		for (String key : List.of(resource, FLOOR)) {
+			long last = this.row.lastToken(connection, key, lock).orElse(0);
+			if (last > token) {
+				throw new StaleTokenException(resource, token, last);
+			}
+		}
+	}
+
+	/**
+	 * Deletes the rows of the resources that were last written with a lower token. From
+	 * then on, all resources reject lower tokens, so that a stale holder cannot make its
+	 * row again. Never delete rows in another way.
+	 * @param connection a connection with an open transaction
+	 * @param token a token that is older than every lock that is still held, such as the
+	 * greatest token of a month ago
+	 * @return the number of deleted rows
+	 * @throws StaleTokenException if an earlier call had a greater token
+	 * @throws IllegalArgumentException if no resource has accepted this token or a
+	 * greater one: the call would stop all writes
+	 * @throws SQLException if the database reports an error
+	 */
+	public int removeBelow(Connection connection, long token) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			try (ResultSet greatest = statement.executeQuery("select max(last_token) from " + this.row.table())) {
+				if (!greatest.next() || greatest.getLong(1) < token) {
+					throw new IllegalArgumentException(
+							"no resource has accepted the token " + token + " or a greater one");
+				}
+			}
+			check(connection, FLOOR, token);
+			return statement.executeUpdate("delete from " + this.row.table() + " where last_token < " + token);
+		}
 	}
 
 	/**
