@@ -348,6 +348,15 @@ public final class HeldLock implements AutoCloseable {
 		this.calls.await(giveBack());
 	}
 
+	/**
+	 * Releases the lock like {@link #close()}, and does not block.
+	 * @return completes on a thread of the client when the lock service has answered, or
+	 * after 5 s. It never fails, and cancelling it does not stop the release
+	 */
+	public CompletableFuture<Void> closeAsync() {
+		return this.calls.awaitAsync(giveBack());
+	}
+
 	/** Gives the lock back and does not wait for the answer. */
 	void closeInBackground() {
 		var unused = giveBack();

@@ -265,6 +265,14 @@ final class LeaseCalls {
 		await(release, "lease " + this.lease + " of lock " + lock());
 	}
 
+	CompletableFuture<Void> awaitAsync(CompletableFuture<?> release) {
+		return release.handle((answer, failure) -> true)
+			.completeOnTimeout(false, LONGEST_CLOSE.toNanos(), TimeUnit.NANOSECONDS)
+			.thenRunAsync(() -> {
+				// What follows must not hold up the thread that reads all answers.
+			}, this.client.workers());
+	}
+
 	static void await(CompletableFuture<?> release, String what) {
 		try {
 			release.get(LONGEST_CLOSE.toNanos(), TimeUnit.NANOSECONDS);

@@ -8,7 +8,11 @@ public final class LeaseLostException extends LockException {
 
 	private static final long serialVersionUID = 1L;
 
-	LeaseLostException(String message) {
+	/**
+	 * Creates the exception.
+	 * @param message names the lock
+	 */
+	public LeaseLostException(String message) {
 		super(message, null);
 	}
 

@@ -68,7 +68,7 @@ public final class LockClient implements AutoCloseable {
 	private final Timer timer;
 
 	/** By the id of the lease. */
-	private final Map<String, HeldLock> held = new ConcurrentHashMap<>();
+	private final Map<String, LockReference> held = new ConcurrentHashMap<>();
 
 	private final Set<Acquisition> acquisitions = ConcurrentHashMap.newKeySet();
 
@@ -254,7 +254,8 @@ public final class LockClient implements AutoCloseable {
 	 * delay other calls or renewals.
 	 * <p>
 	 * To leave the queue, cancel the future, or let it end by {@code orTimeout}. If the
-	 * future has already completed with a lock, cancelling does nothing: close the lock.
+	 * future has already completed with a lock, close the lock. If a cancelled caller has
+	 * dropped it, the client releases it after the next garbage collection.
 	 * @param lock the name of the lock
 	 * @param options the TTL, the wait, the mode and the metadata
 	 * @return a future that completes with the lock, or with empty if the wait has
@@ -272,7 +273,16 @@ public final class LockClient implements AutoCloseable {
 	 * answers for all.
 	 */
 	private CompletableFuture<Optional<HeldLock>> onWorkers(CompletableFuture<Optional<HeldLock>> acquisition) {
-		CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
+		CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>() {
+			@Override
+			public boolean cancel(boolean interrupt) {
+				if (!super.cancel(interrupt) && !isCompletedExceptionally()) {
+					join().map((lock) -> LockClient.this.held.get(lock.lease().toString()))
+						.ifPresent(LockReference::weaken);
+				}
+				return isCancelled();
+			}
+		};
 		CompletableFuture<?> unused = acquisition.whenCompleteAsync((granted, failure) -> {
 			if (failure != null) {
 				result.completeExceptionally(failure);
@@ -333,11 +343,26 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
+	 * Acquires several locks at once, as {@link #tryAcquireAsync} acquires one.
+	 * @param locks the names of 1 to 16 different locks
+	 * @param options as for {@link #acquireAll}
+	 * @return a future that completes with the locks as one object, or with empty if the
+	 * wait has passed
+	 */
+	public CompletableFuture<Optional<HeldLock>> tryAcquireAllAsync(List<String> locks, AcquireOptions options) {
+		return onWorkers(start(new Acquisition(this, LeaseCalls.ofSeveral(this, locks, options), options)));
+	}
+
+	/**
 	 * Returns the locks that this client holds now. Does not call the lock service.
 	 * @return an unmodifiable copy, in no particular order
 	 */
 	public List<HeldLock> heldLocks() {
-		return this.held.values().stream().filter(HeldLock::isHeld).toList();
+		return known().filter(HeldLock::isHeld).toList();
+	}
+
+	private Stream<HeldLock> known() {
+		return this.held.values().stream().flatMap((reference) -> Stream.ofNullable(reference.lock()));
 	}
 
 	/**
@@ -392,7 +417,7 @@ public final class LockClient implements AutoCloseable {
 		boolean areTold = !this.held.isEmpty() && !this.threads.areListening();
 		Stream<CompletableFuture<?>> places = this.acquisitions.stream()
 			.map((acquisition) -> acquisition.abort(closedException()));
-		Stream<CompletableFuture<?>> locks = this.held.values().stream().map(HeldLock::closeWithClient);
+		Stream<CompletableFuture<?>> locks = known().map(HeldLock::closeWithClient);
 		CompletableFuture<?> released = CompletableFuture
 			.allOf(Stream.concat(places, locks).toArray(CompletableFuture[]::new));
 		CompletableFuture<?> told = areTold ? CompletableFuture.runAsync(() -> {
@@ -413,10 +438,7 @@ public final class LockClient implements AutoCloseable {
 
 	/** A replica says that a lease has ended or was revoked. */
 	private void check(String lease) {
-		HeldLock known = this.held.get(lease);
-		if (known != null) {
-			known.check();
-		}
+		Optional.ofNullable(this.held.get(lease)).map(LockReference::lock).ifPresent(HeldLock::check);
 	}
 
 	/**
@@ -424,7 +446,7 @@ public final class LockClient implements AutoCloseable {
 	 * call about this lease on the same connection.
 	 */
 	private void checkAll() {
-		this.held.values().forEach(HeldLock::checkIfRenewed);
+		known().forEach(HeldLock::checkIfRenewed);
 	}
 
 	private static IllegalStateException closedException() {
@@ -433,6 +455,10 @@ public final class LockClient implements AutoCloseable {
 
 	boolean isClosed() {
 		return this.closed.get();
+	}
+
+	Executor workers() {
+		return this.workers;
 	}
 
 	Replicas replicas() {
@@ -460,10 +486,12 @@ public final class LockClient implements AutoCloseable {
 	HeldLock hold(LeaseCalls calls, long fencingToken, Answer answer, boolean renewed) {
 		HeldLock granted = new HeldLock(calls, fencingToken, calls.deadline(answer),
 				new LossListeners(this.threads, this.lossListeners));
-		Renewal.start(granted, calls, this.timer, renewed, answer.sentAt());
 		String lease = granted.lease().toString();
-		this.held.put(lease, granted);
-		granted.whenOver(() -> this.held.remove(lease, granted));
+		LockReference reference = new LockReference(granted);
+		Runnable forget = () -> this.held.remove(lease, reference);
+		Renewal renewal = Renewal.start(reference, forget, calls, this.timer, renewed, answer.sentAt());
+		this.held.put(lease, reference);
+		granted.whenOver(renewal::stop);
 		if (this.closed.get()) {
 			var unused = granted.closeWithClient();
 		}

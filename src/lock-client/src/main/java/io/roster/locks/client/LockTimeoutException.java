@@ -8,7 +8,11 @@ public final class LockTimeoutException extends LockException {
 
 	private static final long serialVersionUID = 1L;
 
-	LockTimeoutException(String message) {
+	/**
+	 * Creates the exception.
+	 * @param message names the lock
+	 */
+	public LockTimeoutException(String message) {
 		super(message, null);
 	}
 

@@ -23,7 +23,10 @@ final class Renewal {
 
 	private static final double SPREAD = 0.2;
 
-	private final HeldLock held;
+	private final LockReference reference;
+
+	/** Lets the client forget the lock. */
+	private final Runnable forget;
 
 	private final LeaseCalls calls;
 
@@ -40,8 +43,9 @@ final class Renewal {
 
 	private boolean unanswered;
 
-	private Renewal(HeldLock held, LeaseCalls calls, Timer timer) {
-		this.held = held;
+	private Renewal(LockReference reference, Runnable forget, LeaseCalls calls, Timer timer) {
+		this.reference = reference;
+		this.forget = forget;
 		this.calls = calls;
 		this.timer = timer;
 	}
@@ -49,25 +53,39 @@ final class Renewal {
 	/**
 	 * Starts to watch over a lock, and to renew it if its options say so.
 	 */
-	static void start(HeldLock held, LeaseCalls calls, Timer timer, boolean renewed, long sentAt) {
-		Renewal renewal = new Renewal(held, calls, timer);
+	static Renewal start(LockReference reference, Runnable forget, LeaseCalls calls, Timer timer, boolean renewed,
+			long sentAt) {
+		Renewal renewal = new Renewal(reference, forget, calls, timer);
 		if (renewed) {
 			renewal.renewAfter(renewal.untilNext(sentAt));
 		}
 		// It is the later of the two, so that it does not wake the timer's thread.
 		renewal.watchDeadline();
-		held.whenOver(renewal::stop);
+		return renewal;
 	}
 
-	private synchronized void stop() {
+	synchronized void stop() {
 		this.over = true;
 		this.cancelRenewal.run();
 		this.cancelDeadline.run();
+		this.forget.run();
+	}
+
+	/** The lock, or {@code null} if nobody refers to it. It is released then. */
+	private @Nullable HeldLock held() {
+		HeldLock held = this.reference.lock();
+		if (held == null) {
+			log.info("Lock {} is released, because its caller was cancelled just after the grant", this.calls.lock());
+			stop();
+			var unused = this.calls.release();
+		}
+		return held;
 	}
 
 	private void watchDeadline() {
 		// Not while this is locked: a lock that ends here calls stop().
-		Duration remaining = this.held.remaining();
+		HeldLock held = held();
+		Duration remaining = (held != null) ? held.remaining() : Duration.ZERO;
 		synchronized (this) {
 			if (!this.over && !remaining.isZero()) {
 				this.cancelDeadline = this.timer.after(remaining, this::watchDeadline);
@@ -88,28 +106,28 @@ final class Renewal {
 	}
 
 	private void renew() {
-		Duration remaining = this.held.remaining();
-		if (!remaining.isZero()) {
-			var unused = this.calls.renewOnce(this.held.fencingToken()).whenComplete(this::settle);
+		HeldLock held = held();
+		if (held != null && held.isHeld()) {
+			var unused = this.calls.renewOnce(held.fencingToken())
+				.whenComplete((answer, failure) -> settle(held, answer, failure));
 		}
 	}
 
-	private void settle(@Nullable Answer answer, @Nullable Throwable failure) {
-		if (answer != null && this.held.renewed(answer)) {
+	private void settle(HeldLock held, @Nullable Answer answer, @Nullable Throwable failure) {
+		if (answer != null && held.renewed(answer)) {
 			if (reported(false)) {
-				log.info("Lock {} (lease {}) is renewed again", this.held.lock(), this.held.lease());
+				log.info("Lock {} (lease {}) is renewed again", held.lock(), held.lease());
 			}
 			renewAfter(untilNext(answer.sentAt()));
 			return;
 		}
-		Duration remaining = this.held.remaining();
+		Duration remaining = held.remaining();
 		if (remaining.isZero()) {
 			return;
 		}
 		if (!reported(true)) {
-			log.warn("Lock {} (lease {}) could not be renewed and is held for {} more: {}", this.held.lock(),
-					this.held.lease(), remaining,
-					(answer != null) ? answer.refused().getMessage() : String.valueOf(failure));
+			log.warn("Lock {} (lease {}) could not be renewed and is held for {} more: {}", held.lock(), held.lease(),
+					remaining, (answer != null) ? answer.refused().getMessage() : String.valueOf(failure));
 		}
 		renewAfter(this.calls.ttl().dividedBy(RETRIES_PER_TTL));
 	}

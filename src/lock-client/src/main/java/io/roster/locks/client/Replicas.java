@@ -1,6 +1,8 @@
 package io.roster.locks.client;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.List;
@@ -150,12 +152,18 @@ final class Replicas {
 			log.warn("No replica of the lock service answers: {} {}", asked.replica.url().getAuthority(), what);
 		}
 		if (!again(asked, retryAfter)) {
-			attempt.result.completeExceptionally(
-					new LockUnavailableException(
-							"no replica of the lock service answered %s in time; after %d attempts %s%s %s".formatted(
-									asked.request.method(), next, asked.replica.url(), asked.request.path(), what),
-							cause));
+			attempt.result.completeExceptionally(new LockUnavailableException(
+					"no replica of the lock service answered %s in time; after %d attempts %s%s %s%s".formatted(
+							asked.request.method(), next, asked.replica.url(), asked.request.path(), what,
+							advice(asked.replica.url(), cause)),
+					cause));
 		}
+	}
+
+	/** The default address is that of a separate lock service. */
+	private static String advice(URI url, @Nullable Throwable cause) {
+		return (url.toString().equals("http://127.0.0.1:8770") && cause instanceof ConnectException)
+				? ". For roster.jar, set roster.locks.client.urls=http://127.0.0.1:8760" : "";
 	}
 
 	/** Asks the next replica, after a pause if all were asked. */

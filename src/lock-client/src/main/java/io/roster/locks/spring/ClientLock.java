@@ -3,6 +3,7 @@ package io.roster.locks.spring;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,11 @@ final class ClientLock implements RosterLock {
 	// Guarded by local.
 	private @Nullable HeldLock held;
 
-	ClientLock(LockClient client, String name) {
+	/** Has this lock while it is held. */
+	private final Set<ClientLock> allHeld;
+
+	ClientLock(LockClient client, String name, Set<ClientLock> allHeld) {
+		this.allHeld = allHeld;
 		this.client = client;
 		this.name = name;
 	}
@@ -105,6 +110,9 @@ final class ClientLock implements RosterLock {
 				this.held = acquiring.acquire().orElse(null);
 			}
 			entered = this.held != null;
+			if (entered) {
+				this.allHeld.add(this);
+			}
 			return entered;
 		}
 		catch (LockException | IllegalStateException ex) {
@@ -160,6 +168,7 @@ final class ClientLock implements RosterLock {
 		}
 		boolean kept = current.isHeld();
 		this.held = null;
+		this.allHeld.remove(this);
 		try {
 			current.close();
 		}

@@ -3,6 +3,7 @@ package io.roster.locks.spring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import io.roster.locks.client.LeaderElection;
 import io.roster.locks.client.Leadership;
@@ -31,6 +32,8 @@ public final class LeaderElections implements SmartLifecycle {
 	private final LeadershipListener listener;
 
 	private volatile List<LeaderElection> running = List.of();
+
+	private volatile CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
 	LeaderElections(LockClient client, List<String> locks, Duration ttl, ApplicationEventPublisher events) {
 		this.client = client;
@@ -75,11 +78,24 @@ public final class LeaderElections implements SmartLifecycle {
 				.map((lock) -> new LeaderElection(this.client, lock, this.ttl, this.listener))
 				.toList();
 			this.running.forEach(LeaderElection::start);
+			if (isRunning()) {
+				keepProcessAlive();
+			}
 		}
+	}
+
+	/** The client's threads are daemons, and an application may have no other thread. */
+	private void keepProcessAlive() {
+		CompletableFuture<Boolean> end = new CompletableFuture<>();
+		this.stopped = end;
+		Thread thread = new Thread(end::join, "roster-leader-elections");
+		thread.setDaemon(false);
+		thread.start();
 	}
 
 	@Override
 	public void stop() {
+		this.stopped.complete(true);
 		List<LeaderElection> elections = this.running;
 		this.running = List.of();
 		LeaderElection.closeAll(elections);

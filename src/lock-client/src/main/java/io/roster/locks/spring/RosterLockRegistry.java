@@ -1,6 +1,9 @@
 package io.roster.locks.spring;
 
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -15,15 +18,19 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
  * of a lock is its name, a {@code String}. The client renews held locks in the
  * background, so the registry needs no scheduler.
  * <p>
- * The registry keeps an object for each name that was obtained. To remove unused objects,
- * call {@link #expireUnusedOlderThan(long)}. All methods may be called by several threads
- * at the same time.
+ * The registry forgets a lock that nobody holds or refers to. All methods may be called
+ * by several threads at the same time.
  */
 public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLock>, RenewableLockRegistry<RosterLock> {
 
 	private final LockClient client;
 
 	private final ConcurrentMap<String, Known> locks = new ConcurrentHashMap<>();
+
+	private final ReferenceQueue<ClientLock> forgotten = new ReferenceQueue<>();
+
+	/** A holder need not refer to its lock: it may obtain it again to unlock it. */
+	private final Set<ClientLock> held = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates a registry.
@@ -35,20 +42,29 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 
 	@Override
 	public RosterLock obtain(Object lockKey) {
-		return known(lockKey).lock;
+		return known(lockKey);
 	}
 
-	private Known known(Object lockKey) {
+	private ClientLock known(Object lockKey) {
 		if (!(lockKey instanceof String name) || name.isEmpty()) {
 			throw new IllegalArgumentException("the key of a lock is its name, a String, not '" + lockKey + "'");
 		}
-		return this.locks.compute(name,
-				(key, known) -> (known == null) ? new Known(new ClientLock(this.client, key)) : known.usedNow());
+		while (this.forgotten.poll() instanceof Known gone) {
+			this.locks.remove(gone.name, gone);
+		}
+		while (true) {
+			Known known = this.locks.compute(name, (key, before) -> (before == null || before.refersTo(null))
+					? new Known(key, new ClientLock(this.client, key, this.held), this.forgotten) : before.usedNow());
+			ClientLock lock = known.get();
+			if (lock != null) {
+				return lock;
+			}
+		}
 	}
 
 	@Override
 	public void renewLock(Object lockKey) {
-		known(lockKey).lock.renew(null);
+		known(lockKey).renew(null);
 	}
 
 	/**
@@ -59,7 +75,7 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	 */
 	@Override
 	public void renewLock(Object lockKey, @Nullable Duration ttl) {
-		known(lockKey).lock.renew(ttl);
+		known(lockKey).renew(ttl);
 	}
 
 	/**
@@ -71,17 +87,23 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	public void expireUnusedOlderThan(long age) {
 		long now = System.nanoTime();
 		long nanos = Duration.ofMillis(age).toNanos();
-		this.locks.values().removeIf((known) -> now - known.obtainedAt > nanos && !known.lock.isUsed());
+		this.locks.values().removeIf((known) -> now - known.obtainedAt > nanos && !known.isUsed());
 	}
 
-	private static final class Known {
+	private static final class Known extends WeakReference<ClientLock> {
 
-		private final ClientLock lock;
+		private final String name;
 
 		private volatile long obtainedAt = System.nanoTime();
 
-		Known(ClientLock lock) {
-			this.lock = lock;
+		Known(String name, ClientLock lock, ReferenceQueue<ClientLock> forgotten) {
+			super(lock, forgotten);
+			this.name = name;
+		}
+
+		boolean isUsed() {
+			ClientLock lock = get();
+			return lock != null && lock.isUsed();
 		}
 
 		Known usedNow() {

@@ -1,5 +1,6 @@
 package io.roster.locks.spring;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +67,19 @@ class RosterLockRegistryTest {
 		assertThatIllegalArgumentException().isThrownBy(() -> lock.tryLock(Duration.ofSeconds(1), Duration.ZERO));
 		CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(lock::tryLock);
 		assertThat(other.get(30, TimeUnit.SECONDS)).isTrue();
+	}
+
+	@Test
+	void aLockThatNobodyHoldsOrRefersToIsForgotten() {
+		RosterLockRegistry registry = registry(HOLDS, RELEASED);
+		registry.obtain("held").lock();
+		WeakReference<RosterLock> unused = new WeakReference<>(registry.obtain("unused"));
+		Awaitility.await().atMost(BOUND).until(() -> {
+			System.gc();
+			return unused.refersTo(null);
+		});
+		registry.obtain("held").unlock();
+		assertThat(this.client.heldLocks()).isEmpty();
 	}
 
 	@Test
