@@ -433,6 +433,9 @@
           <name>test</name>
         </property>
       </activation>
+      <modules>
+        <module>src/database-tests</module>
+      </modules>
       <properties>
         <test.excluded>jazzer</test.excluded>
         <!-- These tests wait more than they work. -->

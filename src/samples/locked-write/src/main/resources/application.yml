@@ -3,6 +3,7 @@ spring:
     name: invoices
   sql:
     init:
+      mode: always
       schema-locations: classpath:io/roster/fencing/schema.sql,classpath:schema.sql
 roster:
   locks:

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RentalsControllerTests {
 
 	@Test
-	void rentsUnderALock(@Autowired RentalsController rentals) throws InterruptedException {
+	void rentsUnderALock(@Autowired RentalsController rentals) {
 		assertThat(rentals.rent("City")).startsWith("Rented City with fencing token ");
 	}
 

@@ -1,8 +1,6 @@
 package com.example.invoices;
 
-import java.sql.Connection;
-
-import io.roster.fencing.FencingGuard;
+import io.roster.locks.spring.WithLock;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -13,20 +11,14 @@ class Payments {
 
 	private final JdbcTemplate database;
 
-	private final FencingGuard guard = new FencingGuard();
-
 	Payments(JdbcTemplate database) {
 		this.database = database;
 	}
 
-	/** Throws a StaleTokenException if somebody else has had the lock since. */
+	@WithLock(value = "invoice-#{#id}", fenced = true)
 	@Transactional
-	void add(String invoice, String lock, long fencingToken) {
-		this.database.execute((Connection connection) -> {
-			this.guard.check(connection, lock, fencingToken);
-			return null;
-		});
-		this.database.update("insert into payment values (?)", invoice);
+	void pay(long id) {
+		this.database.update("insert into payment values (?)", "invoice-" + id);
 	}
 
 }

@@ -1,9 +1,6 @@
 package com.example.invoices;
 
-import java.time.Duration;
-
-import io.roster.locks.client.HeldLock;
-import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.WithLock;
 
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -11,24 +8,17 @@ import org.springframework.stereotype.Component;
 @Component
 class Subscriptions {
 
-	private final LockClient locks;
-
 	private final Payments payments;
 
-	Subscriptions(LockClient locks, Payments payments) {
-		this.locks = locks;
+	Subscriptions(Payments payments) {
 		this.payments = payments;
 	}
 
 	/** Every instance has this schedule, and one of them runs the task each night. */
 	@Scheduled(cron = "0 0 4 * * *")
-	void charge() throws InterruptedException {
-		try (HeldLock lock = this.locks.tryAcquire("subscriptions").orElse(null)) {
-			if (lock != null) {
-				lock.keepAtLeast(Duration.ofSeconds(20));
-				this.payments.add("subscription-1", "subscriptions", lock.fencingToken());
-			}
-		}
+	@WithLock("subscriptions")
+	void charge() {
+		this.payments.pay(1);
 	}
 
 }

@@ -15,12 +15,11 @@ class SubscriptionsTests {
 
 	/** A second payment for the same subscription would violate the primary key. */
 	@Test
-	void areChargedOnceThoughTwoSchedulesAreDue(@Autowired Subscriptions subscriptions, @Autowired Payments payments)
-			throws InterruptedException {
+	void areChargedOnceThoughTwoSchedulesAreDue(@Autowired Subscriptions subscriptions, @Autowired Invoices invoices) {
 		subscriptions.charge();
 		subscriptions.charge();
-		assertThatExceptionOfType(StaleTokenException.class)
-			.isThrownBy(() -> payments.add("subscription-2", "subscriptions", 1));
+		long formerToken = 1;
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> invoices.write("invoice-1", formerToken));
 	}
 
 }

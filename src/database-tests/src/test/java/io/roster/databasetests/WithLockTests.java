@@ -1,0 +1,398 @@
+package io.roster.databasetests;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.micrometer.observation.ObservationRegistry;
+import io.r2dbc.spi.ConnectionFactories;
+import io.roster.fencing.FencedRow;
+import io.roster.fencing.StaleTokenException;
+import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLostException;
+import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockTimeoutException;
+import io.roster.locks.spring.CurrentLock;
+import jakarta.persistence.EntityManager;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.test.context.support.TestPropertySourceUtils;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Two instances of an application share PostgreSQL and a lock service. There is one
+ * holder at a time, no update is lost, and no lock is left.
+ */
+class WithLockTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private static Database database;
+
+	private static ConfigurableApplicationContext one;
+
+	private static ConfigurableApplicationContext two;
+
+	private final String id = UUID.randomUUID().toString();
+
+	@BeforeAll
+	static void start() throws IOException {
+		database = new Database(Database.Product.POSTGRESQL);
+		one = run("roster.test.embedded=true", "spring.jpa.hibernate.ddl-auto=create", "spring.sql.init.mode=always",
+				"spring.sql.init.schema-locations=classpath:io/roster/fencing/schema.sql");
+		two = run("roster.locks.client.urls=" + one.getEnvironment().getProperty("roster.locks.client.urls"));
+	}
+
+	private static ConfigurableApplicationContext run(String... properties) {
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, properties);
+		return new SpringApplicationBuilder(Shop.class).environment(environment)
+			.properties("spring.datasource.url=" + database.url(), "roster.locks.client.ttl=9s",
+					"roster.locks.client.wait=30s", "spring.main.banner-mode=off",
+					"spring.datasource.hikari.maximum-pool-size=5")
+			.run();
+	}
+
+	@AfterAll
+	static void stop() throws IOException {
+		try (Database first = database;
+				ConfigurableApplicationContext second = one;
+				ConfigurableApplicationContext third = two) {
+			// Each is closed, whatever happens to the others.
+		}
+	}
+
+	@BeforeEach
+	void insert() {
+		jdbc(one).update("insert into counter (id, total, last_token) values (?, 0, 0)", this.id);
+	}
+
+	@AfterEach
+	void noLockIsLeft() {
+		await().atMost(BOUND).until(() -> locks(one).heldLocks().isEmpty() && locks(two).heldLocks().isEmpty());
+		await().atMost(BOUND).until(this::isFree);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void noUpdateIsLost(Kind kind) {
+		Flux.range(0, 24)
+			.map((i) -> (i % 2 == 0) ? one : two)
+			.flatMap((shop) -> kind.call(shop, this.id, (lock) -> add(shop)), 6)
+			.blockLast(BOUND);
+		assertThat(total()).isEqualTo(24);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void anExceptionReachesTheCallerAndReleasesTheLock(Kind kind) {
+		assertThatThrownBy(() -> kind.call(one, this.id, (lock) -> {
+			add(one);
+			throw new ArithmeticException("made by the test");
+		}).block(BOUND)).isInstanceOf(ArithmeticException.class);
+		assertThat(total()).isEqualTo(kind.hasTransaction() ? 0 : 1);
+		assertThat(isFree()).isTrue();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "TRANSACTIONAL", "FENCED", "IN_CALLERS_TRANSACTION", "ASYNC" })
+	void aTransactionWhoseLockIsLostDoesNotCommit(Kind kind) {
+		assertThatThrownBy(() -> kind.call(one, this.id, (lock) -> {
+			endBehindItsBack(lock);
+			await().atMost(BOUND).until(() -> !lock.isHeld());
+			return add(one);
+		}).block(BOUND)).isInstanceOf(LeaseLostException.class);
+		assertThat(total()).isZero();
+	}
+
+	/** The holder does not know yet of its loss, as after a pause. */
+	@Test
+	void aFencedHolderThatHasLostItsLockLosesNoUpdate() {
+		List<CompletableFuture<Long>> next = new ArrayList<>();
+		long written = Kind.FENCED.call(one, this.id, (lock) -> {
+			long read = total();
+			endBehindItsBack(lock);
+			next.add(Kind.FENCED.call(two, this.id, (other) -> add(two)).toFuture());
+			await().atMost(BOUND).until(() -> !locks(two).heldLocks().isEmpty());
+			return (long) jdbc(one).update("update counter set total = ? where id = ?", read + 1, this.id);
+		}).onErrorReturn(LeaseLostException.class, 0L).blockOptional(BOUND).orElseThrow();
+		assertThat(next.get(0)).succeedsWithin(BOUND);
+		assertThat(total()).isEqualTo(written + 1);
+	}
+
+	@Test
+	void aStaleTokenIsRefusedBeforeTheMethodRuns() {
+		jdbc(one).update("insert into roster_fencing_token values (?, ?)", "counter-" + this.id, Long.MAX_VALUE);
+		AtomicBoolean ran = new AtomicBoolean();
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> methods(one).fenced(this.id, (lock) -> {
+			ran.set(true);
+			return 0L;
+		}));
+		assertThat(ran).isFalse();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "MONO", "FLUX", "SUSPENDING", "FLOW" })
+	void aCallerThatIsCancelledAtAnyTimeLeavesNothing(Kind kind) {
+		double nanos = 5e6;
+		for (int i = 0; i < 60; i++) {
+			// The timeout follows the time that a call takes.
+			Long done = kind.call(one, this.id, (lock) -> 1L)
+				.timeout(Duration.ofNanos((long) nanos), Mono.empty())
+				.block(BOUND);
+			nanos *= (done == null) ? 1.15 : 0.6;
+		}
+		assertThat(Kind.PLAIN.call(two, this.id, (lock) -> 1L).block(BOUND)).isEqualTo(1);
+	}
+
+	@Test
+	void aCancelledFutureKeepsTheLockUntilItsWorkHasEnded() {
+		CompletableFuture<Long> work = new CompletableFuture<>();
+		methods(one).future(this.id, (lock) -> Mono.fromFuture(work)).cancel(true);
+		assertThat(isFree()).isFalse();
+		work.complete(1L);
+	}
+
+	@Test
+	void aLockThatACancelledCallerHasDroppedIsReleased() {
+		HeldLock kept = grantedAndCancelled("kept-" + this.id);
+		assertThat(grantedAndCancelled("counter-" + this.id).isHeld()).isTrue();
+		await().atMost(BOUND).pollInterval(Duration.ofMillis(500)).until(() -> {
+			System.gc();
+			return isFree();
+		});
+		assertThat(locks(one).heldLocks()).containsExactly(kept);
+		assertThat(kept.closeAsync()).succeedsWithin(BOUND);
+	}
+
+	private static HeldLock grantedAndCancelled(String name) {
+		CompletableFuture<Optional<HeldLock>> acquisition = locks(one).tryAcquireAsync(name, locks(one).defaults());
+		HeldLock lock = acquisition.join().orElseThrow();
+		assertThat(acquisition.cancel(true)).isFalse();
+		return lock;
+	}
+
+	@Test
+	void aLockIsReentrant() {
+		Shop.Methods methods = methods(one);
+		methods.plain(this.id, (outer) -> {
+			assertThat(methods.both(this.id, "other-" + this.id, HeldLock::fencingToken))
+				.isEqualTo(outer.fencingToken());
+			assertThat(methods.mono(this.id, (inner) -> Mono.just(inner.fencingToken())).block(BOUND))
+				.isEqualTo(outer.fencingToken());
+			assertThat(CurrentLock.get()).isSameAs(outer);
+			assertThat(isFree()).isFalse();
+			return 0L;
+		});
+		Coroutines coroutines = one.getBean(Coroutines.class);
+		assertThat(
+				methods
+					.mono(this.id,
+							(outer) -> Mono.delay(Duration.ofMillis(1))
+								.then(Calls.suspending(coroutines, this.id,
+										(inner) -> Mono.just(inner.fencingToken() - outer.fencingToken()))))
+					.block(BOUND))
+			.isZero();
+		assertThat(methods.both(this.id, this.id, (lock) -> (long) lock.locks().size())).isEqualTo(1);
+	}
+
+	@Test
+	void aTransactionOfTheCallerKeepsAndSharesTheLock() {
+		one.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			long token = methods(one).fenced(this.id, HeldLock::fencingToken);
+			assertThat(isFree()).isFalse();
+			assertThat(methods(one).fenced(this.id, HeldLock::fencingToken)).isEqualTo(token);
+			assertThatIllegalStateException().isThrownBy(() -> methods(one).fencedAlone(this.id))
+				.withMessageContaining("would wait for ever");
+			transaction.setRollbackOnly();
+		});
+		assertThat(isFree()).isTrue();
+		assertThatIllegalStateException().isThrownBy(() -> methods(one).fencedWithoutTransaction(this.id))
+			.withMessageContaining("Add @Transactional");
+	}
+
+	@Test
+	void aReactiveTransactionKeepsAndSharesTheLock() {
+		TransactionalOperator transaction = TransactionalOperator
+			.create(new R2dbcTransactionManager(ConnectionFactories.get("r2dbc:h2:mem:///reactive")));
+		Mono<Long> token = methods(one).mono(this.id, (lock) -> Mono.just(lock.fencingToken()));
+		Mono<Boolean> free = Mono.fromCallable(this::isFree).subscribeOn(Schedulers.boundedElastic());
+		List<Object> seen = Flux.<Object>concat(token, free, token)
+			.as(transaction::transactional)
+			.collectList()
+			.blockOptional(BOUND)
+			.orElseThrow();
+		assertThat(seen).containsExactly(seen.get(0), false, seen.get(0));
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> Kind.MONO.call(one, this.id, (lock) -> {
+			endBehindItsBack(lock);
+			await().atMost(BOUND).until(() -> !lock.isHeld());
+			return 0L;
+		}).as(transaction::transactional).block(BOUND));
+	}
+
+	@Test
+	void readersShareALockAndDoNotBecomeWriters() {
+		methods(one).shared(this.id, (lock) -> {
+			assertThat(CompletableFuture.supplyAsync(() -> methods(two).shared(this.id, (other) -> 1L)))
+				.succeedsWithin(BOUND);
+			assertThatIllegalStateException().isThrownBy(() -> methods(one).plain(this.id, (other) -> 1L))
+				.withMessageContaining("holds it shared");
+			return 0L;
+		});
+	}
+
+	@Test
+	void aBusyLockFailsOrSkipsAndIsObservedByItsTemplate() throws InterruptedException {
+		List<String> observed = new CopyOnWriteArrayList<>();
+		one.getBean(ObservationRegistry.class)
+			.observationConfig()
+			.observationHandler((context) -> true)
+			.observationFilter((context) -> {
+				observed.add(context.getName() + context.getAllKeyValues());
+				return context;
+			});
+		try (HeldLock unused = locks(two).acquire("counter-" + this.id)) {
+			assertThat(methods(one).optional(this.id)).isEmpty();
+			assertThatExceptionOfType(LockTimeoutException.class)
+				.isThrownBy(() -> one.getBean(TransactionTemplate.class)
+					.executeWithoutResult((transaction) -> methods(one).impatient(this.id)))
+				.withMessageContainingAll("counter-" + this.id, "Methods.impatient", "connections of the pool");
+		}
+		assertThat(methods(one).optional(this.id)).contains(this.id);
+		assertThat(observed).noneMatch((line) -> line.contains(this.id))
+			.anyMatch((line) -> line.matches("roster.locks.client.wait.*counter-#\\{#id}.*busy.*"))
+			.anyMatch((line) -> line.matches("roster.locks.client.hold.*counter-#\\{#id}.*released.*"));
+	}
+
+	@Test
+	void aScheduledTaskRunsOnceThoughTheClocksDiffer() {
+		assertThat(methods(one).nightly()).isEqualTo("ran");
+		assertThat(methods(two).nightly()).isNull();
+	}
+
+	@Test
+	void anEntityDoesNotWriteTheOldTokenBack() {
+		EntityManager entities = one.getBean(EntityManager.class);
+		Consumer<Long> write = (token) -> one.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			Counter counter = entities.find(Counter.class, this.id);
+			jdbc(one).execute((ConnectionCallback<Boolean>) (connection) -> new FencedRow("counter", "id", "last_token")
+				.check(connection, this.id, token));
+			counter.total = token;
+		});
+		write.accept(20L);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> write.accept(10L));
+		assertThat(total()).isEqualTo(20);
+	}
+
+	/** Reads and writes in two steps. In a transaction, JPA writes only at the commit. */
+	private long add(ConfigurableApplicationContext shop) {
+		if (TransactionSynchronizationManager.isActualTransactionActive()) {
+			return ++shop.getBean(EntityManager.class).find(Counter.class, this.id).total;
+		}
+		return jdbc(shop).update("update counter set total = ? where id = ?", total() + 1, this.id);
+	}
+
+	private long total() {
+		return Objects
+			.requireNonNull(jdbc(one).queryForObject("select total from counter where id = ?", Long.class, this.id));
+	}
+
+	private boolean isFree() {
+		Optional<HeldLock> lock = locks(two)
+			.tryAcquireAsync("counter-" + this.id, locks(two).defaults().withMaxWait(Duration.ZERO))
+			.join();
+		lock.ifPresent(HeldLock::close);
+		return lock.isPresent();
+	}
+
+	private static void endBehindItsBack(HeldLock lock) {
+		String service = one.getEnvironment().getRequiredProperty("roster.locks.client.urls");
+		URI lease = URI.create(service + "/api/v1/locks/" + lock.lock() + "/leases/" + lock.lease());
+		assertThat(HttpClient.newHttpClient()
+			.sendAsync(HttpRequest.newBuilder(lease).DELETE().build(), HttpResponse.BodyHandlers.ofString())
+			.join()
+			.body()).contains("RELEASED");
+	}
+
+	private static Shop.Methods methods(ConfigurableApplicationContext shop) {
+		return shop.getBean(Shop.Methods.class);
+	}
+
+	private static LockClient locks(ConfigurableApplicationContext shop) {
+		return shop.getBean(LockClient.class);
+	}
+
+	private static JdbcTemplate jdbc(ConfigurableApplicationContext shop) {
+		return shop.getBean(JdbcTemplate.class);
+	}
+
+	enum Kind {
+
+		PLAIN, SEVERAL, TRANSACTIONAL, FENCED, IN_CALLERS_TRANSACTION, ASYNC, FUTURE, MONO, FLUX, SUSPENDING, FLOW;
+
+		boolean hasTransaction() {
+			return Set.of(TRANSACTIONAL, FENCED, IN_CALLERS_TRANSACTION, ASYNC).contains(this);
+		}
+
+		/** The work of an asynchronous method begins after the method has returned. */
+		Mono<Long> call(ConfigurableApplicationContext shop, String id, Function<HeldLock, Long> work) {
+			Shop.Methods methods = methods(shop);
+			Function<HeldLock, Mono<Long>> later = (lock) -> Mono
+				.delay(Duration.ofMillis(2), Schedulers.boundedElastic())
+				.map((time) -> work.apply(lock));
+			return Mono.defer(() -> switch (this) {
+				case PLAIN -> Mono.just(methods.plain(id, work));
+				case SEVERAL -> Mono.just(methods.both("other-" + id, id, work));
+				case TRANSACTIONAL -> Mono.just(methods.transactional(id, work));
+				case FENCED -> Mono.just(methods.fenced(id, work));
+				case IN_CALLERS_TRANSACTION -> Mono.justOrEmpty(shop.getBean(TransactionTemplate.class)
+					.<Long>execute((transaction) -> methods.plain(id, work)));
+				case ASYNC -> Mono.fromFuture(methods.async(id, work));
+				case FUTURE -> Mono.fromFuture(methods.future(id, later));
+				case MONO -> methods.mono(id, later);
+				case FLUX -> methods.flux(id, later).single();
+				case SUSPENDING -> Calls.suspending(shop.getBean(Coroutines.class), id, later::apply);
+				case FLOW -> Calls.flowing(shop.getBean(Coroutines.class), id, later::apply);
+			}).subscribeOn(Schedulers.boundedElastic());
+		}
+
+	}
+
+}

@@ -1,0 +1,66 @@
+package io.roster.locks.spring;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.micrometer.observation.Observation;
+import io.roster.locks.client.AcquireOptions;
+import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLostException;
+import io.roster.locks.client.LockClient;
+
+/**
+ * A lock that calls and transactions share. The last of them releases it. Safe for use by
+ * many threads.
+ */
+final class Hold {
+
+	final LockClient client;
+
+	final HeldLock lock;
+
+	final AcquireOptions options;
+
+	/** The open transaction that has checked the token, by the name of the lock. */
+	final Map<String, Object> fencedBy = new ConcurrentHashMap<>();
+
+	private final Observation observation;
+
+	private final AtomicInteger users = new AtomicInteger(1);
+
+	Hold(LockClient client, HeldLock lock, AcquireOptions options, Observation observation) {
+		this.client = client;
+		this.lock = lock;
+		this.options = options;
+		this.observation = observation;
+	}
+
+	/** Adds a user, unless the last one has left. */
+	boolean retain() {
+		return this.users.getAndUpdate((count) -> (count > 0) ? count + 1 : 0) > 0;
+	}
+
+	static CompletableFuture<Void> releaseAll(Collection<Hold> holds) {
+		return CompletableFuture.allOf(holds.stream().map(Hold::release).toArray(CompletableFuture<?>[]::new));
+	}
+
+	private CompletableFuture<?> release() {
+		if (this.users.decrementAndGet() > 0) {
+			return CompletableFuture.completedFuture(null);
+		}
+		boolean held = this.lock.isHeld();
+		CompletableFuture<?> released = this.lock.closeAsync();
+		this.observation.lowCardinalityKeyValue("outcome", held ? "released" : "lost").stop();
+		return released;
+	}
+
+	void requireHeld(String otherwise) {
+		if (!this.lock.isHeld()) {
+			throw new LeaseLostException("lock %s was lost, so %s".formatted(this.lock.lock(), otherwise));
+		}
+	}
+
+}

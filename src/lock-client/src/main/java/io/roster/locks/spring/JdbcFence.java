@@ -1,0 +1,57 @@
+package io.roster.locks.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+
+import javax.sql.DataSource;
+
+import io.roster.fencing.FencingGuard;
+
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Checks a fencing token on the connection of the current JDBC or JPA transaction. */
+final class JdbcFence {
+
+	private static final FencingGuard GUARD = new FencingGuard();
+
+	private JdbcFence() {
+	}
+
+	/** Inside of the transactions of several databases, each of them checks. */
+	static void check(String lock, long token) {
+		boolean checked = false;
+		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
+			if (resource instanceof DataSource database) {
+				checked |= check(database, lock, token);
+			}
+		}
+		if (!checked) {
+			throw new IllegalStateException("lock " + lock + " is fenced, and its transaction has no JDBC connection");
+		}
+	}
+
+	private static boolean check(DataSource database, String lock, long token) {
+		Connection connection = DataSourceUtils.getConnection(database);
+		try {
+			if (connection.getAutoCommit()) {
+				return false;
+			}
+			GUARD.check(connection, lock, token);
+			return true;
+		}
+		catch (SQLException ex) {
+			String task = "The check of lock " + lock + " in the table roster_fencing_token (see FencingGuard.ddl)";
+			throw Objects.requireNonNullElseGet(new SQLExceptionSubclassTranslator().translate(task, null, ex),
+					() -> new UncategorizedSQLException(task, null, ex));
+		}
+		finally {
+			DataSourceUtils.releaseConnection(connection, database);
+		}
+	}
+
+}

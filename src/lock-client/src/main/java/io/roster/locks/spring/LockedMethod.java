@@ -1,0 +1,219 @@
+package io.roster.locks.spring;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.roster.locks.AcquireRequest;
+import io.roster.locks.Mode;
+import io.roster.locks.client.AcquireOptions;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/** What {@link WithLock} says of one method. Checked when its bean is made. */
+final class LockedMethod {
+
+	private static final boolean HAS_GUARD = isPresent("io.roster.fencing.FencingGuard")
+			&& isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
+
+	/** A scheduler may fire a moment before the time. */
+	private static final Duration EARLY = Duration.ofMillis(500);
+
+	private final Method method;
+
+	private final WithLock annotation;
+
+	private final List<NameTemplate> templates;
+
+	private final boolean skips;
+
+	private final @Nullable Duration maxWait;
+
+	private final @Nullable Duration keepAtLeast;
+
+	/** For each cron expression, the time from now to its next run. */
+	private final List<Supplier<Duration>> schedules = new ArrayList<>();
+
+	private LockedMethod(Method method, WithLock annotation, Environment environment) {
+		this.method = method;
+		this.annotation = annotation;
+		this.templates = Stream.of(annotation.value())
+			.map((template) -> new NameTemplate(environment.resolveRequiredPlaceholders(template), method))
+			.toList();
+		Set<Scheduled> scheduled = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
+		scheduled.forEach((schedule) -> addCron(environment.resolvePlaceholders(schedule.cron()),
+				environment.resolvePlaceholders(schedule.zone())));
+		this.skips = annotation.ifBusy() == WithLock.IfBusy.SKIP
+				|| (annotation.ifBusy() == WithLock.IfBusy.DEFAULT && !scheduled.isEmpty());
+		Duration configured = duration("maxWait", annotation.maxWait(), environment);
+		this.maxWait = (configured == null && !scheduled.isEmpty()) ? Duration.ZERO : configured;
+		this.keepAtLeast = duration("keepAtLeast", annotation.keepAtLeast(), environment);
+		check();
+	}
+
+	/**
+	 * Reads the annotation.
+	 * @throws IllegalStateException if it cannot work
+	 */
+	static LockedMethod of(Method method, Environment environment) {
+		WithLock annotation = Objects
+			.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class));
+		try {
+			return new LockedMethod(method, annotation, environment);
+		}
+		catch (RuntimeException ex) {
+			throw new IllegalStateException("@WithLock on %s cannot work: %s"
+				.formatted(ClassUtils.getQualifiedMethodName(method), ex.getMessage()), ex);
+		}
+	}
+
+	static boolean isPresent(String className) {
+		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
+	}
+
+	private void addCron(String cron, String zone) {
+		if (cron.contains("#{")) {
+			// Only the scheduler evaluates it.
+			require(!this.annotation.keepAtLeast().isEmpty(), "the cron is an expression. Set keepAtLeast");
+		}
+		else if (CronExpression.isValidExpression(cron)) {
+			CronExpression expression = CronExpression.parse(cron);
+			ZoneId id = zone.isEmpty() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
+			this.schedules.add(() -> {
+				ZonedDateTime now = ZonedDateTime.now(id);
+				return Duration.between(now, Objects.requireNonNullElse(expression.next(now.plus(EARLY)), now));
+			});
+		}
+	}
+
+	private static @Nullable Duration duration(String attribute, String text, Environment environment) {
+		if (text.isEmpty()) {
+			return null;
+		}
+		String resolved = environment.resolveRequiredPlaceholders(text).strip();
+		require(!resolved.matches("[1-9]\\d*"), attribute + " needs a unit, such as " + resolved + "s");
+		Duration duration = DurationStyle.detectAndParse(resolved);
+		require(!duration.isNegative(), attribute + " is negative");
+		return duration;
+	}
+
+	private void check() {
+		int modifiers = this.method.getModifiers();
+		Class<?> result = this.method.getReturnType();
+		boolean shared = this.annotation.mode() == Mode.SHARED;
+		require(!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers) && !Modifier.isFinal(modifiers),
+				"no proxy reaches a method that is private, static or final");
+		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
+				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
+		require(!shared || this.templates.size() == 1, "several locks at once are always exclusive");
+		require(!this.skips || !result.isPrimitive() || result == void.class,
+				"a skipped call has no " + result + " to return");
+		require(!Future.class.isAssignableFrom(result) || result == CompletableFuture.class || isAsync(),
+				"the end of a " + result.getSimpleName() + " cannot be seen. Return a CompletableFuture");
+		if (isFenced()) {
+			require(!shared, "the tokens of shared locks protect nothing, so it cannot be fenced");
+			require(!isReactive(), "fenced needs a JDBC or JPA transaction, and the method is reactive");
+			require(HAS_GUARD, "fenced needs the dependencies roster-fencing-guard and spring-jdbc");
+		}
+	}
+
+	private boolean isAsync() {
+		return AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(this.method.getDeclaringClass(), Async.class);
+	}
+
+	private static void require(boolean condition, String otherwise) {
+		if (!condition) {
+			throw new IllegalArgumentException(otherwise);
+		}
+	}
+
+	/** The names for a call, each once. */
+	List<String> names(@Nullable Object[] arguments, BeanFactory beans) {
+		return this.templates.stream().map((template) -> template.name(arguments, beans)).distinct().toList();
+	}
+
+	/** The lease is always renewed, and its TTL is at least the time to keep it. */
+	AcquireOptions options(AcquireOptions defaults, String owner) {
+		Duration ttl = (this.keepAtLeast != null && this.keepAtLeast.compareTo(defaults.ttl()) > 0) ? this.keepAtLeast
+				: defaults.ttl();
+		return new AcquireOptions(ttl, Objects.requireNonNullElse(this.maxWait, defaults.maxWait()), mode(), true,
+				owner, defaults.metadata(), defaults.onDeadlock());
+	}
+
+	Duration keepAtLeast(Duration ttl) {
+		if (this.keepAtLeast != null) {
+			return this.keepAtLeast;
+		}
+		return this.schedules.stream()
+			.map((toNextRun) -> Collections.min(List.of(toNextRun.get().dividedBy(2), ttl)))
+			.min(Comparator.naturalOrder())
+			.orElse(Duration.ZERO);
+	}
+
+	boolean isReactive() {
+		return isReactive(this.method);
+	}
+
+	/** Whether a method returns a publisher, or suspends. */
+	static boolean isReactive(Method method) {
+		Class<?> result = method.getReturnType();
+		return KotlinDetector.isSuspendingFunction(method) || (!CompletionStage.class.isAssignableFrom(result)
+				&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null);
+	}
+
+	Class<?> resultType() {
+		return this.method.getReturnType();
+	}
+
+	Method method() {
+		return this.method;
+	}
+
+	Mode mode() {
+		return this.annotation.mode();
+	}
+
+	boolean skips() {
+		return this.skips;
+	}
+
+	boolean isFenced() {
+		return this.annotation.fenced();
+	}
+
+	/** The templates as they are written: a tag that has few values. */
+	String tag() {
+		return String.join(",", this.annotation.value());
+	}
+
+	@Override
+	public String toString() {
+		return ClassUtils.getQualifiedMethodName(this.method);
+	}
+
+}

@@ -1,0 +1,151 @@
+package io.roster.locks.spring;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.expression.BeanFactoryResolver;
+import org.springframework.context.expression.MethodBasedEvaluationContext;
+import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.ParameterNameDiscoverer;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.EvaluationException;
+import org.springframework.expression.Expression;
+import org.springframework.expression.ParserContext;
+import org.springframework.expression.common.CompositeStringExpression;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.PropertyOrFieldReference;
+import org.springframework.expression.spel.ast.VariableReference;
+import org.springframework.expression.spel.standard.SpelExpression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/** The name of a lock in {@link WithLock}, with expressions over the arguments. */
+final class NameTemplate {
+
+	private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
+
+	private final String text;
+
+	private final Method method;
+
+	private final List<Expression> parts;
+
+	/**
+	 * Parses a template whose properties are resolved.
+	 * @throws RuntimeException if it cannot work for any arguments
+	 */
+	NameTemplate(String text, Method method) {
+		if (text.isBlank()) {
+			throw new IllegalArgumentException("the name of the lock is empty");
+		}
+		this.text = text;
+		this.method = method;
+		Expression parsed = new SpelExpressionParser().parseExpression(text, ParserContext.TEMPLATE_EXPRESSION);
+		this.parts = (parsed instanceof CompositeStringExpression composite) ? List.of(composite.getExpressions())
+				: List.of(parsed);
+		for (Expression part : this.parts) {
+			if (part instanceof SpelExpression expression) {
+				checkBeginning(expression.getAST());
+				checkVariables(expression.getAST());
+			}
+		}
+	}
+
+	private static void checkBeginning(SpelNode node) {
+		SpelNode first = (node instanceof CompoundExpression) ? node.getChild(0) : node;
+		if (first instanceof PropertyOrFieldReference) {
+			throw new IllegalArgumentException("write an argument with '#': #{#" + node.toStringAST() + "}");
+		}
+	}
+
+	private void checkVariables(SpelNode node) {
+		if (node instanceof VariableReference) {
+			typeOf(node);
+		}
+		if (node instanceof CompoundExpression && node.getChild(0) instanceof VariableReference
+				&& node.getChild(1) instanceof PropertyOrFieldReference property) {
+			checkProperty(typeOf(node.getChild(0)), property.getName());
+		}
+		for (int i = 0; i < node.getChildCount(); i++) {
+			checkVariables(node.getChild(i));
+		}
+	}
+
+	private Class<?> typeOf(SpelNode variable) {
+		String name = variable.toStringAST().substring(1);
+		String[] names = PARAMETERS.getParameterNames(this.method);
+		for (int i = 0; i < this.method.getParameterCount(); i++) {
+			if (name.equals("p" + i) || name.equals("a" + i)
+					|| (names != null && i < names.length && name.equals(names[i]))) {
+				return this.method.getParameterTypes()[i];
+			}
+		}
+		if (name.equals("this")) {
+			return Object.class;
+		}
+		throw new IllegalArgumentException("there is no parameter '" + name + "'. " + ((names != null)
+				? "The method has " + Arrays.toString(names) : "Compile with -parameters, or write #p0"));
+	}
+
+	private static void checkProperty(Class<?> type, String name) {
+		String capitalized = StringUtils.capitalize(name);
+		boolean exists = ReflectionUtils.findField(type, name) != null
+				|| Stream.of(name, "get" + capitalized, "is" + capitalized)
+					.anyMatch((accessor) -> ClassUtils.hasMethod(type, accessor));
+		if (!exists && type != Object.class && !type.isArray()) {
+			throw new IllegalArgumentException(type.getSimpleName() + " has no property '" + name + "'");
+		}
+	}
+
+	/**
+	 * Makes the name for a call.
+	 * @throws IllegalArgumentException if a part has no text that all processes share
+	 */
+	String name(@Nullable Object[] arguments, BeanFactory beans) {
+		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(null, this.method, arguments,
+				PARAMETERS);
+		context.setBeanResolver(new BeanFactoryResolver(beans));
+		StringBuilder name = new StringBuilder();
+		for (Expression part : this.parts) {
+			name.append((part instanceof SpelExpression) ? evaluate(part, context) : part.getExpressionString());
+		}
+		return name.toString();
+	}
+
+	private String evaluate(Expression part, EvaluationContext context) {
+		Object value;
+		try {
+			value = part.getValue(context);
+		}
+		catch (EvaluationException ex) {
+			throw refused(part, "fails: " + ex.getMessage(), ex);
+		}
+		value = (value instanceof Optional<?> optional) ? optional.orElse(null) : value;
+		if (value == null || value.toString().isBlank()) {
+			throw refused(part, (value != null) ? "is empty" : "is null", null);
+		}
+		if (value instanceof Collection) {
+			throw refused(part, "is a collection. Name each lock, or use LockClient.acquireAll", null);
+		}
+		if (value.toString().equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()))) {
+			throw refused(part, "is a " + value.getClass().getSimpleName() + " without toString(). Name its id", null);
+		}
+		return value.toString();
+	}
+
+	private IllegalArgumentException refused(Expression part, String why, @Nullable Exception cause) {
+		return new IllegalArgumentException("the lock '%s' of %s has no name: %s %s".formatted(this.text,
+				ClassUtils.getQualifiedMethodName(this.method), part.getExpressionString(), why), cause);
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.roster.locks.spring;
+
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
+
+/**
+ * {@link AutoConfiguration Auto-configuration} for {@link WithLock}. It has no condition:
+ * without a {@code LockClient}, such a method fails, and never runs without its lock.
+ */
+@AutoConfiguration
+@Import(WithLockAutoConfiguration.Proxies.class)
+public final class WithLockAutoConfiguration {
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static DefaultPointcutAdvisor withLockAdvisor(BeanFactory beans, Environment environment) {
+		DefaultPointcutAdvisor advisor = new DefaultPointcutAdvisor(WithLockPostProcessor.METHODS,
+				new LockInterceptor(beans, environment));
+		// Inside of method security, and outside of transactions.
+		advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+		return advisor;
+	}
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static WithLockPostProcessor withLockPostProcessor(Environment environment) {
+		return new WithLockPostProcessor(environment);
+	}
+
+	/** Also with {@code spring.aop.auto=false}, as for transactions. */
+	static final class Proxies implements ImportBeanDefinitionRegistrar {
+
+		@Override
+		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+			AopConfigUtils.registerAutoProxyCreatorIfNecessary(registry);
+		}
+
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.roster.locks.spring;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Checks the {@link WithLock} methods of each bean, and adds {@link TransactionHolds}
+ * behind all other advice. No order of an advisor comes after that of transactions.
+ */
+final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+
+	private static final long serialVersionUID = 1L;
+
+	static final Pointcut METHODS = new AnnotationMatchingPointcut(null, WithLock.class, true);
+
+	private final transient Environment environment;
+
+	private final transient Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
+
+	WithLockPostProcessor(Environment environment) {
+		this.environment = environment;
+		this.advisor = new DefaultPointcutAdvisor(METHODS, new TransactionHolds());
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+		if (!this.checked.contains(type) && AnnotationUtils.isCandidateClass(type, WithLock.class)) {
+			ReflectionUtils.doWithMethods(type,
+					(method) -> LockedMethod.of(AopUtils.getMostSpecificMethod(method, type), this.environment),
+					ReflectionUtils.USER_DECLARED_METHODS
+						.and((method) -> AnnotatedElementUtils.hasAnnotation(method, WithLock.class)));
+			this.checked.add(type);
+		}
+		return super.postProcessAfterInitialization(bean, beanName);
+	}
+
+}

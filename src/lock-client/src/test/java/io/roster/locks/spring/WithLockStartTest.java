@@ -1,0 +1,155 @@
+package io.roster.locks.spring;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+import io.roster.locks.Mode;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** What cannot work is refused before any call reaches the lock service. */
+@SuppressWarnings({ "UnusedMethod", "UnusedVariable" })
+class WithLockStartTest {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class));
+
+	static Stream<Arguments> mistakes() {
+		return Stream.of(Arguments.of(Private.class, "private, static or final"),
+				Arguments.of(WithoutHash.class, "write an argument with '#': #{#id}"),
+				Arguments.of(OtherParameter.class, "no parameter 'key'. The method has [id]"),
+				Arguments.of(OtherProperty.class, "Order has no property 'nr'"),
+				Arguments.of(MissingProperty.class, "missing.property"),
+				Arguments.of(WaitWithoutUnit.class, "maxWait needs a unit"),
+				Arguments.of(SkippedNumber.class, "no long to return"),
+				Arguments.of(SharedFence.class, "cannot be fenced"),
+				Arguments.of(PlainFuture.class, "Return a CompletableFuture"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("mistakes")
+	void aMistakeFailsTheStart(Class<?> bean, String advice) {
+		this.runner.withBean(bean)
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("@WithLock on", "work", advice));
+	}
+
+	@Test
+	void aPartWithoutATextIsRefused() {
+		this.runner.withBean(Names.class).run((context) -> {
+			Names names = context.getBean(Names.class);
+			assertThatIllegalArgumentException().isThrownBy(() -> names.work(null))
+				.withMessageContaining("#id is null");
+			assertThatIllegalArgumentException().isThrownBy(() -> names.work(" "))
+				.withMessageContaining("#id is empty");
+			assertThatIllegalArgumentException().isThrownBy(() -> names.work(new Object()))
+				.withMessageContaining("without toString()");
+			assertThatIllegalArgumentException().isThrownBy(() -> names.work(List.of(1)))
+				.withMessageContaining("collection");
+		});
+	}
+
+	@Test
+	void withoutAClientTheMethodDoesNotRun() {
+		this.runner.withBean(Names.class)
+			.run((context) -> assertThatThrownBy(() -> context.getBean(Names.class).work(1))
+				.hasMessageContaining("LockClient"));
+	}
+
+	static class Names {
+
+		@WithLock("order-#{#id}")
+		void work(@Nullable Object id) {
+		}
+
+	}
+
+	static class Private {
+
+		@WithLock("a")
+		private void work() {
+		}
+
+	}
+
+	static class WithoutHash {
+
+		@WithLock("order-#{id}")
+		void work(long id) {
+		}
+
+	}
+
+	static class OtherParameter {
+
+		@WithLock("order-#{#key}")
+		void work(long id) {
+		}
+
+	}
+
+	static class OtherProperty {
+
+		@WithLock("order-#{#order.nr}")
+		void work(Order order) {
+		}
+
+	}
+
+	static class MissingProperty {
+
+		@WithLock("${missing.property}")
+		void work() {
+		}
+
+	}
+
+	static class WaitWithoutUnit {
+
+		@WithLock(value = "a", maxWait = "5")
+		void work() {
+		}
+
+	}
+
+	static class SkippedNumber {
+
+		@WithLock(value = "a", ifBusy = WithLock.IfBusy.SKIP)
+		long work() {
+			return 1;
+		}
+
+	}
+
+	static class SharedFence {
+
+		@WithLock(value = "a", mode = Mode.SHARED, fenced = true)
+		void work() {
+		}
+
+	}
+
+	static class PlainFuture {
+
+		@WithLock("a")
+		Future<?> work() {
+			return new CompletableFuture<>();
+		}
+
+	}
+
+	record Order(long id) {
+	}
+
+}
