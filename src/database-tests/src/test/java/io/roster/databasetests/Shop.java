@@ -2,6 +2,7 @@ package io.roster.databasetests;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.function.Function;
 
 import io.micrometer.observation.ObservationRegistry;
@@ -10,6 +11,7 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.spring.CurrentLock;
 import io.roster.locks.spring.WithLock;
 import org.jspecify.annotations.Nullable;
+import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -87,6 +89,16 @@ class Shop {
 		@WithLock(NAME)
 		Flux<Long> flux(String id, Function<HeldLock, Mono<Long>> work) {
 			return work.apply(CurrentLock.get()).flux();
+		}
+
+		@WithLock(NAME)
+		Flow.Publisher<Long> publisher(String id) {
+			return JdkFlowAdapter.publisherToFlowPublisher(Mono.just(1L));
+		}
+
+		@WithLock(NAME)
+		Object undeclared(String id) {
+			return Mono.just(1L);
 		}
 
 		@WithLock({ "counter-#{#from}", "counter-#{#to}" })

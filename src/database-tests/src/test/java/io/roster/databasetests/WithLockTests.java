@@ -17,6 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.r2dbc.spi.ConnectionFactories;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -231,6 +234,48 @@ class WithLockTests {
 					.block(BOUND))
 			.isZero();
 		assertThat(methods.both(this.id, this.id, (lock) -> (long) lock.locks().size())).isEqualTo(1);
+	}
+
+	@Test
+	void futuresAndPublishersThatShareALockDoNotOverlap() {
+		Function<HeldLock, Mono<Long>> slowly = (lock) -> Mono.fromCallable(this::total)
+			.subscribeOn(Schedulers.boundedElastic())
+			.delayElement(Duration.ofMillis(20), Schedulers.boundedElastic())
+			.map((read) -> (long) jdbc(one).update("update counter set total = ? where id = ?", read + 1, this.id));
+		Shop.Methods methods = methods(one);
+		Supplier<List<CompletableFuture<Long>>> futures = () -> Stream.generate(() -> methods.future(this.id, slowly))
+			.limit(3)
+			.toList();
+		one.getBean(TransactionTemplate.class)
+			.executeWithoutResult((transaction) -> futures.get().forEach(CompletableFuture::join));
+		methods.plain(this.id, (lock) -> futures.get().stream().mapToLong(CompletableFuture::join).sum());
+		methods.mono(this.id, (lock) -> Flux.range(0, 3).flatMap((i) -> methods.mono(this.id, slowly)).count())
+			.block(BOUND);
+		assertThat(total()).isEqualTo(9);
+	}
+
+	@Test
+	void anyDeclaredPublisherWorksAndAnUndeclaredOneIsRefused() {
+		assertThat(JdkFlowAdapter.flowPublisherToFlux(methods(one).publisher(this.id)).blockLast(BOUND)).isEqualTo(1);
+		assertThatIllegalStateException().isThrownBy(() -> methods(one).undeclared(this.id))
+			.withMessageContaining("Declare it");
+	}
+
+	@Test
+	void theStopOfAnApplicationWaitsForItsWork() {
+		ConfigurableApplicationContext stopping = run(
+				"roster.locks.client.urls=" + one.getEnvironment().getProperty("roster.locks.client.urls"));
+		CompletableFuture<Long> work = new CompletableFuture<>();
+		CompletableFuture<Long> result = methods(stopping).future(this.id,
+				(lock) -> Mono.fromFuture(work).filter((done) -> lock.isHeld()));
+		Thread stop = new Thread(stopping::close);
+		stop.start();
+		await().atMost(BOUND)
+			.until(() -> !stop.isAlive() || Stream.of(stop.getStackTrace())
+				.anyMatch((frame) -> frame.getClassName().endsWith("RunningCalls")));
+		work.complete(1L);
+		assertThat(result).succeedsWithin(BOUND).isEqualTo(1L);
+		await().atMost(BOUND).until(() -> !stop.isAlive());
 	}
 
 	@Test

@@ -27,6 +27,9 @@ final class Hold {
 	/** The open transaction that has checked the token, by the name of the lock. */
 	final Map<String, Object> fencedBy = new ConcurrentHashMap<>();
 
+	/** Completes when the last user has left. */
+	final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
 	private final Observation observation;
 
 	private final AtomicInteger users = new AtomicInteger(1);
@@ -43,8 +46,9 @@ final class Hold {
 		return this.users.getAndUpdate((count) -> (count > 0) ? count + 1 : 0) > 0;
 	}
 
-	static CompletableFuture<Void> releaseAll(Collection<Hold> holds) {
-		return CompletableFuture.allOf(holds.stream().map(Hold::release).toArray(CompletableFuture<?>[]::new));
+	static CompletableFuture<Void> releaseAll(Collection<Turns> locks) {
+		return CompletableFuture
+			.allOf(locks.stream().map((turns) -> turns.hold.release()).toArray(CompletableFuture<?>[]::new));
 	}
 
 	private CompletableFuture<?> release() {
@@ -54,6 +58,7 @@ final class Hold {
 		boolean held = this.lock.isHeld();
 		CompletableFuture<?> released = this.lock.closeAsync();
 		this.observation.lowCardinalityKeyValue("outcome", held ? "released" : "lost").stop();
+		this.ended.complete(true);
 		return released;
 	}
 

@@ -10,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 import io.micrometer.observation.ObservationRegistry;
-import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -22,6 +21,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.MethodClassKey;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -35,14 +35,14 @@ final class LockInterceptor implements MethodInterceptor {
 	private final Environment environment;
 
 	/** Both come late: advisors are made before all other beans. */
-	private final Supplier<LockClient> client;
+	private final Supplier<RunningCalls> running;
 
 	private final Supplier<ObservationRegistry> observations;
 
 	LockInterceptor(BeanFactory beans, Environment environment) {
 		this.beans = beans;
 		this.environment = environment;
-		this.client = SingletonSupplier.of(() -> beans.getBean(LockClient.class))::obtain;
+		this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
 		this.observations = SingletonSupplier.of(() -> beans.getBeanProvider(ObservationRegistry.class)
 			.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
 	}
@@ -54,7 +54,7 @@ final class LockInterceptor implements MethodInterceptor {
 				(key) -> LockedMethod.of(AopUtils.getMostSpecificMethod(invocation.getMethod(), type),
 						this.environment));
 		Supplier<LockedCall> calls = () -> new LockedCall(method, method.names(invocation.getArguments(), this.beans),
-				this.client.get(), this.observations.get());
+				this.running.get(), this.observations.get());
 		if (method.isReactive()) {
 			return ReactiveCalls.locked(calls, (ProxyMethodInvocation) invocation);
 		}
@@ -81,6 +81,11 @@ final class LockInterceptor implements MethodInterceptor {
 					&& call.method.resultType().isAssignableFrom(CompletableFuture.class)) {
 				goesOn = true;
 				return endAfter(stage, call);
+			}
+			if (result != null && !(result instanceof CompletionStage)
+					&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) != null) {
+				throw new IllegalStateException(call.method
+						+ " returns a publisher, which would run without the lock. Declare it as the return type");
 			}
 			return result;
 		}

@@ -1,13 +1,17 @@
 package io.roster.locks.spring;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -39,12 +43,15 @@ final class LockedCall {
 
 	private final List<String> names;
 
-	private final LockClient client;
+	private final RunningCalls running;
 
 	private final ObservationRegistry observations;
 
 	/** By the name of the lock. Complete before the method runs. */
-	private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+	private final Map<String, Turns> locks = new ConcurrentHashMap<>();
+
+	/** Completes when the work has ended, or the call has given up. */
+	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
 	private @Nullable LockedCall outer;
 
@@ -53,17 +60,14 @@ final class LockedCall {
 
 	private CompletableFuture<Optional<HeldLock>> acquisition = CompletableFuture.completedFuture(Optional.empty());
 
-	/** A subscriber may cancel before the call has begun. */
-	private boolean ended;
-
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
-	LockedCall(LockedMethod method, List<String> names, LockClient client, ObservationRegistry observations) {
+	LockedCall(LockedMethod method, List<String> names, RunningCalls running, ObservationRegistry observations) {
 		this.method = method;
 		this.names = names;
-		this.client = client;
+		this.running = running;
 		this.observations = observations;
-		this.owner = client.owner() + "/" + method.method().getName() + "#" + OWNERS.incrementAndGet();
+		this.owner = running.client.owner() + "/" + method.method().getName() + "#" + OWNERS.incrementAndGet();
 	}
 
 	static @Nullable LockedCall onThisThread() {
@@ -87,61 +91,90 @@ final class LockedCall {
 	 * @return whether the method may run; {@code false} if it is skipped
 	 */
 	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
-			Function<String, @Nullable Hold> ofTransactions) {
-		if (this.ended) {
+			Function<String, @Nullable Turns> ofTransactions) {
+		if (this.ended.isDone()) {
+			// The subscriber has cancelled already.
 			return this.granted;
 		}
 		this.outer = caller;
 		this.owner = (caller != null) ? caller.owner : this.owner;
+		AcquireOptions options = this.method.options(this.running.client.defaults(), this.owner);
 		List<String> missing = new ArrayList<>();
+		List<Turns> shared = new ArrayList<>();
 		for (String name : this.names) {
-			Hold known = (caller != null) ? caller.find(name) : null;
-			if (!share(name, known) && !share(name, ofTransactions.apply(name))) {
+			if (!share(name, (caller != null) ? caller.find(name) : null, shared)
+					&& !share(name, ofTransactions.apply(name), shared)) {
 				missing.add(name);
 			}
 		}
-		this.granted = missing.isEmpty() ? CompletableFuture.completedFuture(true) : acquire(missing);
-		return this.granted;
+		this.granted = missing.isEmpty() ? CompletableFuture.completedFuture(true) : acquire(missing, options);
+		return this.granted.thenCompose(
+				(isHeld) -> isHeld ? awaitTurn(shared, options.maxWait()) : CompletableFuture.completedFuture(false))
+			.thenApply((mayRun) -> {
+				if (!mayRun && !this.method.skips() && !this.ended.isDone()) {
+					throw new LockTimeoutException("lock %s of %s was not free within %s"
+						.formatted(String.join(", ", this.names), this.method, options.maxWait()));
+				}
+				return mayRun;
+			});
 	}
 
-	private @Nullable Hold find(String name) {
-		Hold own = this.holds.get(name);
+	private @Nullable Turns find(String name) {
+		Turns own = this.ended.isDone() ? null : this.locks.get(name);
 		return (own != null || this.outer == null) ? own : this.outer.find(name);
 	}
 
-	private boolean share(String name, @Nullable Hold hold) {
-		if (hold == null || !hold.client.equals(this.client) || !hold.retain()) {
+	private boolean share(String name, @Nullable Turns turns, List<Turns> shared) {
+		if (turns == null || !turns.hold.client.equals(this.running.client) || !turns.hold.retain()) {
 			return false;
 		}
-		this.holds.put(name, hold);
-		if (hold.options.mode() == Mode.SHARED && this.method.mode() == Mode.EXCLUSIVE) {
+		use(name, turns.hold);
+		if (turns.hold.options.mode() == Mode.SHARED && this.method.mode() == Mode.EXCLUSIVE) {
 			throw new IllegalStateException(
 					"%s needs lock %s exclusively, and its caller holds it shared".formatted(this.method, name));
 		}
-		hold.requireHeld(this.method + " does not run");
+		turns.hold.requireHeld(this.method + " does not run");
+		if (turns.hold.options.mode() == Mode.EXCLUSIVE) {
+			shared.add(turns);
+		}
 		return true;
 	}
 
-	private CompletableFuture<Boolean> acquire(List<String> missing) {
-		AcquireOptions options = this.method.options(this.client.defaults(), this.owner);
-		this.acquisition = (missing.size() == 1) ? this.client.tryAcquireAsync(missing.get(0), options)
-				: this.client.tryAcquireAllAsync(missing, options);
+	private void use(String name, Hold hold) {
+		this.locks.put(name, new Turns(hold, CompletableFuture.completedFuture(true)));
+	}
+
+	private CompletableFuture<Boolean> awaitTurn(List<Turns> shared, Duration maxWait) {
+		if (shared.isEmpty()) {
+			return CompletableFuture.completedFuture(true);
+		}
+		CompletableFuture<?> turn;
+		synchronized (Turns.ORDER) {
+			turn = CompletableFuture
+				.allOf(shared.stream().map((turns) -> turns.take(this.ended)).toArray(CompletableFuture<?>[]::new));
+		}
+		// On another thread: a long queue would otherwise run on one stack.
+		return turn.isDone() ? CompletableFuture.completedFuture(true)
+				: turn.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS).handleAsync((done, late) -> late == null);
+	}
+
+	private CompletableFuture<Boolean> acquire(List<String> missing, AcquireOptions options) {
+		LockClient client = this.running.client;
+		this.acquisition = (missing.size() == 1) ? client.tryAcquireAsync(missing.get(0), options)
+				: client.tryAcquireAllAsync(missing, options);
 		Observation wait = observation(WAIT_OBSERVATION, "failed").start();
 		// Made here: the thread that starts it does not know its parent.
 		Observation hold = observation(HOLD_OBSERVATION, "released");
-		return this.acquisition.whenComplete((lock, failure) -> {
+		return this.acquisition.handle((lock, failure) -> {
 			if (failure != null) {
 				wait.error(failure).stop();
+				if (failure instanceof CancellationException) {
+					return false;
+				}
+				throw new CompletionException(failure);
 			}
-			else {
-				wait.lowCardinalityKeyValue("outcome", lock.isPresent() ? "granted" : "busy").stop();
-			}
-		}).thenApply((lock) -> {
-			lock.ifPresent((held) -> keep(missing, new Hold(this.client, held, options, hold.start())));
-			if (lock.isEmpty() && !this.method.skips()) {
-				throw new LockTimeoutException("lock %s of %s was not free within %s"
-					.formatted(String.join(", ", missing), this.method, options.maxWait()));
-			}
+			lock.ifPresent((held) -> keep(missing, new Hold(client, held, options, hold.start())));
+			wait.lowCardinalityKeyValue("outcome", lock.isPresent() ? "granted" : "busy").stop();
 			return lock.isPresent();
 		});
 	}
@@ -154,7 +187,8 @@ final class LockedCall {
 
 	/** Each name counts as a user of the hold. */
 	private void keep(List<String> acquired, Hold hold) {
-		acquired.forEach((name) -> this.holds.put(name, hold));
+		acquired.forEach((name) -> use(name, hold));
+		this.running.add(hold);
 		acquired.stream().skip(1).forEach((name) -> hold.retain());
 		hold.lock.keepAtLeast(this.method.keepAtLeast(hold.options.ttl()));
 	}
@@ -177,12 +211,22 @@ final class LockedCall {
 	}
 
 	HeldLock firstLock() {
-		return Objects.requireNonNull(this.holds.get(this.names.get(0))).lock;
+		return Objects.requireNonNull(this.locks.get(this.names.get(0))).hold.lock;
 	}
 
 	/** Ordered by name, so that two transactions lock their rows in the same order. */
 	Map<String, Hold> holds() {
-		return new TreeMap<>(this.holds);
+		Map<String, Hold> holds = new TreeMap<>();
+		this.locks.forEach((name, turns) -> holds.put(name, turns.hold));
+		return holds;
+	}
+
+	/**
+	 * Keeps a lock of this call for a transaction, whose next call comes after this one.
+	 */
+	Turns keepForTransaction(Hold hold) {
+		hold.retain();
+		return new Turns(hold, this.ended);
 	}
 
 	/**
@@ -191,11 +235,11 @@ final class LockedCall {
 	 * @return completes when the lock service has answered, or after a few seconds
 	 */
 	synchronized CompletableFuture<?> end() {
-		this.ended = true;
+		this.ended.complete(true);
 		if (!this.acquisition.isDone()) {
 			this.acquisition.cancel(true);
 		}
-		return this.granted.handle((mayRun, failure) -> this.holds.values()).thenCompose(Hold::releaseAll);
+		return this.granted.handle((mayRun, failure) -> this.locks.values()).thenCompose(Hold::releaseAll);
 	}
 
 }

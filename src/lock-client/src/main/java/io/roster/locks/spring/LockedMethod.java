@@ -27,6 +27,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -127,6 +128,12 @@ final class LockedMethod {
 		boolean shared = this.annotation.mode() == Mode.SHARED;
 		require(!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers) && !Modifier.isFinal(modifiers),
 				"no proxy reaches a method that is private, static or final");
+		MergedAnnotations annotations = MergedAnnotations.from(this.method);
+		require(!annotations.isPresent("jakarta.annotation.PostConstruct")
+				&& !annotations.isPresent("jakarta.annotation.PreDestroy")
+				&& !this.method.getName().equals("afterPropertiesSet"),
+				"Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)");
+		require(annotations.stream(WithLock.class).count() <= 1, "it has several. Name all locks in one");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
 		require(!shared || this.templates.size() == 1, "several locks at once are always exclusive");

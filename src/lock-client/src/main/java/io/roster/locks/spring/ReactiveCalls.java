@@ -36,7 +36,7 @@ final class ReactiveCalls {
 
 	private static Flux<Object> run(LockedCall call, ContextView context, ProxyMethodInvocation invocation) {
 		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.onThisThread());
-		Mono<Map<String, Hold>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
+		Mono<Map<String, Turns>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
 				: Mono.just(Map.of());
 		return kept
 			.flatMap(
@@ -49,10 +49,14 @@ final class ReactiveCalls {
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));
 	}
 
-	/** The inner advice. A transaction may have begun on another thread. */
+	/**
+	 * The inner advice. A transaction may have begun on another thread, and only
+	 * Reactor's publishers have a context.
+	 */
 	static Object inTransaction(ProxyMethodInvocation invocation) {
+		LockedCall onThread = LockedCall.onThisThread();
 		return asResult(invocation.getMethod(), Flux.deferContextual((context) -> {
-			LockedCall call = context.get(LockedCall.class);
+			LockedCall call = Objects.requireNonNull(context.getOrDefault(LockedCall.class, onThread));
 			Mono<Void> joined = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.add(call) : Mono.empty();
 			return joined.thenMany(Flux.defer(() -> proceed(call, invocation)));
 		}));

@@ -13,10 +13,10 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 /** The locks of one reactive transaction, as {@link TransactionHolds} has them. */
 final class ReactiveTransactionHolds implements TransactionSynchronization {
 
-	private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+	private final Map<String, Turns> holds = new ConcurrentHashMap<>();
 
 	/** The locks that the subscriber's transaction keeps, by their names. */
-	static Mono<Map<String, Hold>> find() {
+	static Mono<Map<String, Turns>> find() {
 		return transaction().flatMap((transaction) -> Mono.justOrEmpty(of(transaction)))
 			.map((kept) -> kept.holds)
 			.defaultIfEmpty(Map.of());
@@ -28,7 +28,7 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 			ReactiveTransactionHolds kept = of(transaction).orElseGet(ReactiveTransactionHolds::new);
 			transaction.registerSynchronization(kept);
 			call.holds()
-				.forEach((name, hold) -> kept.holds.computeIfAbsent(name, (key) -> hold.retain() ? hold : null));
+				.forEach((name, hold) -> kept.holds.computeIfAbsent(name, (key) -> call.keepForTransaction(hold)));
 		}).then();
 	}
 
@@ -48,8 +48,8 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 
 	@Override
 	public Mono<Void> beforeCommit(boolean readOnly) {
-		return Mono.fromRunnable(
-				() -> this.holds.values().forEach((hold) -> hold.requireHeld("the transaction does not commit")));
+		return Mono.fromRunnable(() -> this.holds.values()
+			.forEach((turns) -> turns.hold.requireHeld("the transaction does not commit")));
 	}
 
 	@Override

@@ -33,7 +33,7 @@ final class TransactionHolds implements MethodInterceptor {
 	}
 
 	/** Finds a lock that a transaction of this thread keeps. */
-	static @Nullable Hold find(String name) {
+	static @Nullable Turns find(String name) {
 		return HAS_TRANSACTIONS ? Kept.find(name) : null;
 	}
 
@@ -47,8 +47,8 @@ final class TransactionHolds implements MethodInterceptor {
 			Kept.ofThisTransaction().add(call);
 		}
 		else if (call.method.isFenced()) {
-			throw new IllegalStateException(
-					call.method + " is fenced, and runs in no transaction. Add @Transactional to it or to its caller");
+			throw new IllegalStateException(call.method
+					+ " is fenced, and runs in no transaction. Add @Transactional to it or its caller; for a repository, to its caller");
 		}
 		return invocation.proceed();
 	}
@@ -56,7 +56,7 @@ final class TransactionHolds implements MethodInterceptor {
 	/** The locks of one transaction. */
 	private static final class Kept implements TransactionSynchronization {
 
-		private final Map<String, Hold> holds = new HashMap<>();
+		private final Map<String, Turns> holds = new HashMap<>();
 
 		private boolean suspended;
 
@@ -72,7 +72,7 @@ final class TransactionHolds implements MethodInterceptor {
 			return kept;
 		}
 
-		static @Nullable Hold find(String name) {
+		static @Nullable Turns find(String name) {
 			return OPEN.get()
 				.stream()
 				.flatMap((open) -> Stream.ofNullable(open.holds.get(name)))
@@ -82,9 +82,7 @@ final class TransactionHolds implements MethodInterceptor {
 
 		void add(LockedCall call) {
 			call.holds().forEach((name, hold) -> {
-				if (this.holds.putIfAbsent(name, hold) == null) {
-					hold.retain();
-				}
+				this.holds.computeIfAbsent(name, (key) -> call.keepForTransaction(hold));
 				if (call.method.isFenced()) {
 					fence(name, hold, call.method);
 				}
@@ -113,13 +111,13 @@ final class TransactionHolds implements MethodInterceptor {
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			this.holds.values().forEach((hold) -> hold.requireHeld("the transaction does not commit"));
+			this.holds.values().forEach((turns) -> turns.hold.requireHeld("the transaction does not commit"));
 		}
 
 		@Override
 		public void afterCompletion(int status) {
 			OPEN.get().remove(this);
-			this.holds.forEach((name, hold) -> hold.fencedBy.remove(name, this));
+			this.holds.forEach((name, turns) -> turns.hold.fencedBy.remove(name, this));
 			Hold.releaseAll(this.holds.values()).join();
 		}
 

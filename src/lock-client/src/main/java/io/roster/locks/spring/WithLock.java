@@ -26,9 +26,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * a publisher, and a suspending function, run at the subscription, and no thread waits
  * for their lock.
  * <p>
- * The lock is reentrant in one thread, and in one subscription. As with
- * {@code @Transactional}, a call from the same bean takes no lock. {@link CurrentLock}
- * has the fencing token.
+ * The lock is reentrant in one thread, and in one subscription. Futures and publishers
+ * that share it in this way run one after another. As with {@code @Transactional}, a call
+ * from the same bean takes no lock. {@link CurrentLock} has the fencing token.
  */
 @Documented
 @Reflective

@@ -1,5 +1,7 @@
 package io.roster.locks.spring;
 
+import io.roster.locks.client.LockClient;
+
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
@@ -9,6 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -16,7 +19,7 @@ import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for {@link WithLock}. It has no condition:
- * without a {@code LockClient}, such a method fails, and never runs without its lock.
+ * without a {@link LockClient}, such a method fails, and never runs without its lock.
  */
 @AutoConfiguration
 @Import(WithLockAutoConfiguration.Proxies.class)
@@ -36,6 +39,12 @@ public final class WithLockAutoConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static WithLockPostProcessor withLockPostProcessor(Environment environment) {
 		return new WithLockPostProcessor(environment);
+	}
+
+	@Bean
+	@Lazy
+	RunningCalls withLockCalls(LockClient client) {
+		return new RunningCalls(client);
 	}
 
 	/** Also with {@code spring.aop.auto=false}, as for transactions. */

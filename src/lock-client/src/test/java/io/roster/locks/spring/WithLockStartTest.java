@@ -6,6 +6,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import io.roster.locks.Mode;
+import jakarta.annotation.PostConstruct;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class WithLockStartTest {
 				Arguments.of(WaitWithoutUnit.class, "maxWait needs a unit"),
 				Arguments.of(SkippedNumber.class, "no long to return"),
 				Arguments.of(SharedFence.class, "cannot be fenced"),
+				Arguments.of(AtTheStart.class, "without the proxy"),
 				Arguments.of(PlainFuture.class, "Return a CompletableFuture"));
 	}
 
@@ -145,6 +147,15 @@ class WithLockStartTest {
 		@WithLock("a")
 		Future<?> work() {
 			return new CompletableFuture<>();
+		}
+
+	}
+
+	static class AtTheStart {
+
+		@WithLock("a")
+		@PostConstruct
+		void work() {
 		}
 
 	}
