@@ -46,13 +46,14 @@ class SignInController {
 
 	@PostMapping("/sign-in/renew")
 	SignedIn renew(@RequestBody TokenBody body, HttpServletRequest request) {
-		return configured().renew(SignInBody.require("token", body.token()), request);
+		String token = SignInBody.require("token", body.token());
+		return configured().renew(token, request);
 	}
 
 	@PostMapping("/sign-out")
 	CompletableFuture<ResponseEntity<Void>> signOut(@RequestBody TokenBody body, HttpServletRequest request) {
-		return configured().signOut(SignInBody.require("token", body.token()), request)
-			.thenApply((done) -> ResponseEntity.noContent().build());
+		String token = SignInBody.require("token", body.token());
+		return configured().signOut(token, request).thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
 	private SignIn configured() {
