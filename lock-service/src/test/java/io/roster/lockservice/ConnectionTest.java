@@ -249,6 +249,9 @@ class ConnectionTest {
 	void aReplicaThatStopsClosesItsConnections() throws Exception {
 		Replica stopping = Replica.start(connectString).awaitReady();
 		Line line = new Line(stopping, http.newWebSocketBuilder());
+		// The handshake is answered before the replica is given the connection.
+		line.send(call(1, "POST", lease(this.lease) + "/renew", null));
+		assertThat(line.answer().path("status").intValue()).isEqualTo(410);
 		// Whoever comes back at once comes too late.
 		CompletableFuture<Line> again = line.closed
 			.thenApplyAsync((code) -> new Line(stopping, http.newWebSocketBuilder()));
