@@ -46,7 +46,7 @@ class ArchitectureTests {
 			"io.roster.discovery..", "io.roster.locks..", "io.roster.fencing.." };
 
 	private static final String[] STARTERS = { "io.roster.coordination.spring..", "io.roster.discovery.spring..",
-			"io.roster.locks.spring.." };
+			"io.roster.locks.spring..", "io.roster.fencing.spring.." };
 
 	private static final String ROOT = "io.roster.";
 

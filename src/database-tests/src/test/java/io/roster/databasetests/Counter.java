@@ -1,10 +1,9 @@
 package io.roster.databasetests;
 
-import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 
-/** A row with a token of its own, mapped as the manual says. */
+/** A row with a token of its own, mapped as every other column. */
 @Entity
 class Counter {
 
@@ -13,7 +12,6 @@ class Counter {
 
 	long total;
 
-	@Column(updatable = false)
 	long lastToken;
 
 }

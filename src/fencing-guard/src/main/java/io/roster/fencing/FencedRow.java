@@ -7,6 +7,9 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.roster.fencing.spring.JpaTransactions;
 
 /**
  * Checks fencing tokens in the protected row itself. The row has a column for the
@@ -24,7 +27,8 @@ import java.util.regex.Pattern;
  * Then you need this class only to find out why no row was updated.
  * <p>
  * With JPA, do not map the column of the token, or map it with {@code updatable = false}.
- * Otherwise JPA writes the old token back with the entity.
+ * Otherwise JPA writes the old token back with the entity. In a transaction of Spring,
+ * this class then raises the token again before the commit.
  * <p>
  * For H2, PostgreSQL, MySQL and MariaDB, each with its default isolation level. With a
  * stricter level, the database can reject one of two concurrent writes with the SQLSTATE
@@ -44,6 +48,10 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	private static final String SERIALIZATION_FAILURE = "40001";
 
 	private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)?");
+
+	private static final boolean HAS_SPRING_JPA = Stream
+		.of("org/springframework/orm/jpa/EntityManagerHolder.class", "jakarta/persistence/EntityManager.class")
+		.allMatch((file) -> FencedRow.class.getResource("/" + file) != null);
 
 	/**
 	 * Checks the names, because they become part of SQL statements.
@@ -84,7 +92,23 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * keep changing the token (SQLSTATE 40001): repeat the transaction
 	 */
 	public boolean check(Connection connection, Object key, long token) throws SQLException {
-		return check(connection, key, token, this.table + " " + key);
+		boolean exists = check(connection, key, token, this.table + " " + key);
+		if (exists && HAS_SPRING_JPA) {
+			JpaTransactions.afterLastFlush(() -> raiseAgain(connection, key, token));
+		}
+		return exists;
+	}
+
+	/** The row is locked, so nobody has seen the old token that JPA may have written. */
+	private void raiseAgain(Connection connection, Object key, long token) {
+		try {
+			if (!connection.isClosed() && !connection.getAutoCommit()) {
+				raise(connection, key, token);
+			}
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException("the token of " + this.table + " " + key + " could not be written", ex);
+		}
 	}
 
 	boolean check(Connection connection, Object key, long token, String shownAs) throws SQLException {
