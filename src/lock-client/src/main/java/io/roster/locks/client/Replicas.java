@@ -161,7 +161,7 @@ final class Replicas {
 	}
 
 	/** The default address is that of a separate lock service. */
-	private static String advice(URI url, @Nullable Throwable cause) {
+	static String advice(URI url, @Nullable Throwable cause) {
 		return (url.toString().equals("http://127.0.0.1:8770") && cause instanceof ConnectException)
 				? ". For roster.jar, set roster.locks.client.urls=http://127.0.0.1:8760" : "";
 	}

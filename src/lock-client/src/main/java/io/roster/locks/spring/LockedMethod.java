@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
 import io.roster.locks.AcquireRequest;
@@ -37,6 +38,8 @@ import org.springframework.util.StringUtils;
 
 /** What {@link WithLock} says of one method. Checked when its bean is made. */
 final class LockedMethod {
+
+	static final String WITHOUT_PROXY = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
 
 	private static final boolean HAS_GUARD = isPresent("io.roster.fencing.FencingGuard")
 			&& isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
@@ -131,8 +134,7 @@ final class LockedMethod {
 		MergedAnnotations annotations = MergedAnnotations.from(this.method);
 		require(!annotations.isPresent("jakarta.annotation.PostConstruct")
 				&& !annotations.isPresent("jakarta.annotation.PreDestroy")
-				&& !this.method.getName().equals("afterPropertiesSet"),
-				"Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)");
+				&& !this.method.getName().equals("afterPropertiesSet"), WITHOUT_PROXY);
 		require(annotations.stream(WithLock.class).count() <= 1, "it has several. Name all locks in one");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
@@ -141,6 +143,8 @@ final class LockedMethod {
 				"a skipped call has no " + result + " to return");
 		require(!Future.class.isAssignableFrom(result) || result == CompletableFuture.class || isAsync(),
 				"the end of a " + result.getSimpleName() + " cannot be seen. Return a CompletableFuture");
+		require(!BaseStream.class.isAssignableFrom(result),
+				"the steps of a stream run after the method, without the lock. Return a List");
 		if (isFenced()) {
 			require(!shared, "the tokens of shared locks protect nothing, so it cannot be fenced");
 			require(!isReactive(), "fenced needs a JDBC or JPA transaction, and the method is reactive");

@@ -1,7 +1,9 @@
 package io.roster.locks.spring;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.springframework.aop.Pointcut;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -9,16 +11,20 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Checks the {@link WithLock} methods of each bean, and adds {@link TransactionHolds}
  * behind all other advice. No order of an advisor comes after that of transactions.
  */
-final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+		implements MergedBeanDefinitionPostProcessor {
 
 	private static final long serialVersionUID = 1L;
 
@@ -44,6 +50,19 @@ final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
 			this.checked.add(type);
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
+	}
+
+	@Override
+	public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String beanName) {
+		Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
+			.filter(Objects::nonNull)
+			.flatMap(Stream::of)
+			.flatMap((name) -> Stream.ofNullable(ReflectionUtils.findMethod(type, name)))
+			.filter((method) -> AnnotatedElementUtils.hasAnnotation(method, WithLock.class))
+			.forEach((method) -> {
+				throw new IllegalStateException("@WithLock on %s cannot work: %s"
+					.formatted(ClassUtils.getQualifiedMethodName(method), LockedMethod.WITHOUT_PROXY));
+			});
 	}
 
 }

@@ -286,6 +286,14 @@ class LockClientTest {
 	}
 
 	@Test
+	void aFailureAtTheDefaultAddressNamesTheLineForRosterJar() {
+		URI byDefault = URI.create("http://127.0.0.1:8770");
+		assertThat(Replicas.advice(byDefault, new ConnectException()))
+			.endsWith("roster.locks.client.urls=http://127.0.0.1:8760");
+		assertThat(Replicas.advice(URI.create("http://locks:8770"), new ConnectException())).isEmpty();
+	}
+
+	@Test
 	void anUnknownHostIsNoUnknownFailure() {
 		Throwable failure = new ConnectException().initCause(new UnresolvedAddressException());
 		assertThat(Replicas.describe(failure)).contains("cannot be resolved");

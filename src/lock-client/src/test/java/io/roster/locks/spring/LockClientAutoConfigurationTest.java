@@ -362,13 +362,22 @@ class LockClientAutoConfigurationTest {
 					context.getBean("leaderElectionMetrics", MeterBinder.class).bindTo(meters);
 					assertThat(meters.get("roster.locks.client.leader").tag("lock", "boss").gauge().value()).isOne();
 					assertThat(told[0].revoked).isEmpty();
+					assertThat(keepsTheProcessAlive()).isTrue();
 				});
+			Awaitility.await().atMost(BOUND).until(() -> !keepsTheProcessAlive());
 			assertThat(told[0].revoked).containsExactlyElementsOf(told[0].granted);
 			assertThat(told[0].revoked.get(0).loss()).isEmpty();
 			assertThat(replica.calls()).hasSize(2);
 			assertThat(replica.calls().get(1)).startsWith("DELETE");
 			assertThat(replica.bodies().get(0)).contains("\"ttl\":\"PT1H\"");
 		}
+	}
+
+	private static boolean keepsTheProcessAlive() {
+		return Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.anyMatch((thread) -> thread.getName().equals("roster-leader-elections") && !thread.isDaemon());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -36,7 +37,8 @@ class WithLockStartTest {
 				Arguments.of(WaitWithoutUnit.class, "maxWait needs a unit"),
 				Arguments.of(SkippedNumber.class, "no long to return"),
 				Arguments.of(SharedFence.class, "cannot be fenced"),
-				Arguments.of(AtTheStart.class, "without the proxy"),
+				Arguments.of(AtTheStart.class, "without the proxy"), Arguments.of(LazyStream.class, "Return a List"),
+				Arguments.of(WithInitMethod.class, "without the proxy"),
 				Arguments.of(PlainFuture.class, "Return a CompletableFuture"));
 	}
 
@@ -44,7 +46,10 @@ class WithLockStartTest {
 	@MethodSource("mistakes")
 	void aMistakeFailsTheStart(Class<?> bean, String advice) {
 		this.runner.withBean(bean)
-			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("@WithLock on", "work", advice));
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("@WithLock on")
+				.hasStackTraceContaining(".work cannot work")
+				.hasStackTraceContaining(advice));
 	}
 
 	@Test
@@ -155,6 +160,32 @@ class WithLockStartTest {
 
 		@WithLock("a")
 		@PostConstruct
+		void work() {
+		}
+
+	}
+
+	static class LazyStream {
+
+		@WithLock("a")
+		Stream<String> work() {
+			return Stream.empty();
+		}
+
+	}
+
+	static class WithInitMethod {
+
+		@Bean(initMethod = "work")
+		Task task() {
+			return new Task();
+		}
+
+	}
+
+	static class Task {
+
+		@WithLock("a")
 		void work() {
 		}
 
