@@ -1,5 +1,6 @@
 package io.roster.databasetests;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -10,6 +11,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.spring.CurrentLock;
 import io.roster.locks.spring.WithLock;
+import jakarta.persistence.EntityManager;
 import org.jspecify.annotations.Nullable;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
@@ -17,13 +19,19 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** One instance of an application. It has each kind of locked method. */
 @SpringBootConfiguration
@@ -31,6 +39,32 @@ import org.springframework.transaction.annotation.Transactional;
 @EnableAsync
 @Import({ Shop.Methods.class, Coroutines.class })
 class Shop {
+
+	static ConfigurableApplicationContext run(String... properties) {
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, properties);
+		return new SpringApplicationBuilder(Shop.class).environment(environment)
+			.properties("roster.locks.client.ttl=9s", "roster.locks.client.wait=30s", "spring.main.banner-mode=off",
+					"spring.datasource.hikari.maximum-pool-size=6")
+			.run();
+	}
+
+	/** Reads and writes in two steps. In a transaction, JPA writes only at the commit. */
+	static long add(ConfigurableApplicationContext shop, String id) {
+		if (TransactionSynchronizationManager.isActualTransactionActive()) {
+			return ++shop.getBean(EntityManager.class).find(Counter.class, id).total;
+		}
+		return write(shop, id, total(shop, id) + 1);
+	}
+
+	static long write(ConfigurableApplicationContext shop, String id, long total) {
+		return shop.getBean(JdbcTemplate.class).update("update counter set total = ? where id = ?", total, id);
+	}
+
+	static long total(ConfigurableApplicationContext shop, String id) {
+		return Objects.requireNonNull(shop.getBean(JdbcTemplate.class)
+			.queryForObject("select total from counter where id = ?", Long.class, id));
+	}
 
 	@Bean
 	ObservationRegistry observations() {

@@ -8,9 +8,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,15 +40,11 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
-import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.transaction.reactive.TransactionalOperator;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,8 +54,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Two instances of an application share PostgreSQL and a lock service. There is one
- * holder at a time, no update is lost, and no lock is left.
+ * Instances of an application share PostgreSQL and a lock service. There is one holder at
+ * a time, no update is lost, and no lock is left.
  */
 class WithLockTests {
 
@@ -73,31 +67,39 @@ class WithLockTests {
 
 	private static ConfigurableApplicationContext two;
 
+	private static ShopProcess process;
+
 	private final String id = UUID.randomUUID().toString();
 
 	@BeforeAll
-	static void start() throws IOException {
+	static void start() throws IOException, InterruptedException {
 		database = new Database(Database.Product.POSTGRESQL);
 		one = run("roster.test.embedded=true", "spring.jpa.hibernate.ddl-auto=create", "spring.sql.init.mode=always",
 				"spring.sql.init.schema-locations=classpath:io/roster/fencing/schema.sql");
-		two = run("roster.locks.client.urls=" + one.getEnvironment().getProperty("roster.locks.client.urls"));
+		process = new ShopProcess(withDatabase(lockService()));
+		two = run(lockService());
+		assertThat(process.nextAnswer()).isEqualTo("ready");
 	}
 
 	private static ConfigurableApplicationContext run(String... properties) {
-		StandardEnvironment environment = new StandardEnvironment();
-		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, properties);
-		return new SpringApplicationBuilder(Shop.class).environment(environment)
-			.properties("spring.datasource.url=" + database.url(), "roster.locks.client.ttl=9s",
-					"roster.locks.client.wait=30s", "spring.main.banner-mode=off",
-					"spring.datasource.hikari.maximum-pool-size=5")
-			.run();
+		return Shop.run(withDatabase(properties));
+	}
+
+	private static String[] withDatabase(String... properties) {
+		return Stream.concat(Stream.of("spring.datasource.url=" + database.url()), Stream.of(properties))
+			.toArray(String[]::new);
+	}
+
+	private static String lockService() {
+		return "roster.locks.client.urls=" + one.getEnvironment().getProperty("roster.locks.client.urls");
 	}
 
 	@AfterAll
 	static void stop() throws IOException {
 		try (Database first = database;
 				ConfigurableApplicationContext second = one;
-				ConfigurableApplicationContext third = two) {
+				ConfigurableApplicationContext third = two;
+				ShopProcess fourth = process) {
 			// Each is closed, whatever happens to the others.
 		}
 	}
@@ -115,12 +117,65 @@ class WithLockTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void noUpdateIsLost(Kind kind) {
-		Flux.range(0, 24)
-			.map((i) -> (i % 2 == 0) ? one : two)
-			.flatMap((shop) -> kind.call(shop, this.id, (lock) -> add(shop)), 6)
-			.blockLast(BOUND);
+	void noUpdateIsLostBetweenTwoProcesses(Kind kind) throws Exception {
+		process.send("add " + kind + " " + this.id);
+		kind.addTwelve(one, this.id).block(BOUND);
+		assertThat(process.nextAnswer()).isEqualTo("added");
 		assertThat(total()).isEqualTo(24);
+	}
+
+	/** All kinds wait out one TTL together. */
+	@Test
+	void aHolderThatWasSuspendedBeyondItsTtlWritesNothing() throws Exception {
+		for (Kind kind : Kind.values()) {
+			jdbc(one).update("insert into counter (id, total, last_token) values (?, 0, 0)", this.id + kind);
+			process.send("hold " + kind + " " + this.id + kind);
+			assertThat(process.nextAnswer()).isEqualTo("holding");
+		}
+		List<CompletableFuture<Long>> next = new ArrayList<>();
+		process.signal("STOP");
+		try {
+			for (Kind kind : Kind.values()) {
+				locks(one).acquire("counter-" + this.id + kind).close();
+				// A fenced one waits in the database, until the suspended transaction
+				// ends.
+				next.add(kind.call(one, this.id + kind, (lock) -> Shop.write(one, this.id + kind, 100)).toFuture());
+			}
+			await().atMost(BOUND)
+				.until(() -> next.stream().filter(CompletableFuture::isDone).count() >= next.size() - 2);
+		}
+		finally {
+			process.signal("CONT");
+			process.send("write");
+		}
+		for (CompletableFuture<Long> write : next) {
+			assertThat(process.nextAnswer()).endsWith(" wrote 0");
+			assertThat(write).succeedsWithin(BOUND);
+		}
+		assertThat(Kind.values()).allMatch((kind) -> Shop.total(one, this.id + kind) == 100);
+	}
+
+	/** Callers that wait inside of their transactions leave the holder no connection. */
+	@Test
+	void moreCallersThanConnectionsEndWithAnError() {
+		try (ConfigurableApplicationContext small = run(lockService(), "spring.datasource.hikari.maximum-pool-size=2",
+				"roster.locks.client.wait=1s")) {
+			assertThat(Flux.range(0, 12)
+				.flatMap((i) -> Kind.FENCED.call(small, this.id, (lock) -> add(small)).retry(), 12)
+				.count()
+				.block(BOUND)).isEqualTo(12);
+			methods(small).plain(this.id, (lock) -> {
+				List<CompletableFuture<Long>> callers = Stream
+					.generate(() -> Kind.IN_CALLERS_TRANSACTION.call(small, this.id, (other) -> add(small)).toFuture())
+					.limit(4)
+					.toList();
+				assertThat(callers).allSatisfy((caller) -> assertThat(caller).failsWithin(BOUND)
+					.withThrowableThat()
+					.withMessageContaining("connections of the pool"));
+				return add(small);
+			});
+		}
+		assertThat(total()).isEqualTo(13);
 	}
 
 	@ParameterizedTest
@@ -263,8 +318,7 @@ class WithLockTests {
 
 	@Test
 	void theStopOfAnApplicationWaitsForItsWork() {
-		ConfigurableApplicationContext stopping = run(
-				"roster.locks.client.urls=" + one.getEnvironment().getProperty("roster.locks.client.urls"));
+		ConfigurableApplicationContext stopping = run(lockService());
 		CompletableFuture<Long> work = new CompletableFuture<>();
 		CompletableFuture<Long> result = methods(stopping).future(this.id,
 				(lock) -> Mono.fromFuture(work).filter((done) -> lock.isHeld()));
@@ -366,17 +420,12 @@ class WithLockTests {
 		assertThat(total()).isEqualTo(20);
 	}
 
-	/** Reads and writes in two steps. In a transaction, JPA writes only at the commit. */
 	private long add(ConfigurableApplicationContext shop) {
-		if (TransactionSynchronizationManager.isActualTransactionActive()) {
-			return ++shop.getBean(EntityManager.class).find(Counter.class, this.id).total;
-		}
-		return jdbc(shop).update("update counter set total = ? where id = ?", total() + 1, this.id);
+		return Shop.add(shop, this.id);
 	}
 
 	private long total() {
-		return Objects
-			.requireNonNull(jdbc(one).queryForObject("select total from counter where id = ?", Long.class, this.id));
+		return Shop.total(one, this.id);
 	}
 
 	private boolean isFree() {
@@ -406,38 +455,6 @@ class WithLockTests {
 
 	private static JdbcTemplate jdbc(ConfigurableApplicationContext shop) {
 		return shop.getBean(JdbcTemplate.class);
-	}
-
-	enum Kind {
-
-		PLAIN, SEVERAL, TRANSACTIONAL, FENCED, IN_CALLERS_TRANSACTION, ASYNC, FUTURE, MONO, FLUX, SUSPENDING, FLOW;
-
-		boolean hasTransaction() {
-			return Set.of(TRANSACTIONAL, FENCED, IN_CALLERS_TRANSACTION, ASYNC).contains(this);
-		}
-
-		/** The work of an asynchronous method begins after the method has returned. */
-		Mono<Long> call(ConfigurableApplicationContext shop, String id, Function<HeldLock, Long> work) {
-			Shop.Methods methods = methods(shop);
-			Function<HeldLock, Mono<Long>> later = (lock) -> Mono
-				.delay(Duration.ofMillis(2), Schedulers.boundedElastic())
-				.map((time) -> work.apply(lock));
-			return Mono.defer(() -> switch (this) {
-				case PLAIN -> Mono.just(methods.plain(id, work));
-				case SEVERAL -> Mono.just(methods.both("other-" + id, id, work));
-				case TRANSACTIONAL -> Mono.just(methods.transactional(id, work));
-				case FENCED -> Mono.just(methods.fenced(id, work));
-				case IN_CALLERS_TRANSACTION -> Mono.justOrEmpty(shop.getBean(TransactionTemplate.class)
-					.<Long>execute((transaction) -> methods.plain(id, work)));
-				case ASYNC -> Mono.fromFuture(methods.async(id, work));
-				case FUTURE -> Mono.fromFuture(methods.future(id, later));
-				case MONO -> methods.mono(id, later);
-				case FLUX -> methods.flux(id, later).single();
-				case SUSPENDING -> Calls.suspending(shop.getBean(Coroutines.class), id, later::apply);
-				case FLOW -> Calls.flowing(shop.getBean(Coroutines.class), id, later::apply);
-			}).subscribeOn(Schedulers.boundedElastic());
-		}
-
 	}
 
 }
