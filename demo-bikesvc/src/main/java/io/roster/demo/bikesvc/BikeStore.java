@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.FencingTokens;
+import io.roster.locks.client.HeldLock;
 import lombok.RequiredArgsConstructor;
 
 import org.springframework.jdbc.core.JdbcOperations;
@@ -39,27 +40,27 @@ class BikeStore {
 		return this.jdbc.sql("select count(*) from bike where id = ?").param(bike).query(Integer.class).single() > 0;
 	}
 
-	/**
-	 * Writes a rental, unless the bike is rented, in one transaction with the check of
-	 * the token under which it is written.
-	 * @return whether it was written
-	 * @throws io.roster.fencing.StaleTokenException if a later holder of the lock has
-	 * rented the bike
-	 */
+	/** Writes a rental in one transaction with the check of its token. */
 	@Transactional
-	public boolean rent(String lock, Rental rental) {
-		long token = FencingTokens.parse(rental.fencingToken());
+	Rental addFenced(HeldLock lock, Rental rental) {
 		this.connections.execute((Connection connection) -> {
-			this.guard.check(connection, lock, token);
+			this.guard.check(connection, lock.lock(), lock.fencingToken());
 			return true;
 		});
-		return this.jdbc
-			.sql("""
-					insert into rental (id, bike, rider, price, fencing_token, rented_at)
-					select ?, ?, ?, ?, ?, ? where not exists (select 1 from rental where bike = ? and returned_at is null)""")
-			.params(rental.id(), rental.bike(), rental.rider(), rental.price(), token,
-					Timestamp.from(rental.rentedAt()), rental.bike())
-			.update() > 0;
+		return add(rental);
+	}
+
+	/** Safe only under the lock of the bike. */
+	Rental add(Rental rental) {
+		String others = "select count(*) from rental where bike = ? and returned_at is null";
+		if (this.jdbc.sql(others).param(rental.bike()).query(Integer.class).single() > 0) {
+			throw new BikeTakenException(rental.bike());
+		}
+		this.jdbc.sql("insert into rental (id, bike, rider, price, fencing_token, rented_at) values (?, ?, ?, ?, ?, ?)")
+			.params(rental.id(), rental.bike(), rental.rider(), rental.price(),
+					FencingTokens.parse(rental.fencingToken()), Timestamp.from(rental.rentedAt()))
+			.update();
+		return rental;
 	}
 
 	/**

@@ -67,7 +67,7 @@ class BikesController {
 		if (!this.store.exists(id)) {
 			throw new UnknownBikeException("There is no bike " + id + ". GET /bikes shows those that there are.");
 		}
-		Rental rental = this.desk.rent(id, rider, times);
+		Rental rental = request.hasTimes() ? this.desk.rent(id, rider, times) : this.desk.rent(id, rider);
 		return ResponseEntity.created(URI.create("/bikes/" + id + "/rentals/" + rental.id()))
 			.body(new RentalView(servedBy(), RentalDesk.lockOf(id), rental));
 	}

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.Locale;
 
 import io.roster.fencing.StaleTokenException;
+import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
 import lombok.extern.slf4j.Slf4j;
@@ -78,7 +79,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	}
 
 	@ExceptionHandler
-	ResponseEntity<Object> onLockExpired(LockExpiredException ex) {
+	ResponseEntity<Object> onLockExpired(LeaseLostException ex) {
 		return later(problem(HttpStatus.SERVICE_UNAVAILABLE, "lock-expired", "The lock did not last", ex.getMessage()));
 	}
 

@@ -7,10 +7,14 @@ import java.util.concurrent.TimeUnit;
 
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.CurrentLock;
+import io.roster.locks.spring.WithLock;
 import lombok.RequiredArgsConstructor;
 
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Rents bikes, one rider at a time for each bike, whichever instance is asked. */
 @Component
@@ -37,10 +41,18 @@ class RentalDesk {
 	/**
 	 * Rents a bike. Blocks while others hold its lock.
 	 * @throws BikeTakenException if somebody rides it
-	 * @throws LockExpiredException if the lock was lost before the bike was rented
-	 * @throws io.roster.fencing.StaleTokenException if it was lost in the last moment,
-	 * and somebody else has rented the bike since
-	 * @throws io.roster.locks.client.LockException if its lock cannot be had
+	 * @throws io.roster.locks.client.LockException if its lock cannot be had, or is lost
+	 */
+	@WithLock(value = "bike-#{#bike}", fenced = true)
+	@Transactional
+	Rental rent(String bike, String rider) {
+		return this.store.add(rental(bike, rider, CurrentLock.get()));
+	}
+
+	/**
+	 * The same by hand, in slow motion: to show a queue, and a process that is paused.
+	 * @throws io.roster.fencing.StaleTokenException if the lock was lost in the last
+	 * moment, and somebody else has rented the bike since
 	 */
 	Rental rent(String bike, String rider, RentalTimes times) throws InterruptedException {
 		AcquireOptions options = this.locks.defaults()
@@ -48,20 +60,18 @@ class RentalDesk {
 			.withMetadata(Map.of("rider", rider));
 		try (HeldLock lock = this.locks.acquire(lockOf(bike), times.isPaused() ? options.withoutRenewal() : options)) {
 			TimeUnit.MILLISECONDS.sleep(times.hold().toMillis());
-			Rental rental = new Rental(UUID.randomUUID(), bike, rider, price(), Long.toString(lock.fencingToken()),
-					this.clock.instant());
 			if (!lock.isHeld()) {
-				throw new LockExpiredException(lock.lock());
+				throw new LeaseLostException("Lock " + lock.lock() + " expired, and nothing was written. Try again.");
 			}
-			// Here any process may be paused, by its garbage collector or its machine,
-			// and
-			// wakes up believing what it has just seen. The database knows better.
+			// Any process may be paused here, and wakes up believing what it has seen.
 			TimeUnit.MILLISECONDS.sleep(times.pause().toMillis());
-			if (!this.store.rent(lock.lock(), rental)) {
-				throw new BikeTakenException(bike);
-			}
-			return rental;
+			return this.store.addFenced(lock, rental(bike, rider, lock));
 		}
+	}
+
+	private Rental rental(String bike, String rider, HeldLock lock) {
+		return new Rental(UUID.randomUUID(), bike, rider, price(), Long.toString(lock.fencingToken()),
+				this.clock.instant());
 	}
 
 }

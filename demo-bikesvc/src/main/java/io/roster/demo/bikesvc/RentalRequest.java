@@ -34,6 +34,10 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 		return this.rider.strip();
 	}
 
+	boolean hasTimes() {
+		return this.waitTime != null || this.hold != null || this.pause != null;
+	}
+
 	RentalTimes checkedTimes(BikesvcProperties limits) {
 		return new RentalTimes(duration("wait", this.waitTime, DEFAULT_WAIT, limits.maxWait()),
 				duration("hold", this.hold, Duration.ZERO, limits.maxHold()),
