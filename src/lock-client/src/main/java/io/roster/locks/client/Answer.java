@@ -63,6 +63,10 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 				throw new CompletionException(new IOException("it answered " + status + " without JSON", ex));
 			}
 		}
+		if (body.equals(Json.MISSING) && (status == OK || status == WAITING)) {
+			// A web server that stops can end a request so. It has renewed nothing.
+			throw new CompletionException(new IOException("it answered " + status + " without a body"));
+		}
 		return new Answer(status, body, sentAt, isSeconds ? Integer.parseInt(retryAfter) : 0);
 	}
 

@@ -427,6 +427,16 @@ class LockClientTest {
 		assertThat(replica.calls()).hasSize(3);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 200, 202 })
+	void anEmptyAnswerIsNeitherARenewalNorARefusal(int status) throws InterruptedException {
+		ScriptedReplica replica = replica(holds("7"), answers(status, ""), holds("7"), RELEASED);
+		try (HeldLock held = client().acquire("a")) {
+			held.renew();
+			assertThat(replica.calls()).filteredOn((call) -> call.endsWith("/renew")).hasSize(2);
+		}
+	}
+
 	@Test
 	void anAnswerOfSomethingElseIsNoGrant() {
 		replica(answers(200, "{\"status\":\"UP\"}"));
