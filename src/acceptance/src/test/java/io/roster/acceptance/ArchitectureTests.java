@@ -71,6 +71,8 @@ class ArchitectureTests {
 			entry("coordination.DigestCredentials", "an ACL needs the digest that the server computes"),
 			entry("coordination.Elections", "a handle shows its last zxid only to subclasses"),
 			entry("coordination.TlsClientConfig", "names the client's socket and its settings for TLS"),
+			entry("discovery.spring.config.Injections", "finds the placeholders in the annotations of a user's bean"),
+			entry("discovery.spring.config.Rebinder", "takes a deleted value from a user's field that has no getter"),
 			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),
 			entry("ensemble.MemberCertificates", "the server takes its check of certificates as a subclass"),
 			entry("ensemble.MemberRun", "runs ZooKeeper's server"),

@@ -116,11 +116,12 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
-	void aDeletedValueThatIsNeededKeepsNoOtherChangeAway() throws Exception {
+	void aDeletedValueThatIsNeededKeepsNoOtherChangeAway(CapturedOutput output) throws Exception {
 		write("deleted", "mailbox.sender", "desk");
 		write("deleted", "mailbox.limit", "20");
 		try (ConfigurableApplicationContext context = run("deleted")) {
 			operator.delete().forPath("/config/deleted/mailbox.sender");
+			await().until(() -> output.toString().contains("deletion of mailbox.sender in /config/deleted:"));
 			write("deleted", "mailbox.limit", "30");
 			write("deleted", "range.label", "later");
 			await().untilAsserted(() -> assertThat(context.getBean(RangeProperties.class).label).isEqualTo("later"));
@@ -129,10 +130,11 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
-	void aDeletedValueThatIsNeededStaysWhenAnotherOneIsRefused() throws Exception {
+	void aDeletedValueThatIsNeededStaysWhenAnotherOneIsRefused(CapturedOutput output) throws Exception {
 		write("deleted-too", "mailbox.sender", "desk");
 		try (ConfigurableApplicationContext context = run("deleted-too")) {
 			operator.delete().forPath("/config/deleted-too/mailbox.sender");
+			await().until(() -> output.toString().contains("deletion of mailbox.sender in /config/deleted-too:"));
 			write("deleted-too", "mailbox.limit", "1000");
 			write("deleted-too", "mailbox.label", "new");
 			MailboxProperties mailbox = context.getBean(MailboxProperties.class);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -123,7 +124,7 @@ class ConfigRefusalTests {
 	}
 
 	@Test
-	void aListIsTakenWholeOrNotAtAll() throws Exception {
+	void aListIsTakenWholeOrNotAtAll(CapturedOutput output) throws Exception {
 		write("lists", "ride.label", "0");
 		try (ConfigurableApplicationContext context = run("lists")) {
 			write("lists", "ride.stops[1]", "Harbour");
@@ -133,6 +134,7 @@ class ConfigRefusalTests {
 			write("lists", "ride.stops[0]", "Station");
 			awaitState(context, "1 2.50 4 PT5M RED [Station, Harbour] {3=north} 1.10 [A] 300 300 7");
 			operator.delete().forPath("/config/lists/ride.stops[0]");
+			await().until(() -> output.toString().contains("deletion of ride.stops[0] in /config/lists"));
 			write("lists", "ride.label", "2");
 			awaitState(context, "2 2.50 4 PT5M RED [Station, Harbour] {3=north} 1.10 [A] 300 300 7");
 			operator.delete().forPath("/config/lists/ride.stops[1]");
@@ -142,12 +144,13 @@ class ConfigRefusalTests {
 
 	/** Two elements of the rest cannot be bound. */
 	@Test
-	void aListWithoutItsFirstElementIsTheLastGoodOne() throws Exception {
+	void aListWithoutItsFirstElementIsTheLastGoodOne(CapturedOutput output) throws Exception {
 		write("rest", "ride.stops[0]", "Station");
 		write("rest", "ride.stops[1]", "Harbour");
 		write("rest", "ride.stops[2]", "Market");
 		try (ConfigurableApplicationContext context = run("rest")) {
 			operator.delete().forPath("/config/rest/ride.stops[0]");
+			await().until(() -> output.toString().contains("deletion of ride.stops[0] in /config/rest"));
 			write("rest", "ride.label", "new");
 			awaitState(context, "new 2.50 4 PT5M RED [Station, Harbour, Market] {} 1.10 [A] 300 300 7");
 		}
@@ -155,21 +158,17 @@ class ConfigRefusalTests {
 
 	/** A constructor names no value, and reports one defect at a time. */
 	@Test
-	void ofTheValuesOfAConstructorOnlyTheRefusedOnesAreLeftOut(CapturedOutput output) throws Exception {
+	void aBeanThatFailsWithSeveralValuesTakesNoneAndSaysWhy(CapturedOutput output) throws Exception {
 		write("constructor", "fare.day", "-1");
-		write("constructor", "fare.zones[0]", "B");
-		write("constructor", "fare.zones[1]", "C");
 		write("constructor", "fare.night", "-2");
 		write("constructor", "fare.label", "new");
+		write("constructor", "ride.label", "new");
 		try (ConfigurableApplicationContext context = run("constructor")) {
 			assertThat(context.getBean(FareProperties.class))
-				.isEqualTo(new FareProperties(1, 2, null, null, List.of("B", "C"), "new"));
-			assertThat(output.toString()
-				.lines()
-				.filter((line) -> line.contains("refuses"))
-				.map((line) -> line.replaceFirst(".*refuses ", ""))).containsExactlyInAnyOrder(
-						"fare.day in /config/constructor: no negative fare by day. It uses its other configuration.",
-						"fare.night in /config/constructor: no negative fare by night. It uses its other configuration.");
+				.isEqualTo(new FareProperties(1, 2, null, null, List.of(), "old"));
+			assertThat(state(context)).startsWith("new");
+			assertThat(output)
+				.containsPattern("refuses fare.label in /config/constructor: bean .* fails: no negative fare by day");
 		}
 	}
 
@@ -186,7 +185,6 @@ class ConfigRefusalTests {
 		}
 	}
 
-	/** The search for those that are not refused ends. */
 	@Test
 	void anApplicationThatRefusesHundredsOfValuesStarts() throws Exception {
 		for (int i = 0; i < 300; i++) {
@@ -208,15 +206,15 @@ class ConfigRefusalTests {
 			assertThat(operator.checkExists().forPath(PARENT)).isNull();
 			operator.create().creatingParentsIfNeeded().forPath(PARENT, new byte[0]);
 			String refused = """
-					{"refused":[{"context":"/config/published","property":"ride.price",\
-					"reason":"'3,20' is not a number such as 2.5"}]}""";
+					[{"context":"/config/published","property":"ride.price",\
+					"reason":"'3,20' is not a number such as 2.5"}]""";
 			await().untilAsserted(() -> assertThat(refusals()).containsExactly(refused));
 			List<String> ofFirstSession = operator.getChildren().forPath(PARENT);
 			ensemble.closeSession(context.getBean(Coordination.class).sessionId().orElseThrow());
 			await().until(() -> !operator.getChildren().forPath(PARENT).equals(ofFirstSession));
 			await().untilAsserted(() -> assertThat(refusals()).containsExactly(refused));
 			write("published", "ride.price", "3.20");
-			await().untilAsserted(() -> assertThat(refusals()).containsExactly("{\"refused\":[]}"));
+			await().untilAsserted(() -> assertThat(refusals()).containsExactly("[]"));
 		}
 		assertThat(refusals()).isEmpty();
 	}
@@ -237,7 +235,10 @@ class ConfigRefusalTests {
 	private static List<String> refusals() throws Exception {
 		List<String> refusals = new ArrayList<>();
 		for (String name : operator.getChildren().forPath(PARENT)) {
-			refusals.add(new String(operator.getData().forPath(PARENT + "/" + name)));
+			refusals.add(JsonMapper.shared()
+				.readTree(operator.getData().forPath(PARENT + "/" + name))
+				.path("refused")
+				.toString());
 		}
 		return refusals;
 	}

@@ -13,7 +13,6 @@ import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -26,14 +25,13 @@ import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.cloud.zookeeper.CuratorFactory;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
-import org.springframework.cloud.zookeeper.config.ZookeeperPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
-import org.springframework.core.env.PropertySource;
+import org.springframework.security.crypto.encrypt.TextEncryptor;
 
 import io.roster.discovery.spring.config.ConfigImportLoader.Unread;
 
@@ -45,7 +43,7 @@ import io.roster.discovery.spring.config.ConfigImportLoader.Unread;
  * <p>
  * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then an
  * application with {@code optional:zookeeper:} starts without the imported values, and
- * reads them at the next refresh. Without {@code optional:}, the start fails.
+ * reads them as soon as ZooKeeper answers. Without {@code optional:}, the start fails.
  */
 public final class ConfigImportReader implements EnvironmentPostProcessor, Ordered {
 
@@ -78,9 +76,12 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
 			leaveForTheStart(imports, sources);
 		}
+		else if (this.bootstrap.isRegistered(ImportedConfig.class)) {
+			Objects.requireNonNull(this.bootstrap.get(ConfigUpdates.class)).onForeignRefresh();
+			fill(imports, sources, Objects.requireNonNull(this.bootstrap.get(ImportedConfig.class)));
+		}
 		else {
-			Connection connection = connect(environment, imports);
-			imports.forEach((unread) -> read(unread, connection, sources));
+			start(environment, imports);
 		}
 	}
 
@@ -99,7 +100,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		imports.forEach((unread) -> sources.remove(unread.getName()));
 	}
 
-	private Connection connect(ConfigurableEnvironment environment, List<Unread> imports) {
+	private void start(ConfigurableEnvironment environment, List<Unread> imports) {
 		ZookeeperProperties properties = Binder.get(environment)
 			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
 		imports.stream()
@@ -107,21 +108,62 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 			.filter(Objects::nonNull)
 			.findFirst()
 			.ifPresent(properties::setConnectString);
-		boolean starting = !this.bootstrap.isRegistered(Kept.class);
-		CuratorFramework client = this.bootstrap.getOrElse(CuratorFramework.class, null);
-		if (client == null) {
-			client = newClient(properties);
-			this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(client));
-		}
-		if (starting) {
-			keep(client, imports);
-			checkBindings(client, imports);
-		}
-		String problem = isConnected(client, properties) ? null : problem(properties.getConnectString());
-		if (problem != null) {
+		CuratorFramework client = Objects.requireNonNullElseGet(this.bootstrap.getOrElse(CuratorFramework.class, null),
+				() -> {
+					CuratorFramework made = newClient(properties);
+					this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(made));
+					return made;
+				});
+		ImportedConfig config = new ImportedConfig(imports.stream().map(Unread::getName).toList(), environment,
+				this::decrypt);
+		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));
+		fill(imports, environment.getPropertySources(), config);
+		config.start(read(config, imports, client, properties));
+		keep(client, imports);
+		this.bootstrap.addCloseListener((event) -> this.bootstrap.register(ConfigUpdates.class,
+				InstanceSupplier.of(new ConfigUpdates(event.getApplicationContext(), config, client))));
+	}
+
+	private static void fill(List<Unread> imports, MutablePropertySources sources, ImportedConfig config) {
+		imports.forEach((unread) -> sources.replace(unread.getName(), config.values.source(unread.getName())));
+	}
+
+	/** Spring Cloud's own decryption would hide each later value behind the first one. */
+	private String decrypt(String text) {
+		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
+	}
+
+	private StoredValues read(ImportedConfig config, List<Unread> imports, CuratorFramework client,
+			ZookeeperProperties properties) {
+		List<String> needed = imports.stream()
+			.filter((unread) -> !unread.resource().optional())
+			.map((unread) -> ImportedValues.context(unread.getName()))
+			.toList();
+		try {
+			if (isConnected(client, properties)) {
+				return StoredValues.NONE.readAgain(client, config.values.contexts(), (context, denial) -> {
+					if (needed.contains(context)) {
+						throw new IllegalStateException(denial);
+					}
+					this.log.warn("The configuration in znode " + context + " was not read", denial);
+				});
+			}
+			String problem = problem(properties.getConnectString());
 			this.log.warn("The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")");
+			if (!needed.isEmpty()) {
+				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, properties.getConnectString(),
+						problem + ", and spring.config.import=zookeeper: needs one. "
+								+ "Write optional:zookeeper: for an application that may start without it.");
+			}
 		}
-		return new Connection(client, properties.getConnectString(), problem, starting);
+		catch (RuntimeException ex) {
+			if (!needed.isEmpty()) {
+				client.close();
+				throw ex;
+			}
+			this.log.warn("The configuration in ZooKeeper was not read", ex);
+		}
+		return StoredValues.NONE;
 	}
 
 	private String problem(String address) {
@@ -145,7 +187,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 	}
 
 	private void keep(CuratorFramework client, List<Unread> imports) {
-		this.bootstrap.register(Kept.class, InstanceSupplier.of(new Kept()));
 		List<String> paths = imports.stream().map(Unread::getName).toList();
 		this.bootstrap.addCloseListener((event) -> {
 			event.getApplicationContext()
@@ -154,11 +195,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 				.addFirst(new MapPropertySource("zookeeperConfigData", Map.of(WATCHED, paths)));
 			promote(event.getApplicationContext(), client);
 		});
-	}
-
-	private void checkBindings(CuratorFramework client, List<Unread> imports) {
-		List<String> paths = imports.stream().map(Unread::getName).toList();
-		this.bootstrap.addCloseListener((event) -> BindingChecks.install(event.getApplicationContext(), paths, client));
 	}
 
 	/**
@@ -186,61 +222,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 			Thread.currentThread().interrupt();
 			return false;
 		}
-	}
-
-	private void read(Unread unread, Connection connection, MutablePropertySources sources) {
-		if (!connection.connected()) {
-			leaveOut(unread, connection, sources, null);
-			return;
-		}
-		try {
-			sources.replace(unread.getName(), Znode.read(unread.getName(), connection.client()));
-		}
-		catch (RuntimeException ex) {
-			leaveOut(unread, connection, sources, ex);
-		}
-	}
-
-	/** An empty source would take the place of the last good one at a refresh. */
-	private void leaveOut(Unread unread, Connection connection, MutablePropertySources sources,
-			@Nullable RuntimeException failure) {
-		if (connection.starting() && !unread.resource().optional()) {
-			connection.client().close();
-			throw (failure != null) ? failure
-					: new InvalidConfigurationPropertyValueException(CONNECT_STRING, connection.address(),
-							connection.problem() + ", and spring.config.import=zookeeper: needs one. "
-									+ "Write optional:zookeeper: for an application that may start without it.");
-		}
-		sources.remove(unread.getName());
-		if (failure != null) {
-			this.log.warn("The configuration in " + unread.resource() + " was not read", failure);
-		}
-	}
-
-	/**
-	 * The connection, or why there is none, and whether the application starts with it:
-	 * an application that runs keeps its values where they cannot be read again.
-	 */
-	private record Connection(CuratorFramework client, String address, @Nullable String problem, boolean starting) {
-
-		boolean connected() {
-			return this.problem == null;
-		}
-
-	}
-
-	/** Marks an application that has read its imports before. */
-	private static final class Kept {
-
-	}
-
-	/** Apart, for applications without spring-cloud-zookeeper-config. */
-	private static final class Znode {
-
-		static PropertySource<?> read(String path, CuratorFramework client) {
-			return new ZookeeperPropertySource(path, client);
-		}
-
 	}
 
 }

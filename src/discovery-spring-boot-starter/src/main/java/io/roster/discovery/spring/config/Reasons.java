@@ -6,15 +6,24 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.TypeMismatchException;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.unit.DataSize;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
 
 /**
  * Says in words why a value cannot be bound.
@@ -33,6 +42,22 @@ final class Reasons {
 			if (cause instanceof PlaceholderResolutionException unresolved) {
 				return "the placeholder ${" + unresolved.getPlaceholder() + "} has no value";
 			}
+			if (cause instanceof InvalidConfigurationPropertyValueException invalid) {
+				return String.valueOf(invalid.getReason());
+			}
+			if (cause instanceof UnboundConfigurationPropertiesException) {
+				return namedBy(cause).stream().allMatch((name) -> Trial.listOf(name).equals(name))
+						? "the application has no such property"
+						: "a list must be written as a whole, from [0] on and without a gap";
+			}
+			if (cause instanceof BindValidationException invalid) {
+				return shortened(invalid.getValidationErrors()
+					.getAllErrors()
+					.stream()
+					.map(Reasons::of)
+					.sorted()
+					.collect(Collectors.joining("; ")));
+			}
 			if (cause instanceof ConversionFailedException conversion) {
 				return isNot(conversion.getValue(), conversion.getTargetType().getType());
 			}
@@ -42,6 +67,36 @@ final class Reasons {
 		}
 		return shortened(String
 			.valueOf(Objects.requireNonNullElse(NestedExceptionUtils.getRootCause(failure), failure).getMessage()));
+	}
+
+	private static String of(ObjectError error) {
+		return ((error instanceof FieldError field) ? field.getField() + " " + quoted(field.getRejectedValue()) + " "
+				: "") + error.getDefaultMessage();
+	}
+
+	/** The properties that a failed binding names. */
+	static Set<ConfigurationPropertyName> namedBy(Throwable failure) {
+		Stream<ConfigurationPropertyName> named = Stream.empty();
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof BindException binding) {
+				named = Stream.ofNullable(binding.getProperty()).map(ConfigurationProperty::getName);
+			}
+			else if (cause instanceof InvalidConfigurationPropertyValueException invalid) {
+				named = Stream.of(ConfigurationPropertyName.adapt(invalid.getName(), '.'));
+			}
+			else if (cause instanceof UnboundConfigurationPropertiesException unbound) {
+				named = unbound.getUnboundProperties().stream().map(ConfigurationProperty::getName);
+			}
+			else if (cause instanceof BindValidationException invalid) {
+				named = invalid.getValidationErrors()
+					.getAllErrors()
+					.stream()
+					.filter(FieldError.class::isInstance)
+					.map((error) -> ConfigurationPropertyName
+						.adapt(invalid.getValidationErrors().getName() + "." + ((FieldError) error).getField(), '.'));
+			}
+		}
+		return named.collect(Collectors.toSet());
 	}
 
 	private static String isNot(@Nullable Object value, Class<?> type) {

@@ -1,0 +1,192 @@
+package io.roster.discovery.spring.config;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindConstructorProvider;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/** Learns how each bean takes properties, before it takes them for the first time. */
+final class BeanUses implements InstantiationAwareBeanPostProcessor {
+
+	private final DefaultListableBeanFactory beans;
+
+	private final ImportedConfig config;
+
+	private final Consumer<List<Use>> onFirst;
+
+	private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+	/** The singletons that a change is bound into, with their prefixes. */
+	private final Map<String, ConfigurationPropertyName> rebound = new ConcurrentHashMap<>();
+
+	/** The last copy of each of these, as long as an update runs. */
+	private final Map<String, Object> copies = new ConcurrentHashMap<>();
+
+	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Consumer<List<Use>> onFirst) {
+		this.beans = beans;
+		this.config = config;
+		this.onFirst = onFirst;
+	}
+
+	@Override
+	public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
+		learn(name, type);
+		return null;
+	}
+
+	/** A {@code @Bean} method may return more than it declares. */
+	@Override
+	public boolean postProcessAfterInstantiation(Object bean, String name) {
+		learn(name, bean.getClass());
+		return true;
+	}
+
+	/** Of the beans of requests and other scopes, none may have been made yet. */
+	void learnOtherScopes() {
+		for (String name : this.beans.getBeanDefinitionNames()) {
+			BeanDefinition definition = this.beans.getMergedBeanDefinition(name);
+			if (!definition.isSingleton() && !definition.isAbstract()) {
+				Optional.ofNullable(this.beans.getType(name, false)).ifPresent((type) -> learn(name, type));
+			}
+		}
+	}
+
+	private void learn(String name, Class<?> made) {
+		Class<?> type = ClassUtils.getUserClass(made);
+		Known before = this.known.get(name);
+		if ((before != null && (type.isAssignableFrom(before.type()) || !before.type().isAssignableFrom(type)))
+				|| !this.beans.containsBeanDefinition(name)
+				|| !(this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)) {
+			return;
+		}
+		Injections injections = new Injections(this.beans, type, definition.getResolvedFactoryMethod());
+		injections.names().forEach(this.config.asked::add);
+		List<Use> uses = uses(name, type, definition, injections);
+		boolean goesOn = isRefreshed(definition) && injections.hasSchedules();
+		this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
+		if (!uses.isEmpty()) {
+			this.onFirst.accept(uses);
+			this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
+		}
+	}
+
+	private List<Use> uses(String name, Class<?> type, RootBeanDefinition definition, Injections injections) {
+		String user = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
+		Use.Kind kind = definition.isSingleton() ? Use.Kind.RESTART : Use.Kind.LIVE;
+		List<Use> uses = new ArrayList<>(injections.uses(user, kind).toList());
+		Method factory = definition.getResolvedFactoryMethod();
+		ConfigurationProperties annotation = Stream.of(factory, type)
+			.filter(Objects::nonNull)
+			.flatMap((place) -> Stream
+				.ofNullable(AnnotatedElementUtils.findMergedAnnotation(place, ConfigurationProperties.class)))
+			.findFirst()
+			.orElse(null);
+		ConfigurationPropertyName prefix = (annotation != null)
+				? ConfigurationPropertyName.adapt(annotation.prefix(), '.') : null;
+		Predicate<ConfigurationPropertyName> below = (property) -> prefix != null && prefix.isAncestorOf(property);
+		if (isRefreshed(definition)) {
+			uses.add(new Use(user, uses.stream().map(Use::reads).reduce(below, Predicate::or),
+					definition.isLazyInit() ? Use.Kind.LIVE : Use.Kind.REFRESHED,
+					(changes) -> BeanCopies.make(this.beans, name, changed(changes))));
+		}
+		else if (prefix != null) {
+			boolean mutable = factory != null
+					|| BindConstructorProvider.DEFAULT.getBindConstructor(type, false) == null;
+			if (definition.isSingleton() && mutable && isRefreshable(name, type)) {
+				this.rebound.put(name, prefix);
+				// Spring Boot has built its server, pools and clients from such a bean.
+				kind = type.getName().startsWith("org.springframework.boot.") ? Use.Kind.RESTART : Use.Kind.LIVE;
+			}
+			uses.add(new Use(user, below, kind, (changes) -> {
+				this.copies.remove(name);
+				this.copies.put(name, BeanCopies.make(this.beans, name, List.of()));
+			}));
+		}
+		return uses;
+	}
+
+	private static boolean isRefreshed(BeanDefinition definition) {
+		return "refresh".equals(definition.getScope());
+	}
+
+	/** Spring Cloud's setting, with its default. */
+	private boolean isRefreshable(String name, Class<?> type) {
+		Set<String> never = StringUtils.commaDelimitedListToSet(this.config.environment
+			.getProperty("spring.cloud.refresh.never-refreshable", "com.zaxxer.hikari.HikariDataSource"));
+		return !never.contains(name) && !never.contains(type.getName());
+	}
+
+	private List<String> changed(List<Change> changes) {
+		return this.rebound.entrySet()
+			.stream()
+			.filter((bean) -> changes.stream()
+				.flatMap((change) -> change.names().stream())
+				.anyMatch(bean.getValue()::isAncestorOf))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	/** Lets the mutable beans take changes that have passed their trial. */
+	void rebind(List<Change> changes, Rebinder rebinder) {
+		changed(changes).forEach((name) -> rebinder.rebind(name, Objects.requireNonNull(this.rebound.get(name)),
+				changes, this.copies.get(name)));
+		this.copies.clear();
+	}
+
+	Stream<Use> all() {
+		return this.known.values()
+			.stream()
+			.flatMap((bean) -> bean.uses().stream())
+			.sorted(Comparator.comparing(Use::kind));
+	}
+
+	/** The users that need a restart to take what is in use now, by key. */
+	Map<Key, String> behind() {
+		Map<Key, String> now = this.config.values.used();
+		Map<Key, Set<ConfigurationPropertyName>> names = new HashMap<>();
+		this.config.inUse().forEach((change) -> names.put(change.key(), change.names()));
+		Map<Key, String> behind = new HashMap<>();
+		for (Known bean : this.known.values()) {
+			bean.uses()
+				.stream()
+				.filter((use) -> use.kind() == Use.Kind.RESTART)
+				.forEach((use) -> Stream.concat(now.keySet().stream(), bean.values().keySet().stream())
+					.filter((key) -> !Objects.equals(now.get(key), bean.values().get(key)))
+					.filter((key) -> use.reads(names.computeIfAbsent(key, (deleted) -> Set.of(deleted.name()))))
+					.forEach((key) -> behind.put(key, use.user())));
+		}
+		return behind;
+	}
+
+	/** The beans with {@code @Scheduled} that a refresh destroys, and nobody calls. */
+	Stream<String> scheduled() {
+		return this.known.entrySet().stream().filter((bean) -> bean.getValue().isScheduled()).map(Map.Entry::getKey);
+	}
+
+	/** A bean, and the values that were in use when it was made first. */
+	private record Known(Class<?> type, List<Use> uses, boolean isScheduled, Map<Key, String> values) {
+	}
+
+}

@@ -1,0 +1,20 @@
+package io.roster.discovery.spring.config;
+
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * A value that the application has yet to take.
+ *
+ * @param key where it is stored
+ * @param before what stands there if it is refused; {@code null} for nothing
+ * @param after what stands there if it is taken; {@code null} for a deletion
+ * @param step the same for all changes that are taken or refused together
+ * @param names the key's property, and all properties whose placeholders lead to it
+ */
+record Change(Key key, @Nullable String before, @Nullable String after, Object step,
+		Set<ConfigurationPropertyName> names) {
+}

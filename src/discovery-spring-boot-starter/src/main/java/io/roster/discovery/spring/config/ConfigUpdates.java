@@ -1,0 +1,166 @@
+package io.roster.discovery.spring.config;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.apache.curator.framework.CuratorFramework;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.cloud.zookeeper.config.ConfigWatcher;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Brings the changes in ZooKeeper into a running application, one read at a time. */
+final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<ApplicationEvent> {
+
+	private static final Logger log = LoggerFactory.getLogger(ConfigUpdates.class);
+
+	private final ConfigurableApplicationContext context;
+
+	private final ImportedConfig config;
+
+	private final CuratorFramework client;
+
+	private final BeanUses uses;
+
+	private final Rebinder rebinder;
+
+	private final ReportNode node;
+
+	/** One task runs, one waits, and all others are dropped. */
+	private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
+			new ArrayBlockingQueue<>(1), (task) -> {
+				Thread thread = new Thread(task, "roster-config-refresh");
+				thread.setDaemon(true);
+				return thread;
+			}, new ThreadPoolExecutor.DiscardPolicy());
+
+	private volatile boolean watches;
+
+	private volatile boolean ready;
+
+	/** Begins to follow the beans of a context that is not refreshed yet. */
+	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, CuratorFramework client) {
+		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
+		this.context = context;
+		this.config = config;
+		this.client = client;
+		this.uses = new BeanUses(beans, config, this::checkFirst);
+		this.rebinder = new Rebinder(beans, config.asked);
+		this.node = new ReportNode(client);
+		config.beginToLog();
+		this.thread.allowCoreThreadTimeOut(true);
+		beans.registerSingleton("rosterRebinder", this.rebinder);
+		beans.addBeanPostProcessors(List.of(this.uses, this));
+		context.addApplicationListener(this);
+		client.getConnectionStateListenable().addListener((source, state) -> {
+			if (state.isConnected()) {
+				schedule();
+			}
+		});
+	}
+
+	/** A bean that an update needs belongs to the trial of that update. */
+	private void checkFirst(List<Use> first) {
+		if (!Thread.holdsLock(this) && this.config.checkFirst(first)) {
+			schedule();
+		}
+	}
+
+	/** Spring Cloud's watcher would refresh the whole application, for each znode. */
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		if (bean instanceof ConfigWatcher watcher) {
+			watcher.setApplicationEventPublisher((event) -> schedule());
+			this.watches = true;
+		}
+		return bean;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
+			this.watches &= this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
+			attempt(this.uses::learnOtherScopes);
+			this.ready = true;
+			schedule();
+		}
+		else if (event instanceof RefreshScopeRefreshedEvent) {
+			this.uses.scheduled().forEach((name) -> attempt(() -> this.context.getBean(name)));
+		}
+	}
+
+	private void schedule() {
+		if (this.ready) {
+			this.thread.execute(() -> attempt(this.watches ? this::refresh : this::report));
+		}
+	}
+
+	private void attempt(Runnable step) {
+		try {
+			if (!this.context.isClosed()) {
+				step.run();
+			}
+		}
+		catch (RuntimeException ex) {
+			if (!this.context.isClosed()) {
+				log.error("The changed configuration could not be applied", ex);
+			}
+		}
+	}
+
+	private void refresh() {
+		Set<String> keys = update().stream()
+			.map((change) -> change.key().property())
+			.collect(Collectors.toCollection(TreeSet::new));
+		if (!keys.isEmpty()) {
+			// With the context as the source, Spring Cloud would bind all beans anew.
+			attempt(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
+			attempt(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
+			log.info("The application has taken the changes of {}", keys);
+		}
+		report();
+	}
+
+	/** Spring Cloud refreshes the application, as for {@code /actuator/refresh}. */
+	void onForeignRefresh() {
+		attempt(this::update);
+		schedule();
+	}
+
+	private synchronized List<Change> update() {
+		StoredValues before = this.config.stored();
+		StoredValues read = before.readAgain(this.client, this.config.values.contexts(),
+				(denied, ex) -> log.debug("{} may not be read", denied, ex));
+		if (read.equals(before)) {
+			return List.of();
+		}
+		List<Use> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
+		List<Change> taken = this.config.update(read, all, this.context::isClosed);
+		this.uses.rebind(taken, this.rebinder);
+		attempt(() -> this.context.getBeanProvider(LoggingSystem.class)
+			.ifAvailable((logging) -> LogLevels.forgetDeleted(taken, logging)));
+		return taken;
+	}
+
+	private synchronized void report() {
+		this.node.publish(new UsageReport(this.config, this.uses).toJson());
+	}
+
+}

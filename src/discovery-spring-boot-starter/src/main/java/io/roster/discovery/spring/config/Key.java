@@ -1,0 +1,22 @@
+package io.roster.discovery.spring.config;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * Where a value is stored.
+ *
+ * @param context the imported znode, such as {@code /config/bikesvc}
+ * @param property the name of the value below it, with dots
+ */
+record Key(String context, String property) {
+
+	ConfigurationPropertyName name() {
+		return ConfigurationPropertyName.adapt(this.property, '.');
+	}
+
+	@Override
+	public String toString() {
+		return this.property + " in " + this.context;
+	}
+
+}

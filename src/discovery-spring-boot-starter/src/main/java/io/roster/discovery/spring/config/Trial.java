@@ -1,0 +1,144 @@
+package io.roster.discovery.spring.config;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * Decides which changes an application refuses. The changes of one step are taken whole,
+ * or not at all. If a use fails, it refuses the step whose value Spring names. Otherwise
+ * it refuses one step without which it works, or else all steps that it reads.
+ */
+final class Trial {
+
+	/** How many steps are left out singly. Each try runs the code of a bean. */
+	private static final int MOST_TRIES = 20;
+
+	private final ImportedValues values;
+
+	private final List<Change> changes;
+
+	private final Predicate<Change> wasRefused;
+
+	/** With the reasons. */
+	private final Map<Change, String> refused = new LinkedHashMap<>();
+
+	/**
+	 * Prepares a trial.
+	 * @param changes the newest first
+	 * @param wasRefused whether an earlier trial has refused a change
+	 */
+	Trial(ImportedValues values, List<Change> changes, Predicate<Change> wasRefused) {
+		this.values = values;
+		this.changes = changes;
+		this.wasRefused = wasRefused;
+	}
+
+	/** Returns the refused changes, with the reasons. */
+	Map<Change, String> run(List<Use> uses) {
+		int before;
+		do {
+			// What one use refuses, an earlier one may have needed.
+			before = this.refused.size();
+			uses.forEach(this::check);
+		}
+		while (this.refused.size() > before && uses.size() > 1);
+		return this.refused;
+	}
+
+	private void check(Use use) {
+		while (true) {
+			List<Change> taken = without(Set.of());
+			List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
+			List<Change> suspects = (use.kind() == Use.Kind.REFRESHED && read.isEmpty()) ? taken : read;
+			RuntimeException failure = suspects.isEmpty() ? null : attempt(use, taken);
+			if (failure == null) {
+				return;
+			}
+			Set<ConfigurationPropertyName> named = Reasons.namedBy(failure);
+			List<Change> culprits = suspects.stream().filter((change) -> isNamed(change, named)).toList();
+			if (culprits.isEmpty()) {
+				blame(use, suspects, Reasons.of(failure));
+				return;
+			}
+			refuse(List.of(culprits.get(0)), Reasons.of(failure));
+		}
+	}
+
+	private static boolean isNamed(Change change, Set<ConfigurationPropertyName> named) {
+		return change.names()
+			.stream()
+			.anyMatch((name) -> named.stream()
+				.map(Trial::listOf)
+				.anyMatch((bad) -> bad.equals(name) || bad.isAncestorOf(name)));
+	}
+
+	/** The name of the list that an element belongs to; any other name as it is. */
+	static ConfigurationPropertyName listOf(ConfigurationPropertyName name) {
+		return name.chop(IntStream.range(0, name.getNumberOfElements())
+			.filter(name::isNumericIndex)
+			.findFirst()
+			.orElse(name.getNumberOfElements()));
+	}
+
+	/**
+	 * A use that also fails without all suspects refuses none: they are not the cause.
+	 */
+	private void blame(Use use, List<Change> suspects, String reason) {
+		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.wasRefused).toList()));
+		suspects.stream()
+			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()))
+			.values()
+			.stream()
+			.limit(MOST_TRIES)
+			.forEach(guesses::add);
+		guesses.add(suspects);
+		guesses.stream()
+			.distinct()
+			.filter((guess) -> !guess.isEmpty() && attempt(use, without(steps(guess))) == null)
+			.findFirst()
+			.ifPresent((guess) -> refuse(guess, (guess.size() == 1) ? reason : use.user() + " fails: " + reason));
+	}
+
+	private void refuse(List<Change> culprits, String reason) {
+		Set<Object> steps = steps(culprits);
+		culprits.forEach((change) -> this.refused.put(change, reason));
+		this.changes.stream()
+			.filter((change) -> steps.contains(change.step()))
+			.forEach((change) -> this.refused.putIfAbsent(change,
+					"it goes with " + culprits.get(0).key().property() + ", which is refused"));
+	}
+
+	private static Set<Object> steps(List<Change> changes) {
+		return changes.stream().map(Change::step).collect(Collectors.toSet());
+	}
+
+	private List<Change> without(Set<Object> steps) {
+		return this.changes.stream()
+			.filter((change) -> !this.refused.containsKey(change) && !steps.contains(change.step()))
+			.toList();
+	}
+
+	private @Nullable RuntimeException attempt(Use use, List<Change> taken) {
+		Map<Key, @Nullable String> tried = new LinkedHashMap<>();
+		this.changes.forEach((change) -> tried.put(change.key(), change.before()));
+		taken.forEach((change) -> tried.put(change.key(), change.after()));
+		try {
+			this.values.trying(tried, () -> use.check().accept(taken));
+			return null;
+		}
+		catch (RuntimeException ex) {
+			return ex;
+		}
+	}
+
+}
