@@ -27,7 +27,8 @@ import org.springframework.test.context.TestPropertySource;
  * To start a second application that finds the tested one, copy the property
  * {@code spring.cloud.zookeeper.connect-string} from the environment of the tested one.
  * <p>
- * To replace services that the tested application calls, use {@link TestServices}.
+ * To replace services that the tested application calls, use {@link TestServices}. To
+ * push a value, use {@link TestConfig}.
  */
 @Documented
 @Inherited

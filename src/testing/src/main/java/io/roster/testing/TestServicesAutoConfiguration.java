@@ -3,23 +3,38 @@ package io.roster.testing;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.utils.ZKPaths;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for {@link TestServices}.
+ * {@link AutoConfiguration Auto-configuration} for {@link TestServices} and
+ * {@link TestConfig}.
  */
 @AutoConfiguration(after = RosterRegistrationAutoConfiguration.class)
+@ConditionalOnBean(Directory.class)
 @ConditionalOnBooleanProperty(EmbeddedRosterEnvironmentPostProcessor.ENABLED)
-@ConditionalOnBean({ Registrar.class, Directory.class })
 public final class TestServicesAutoConfiguration {
 
 	@Bean
+	@ConditionalOnBean(Registrar.class)
 	TestServices testServices(Registrar registrar, Directory directory) {
 		return new TestServices(registrar, directory);
+	}
+
+	@Bean
+	@Lazy
+	TestConfig testConfig(CuratorFramework client, Environment environment) {
+		String name = environment.getProperty("spring.cloud.zookeeper.config.name",
+				environment.getProperty("spring.application.name", "application"));
+		return new TestConfig(client,
+				ZKPaths.makePath(environment.getProperty("spring.cloud.zookeeper.config.root", "config"), name));
 	}
 
 }

@@ -1,30 +1,27 @@
 package com.example.trips;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-
 import io.roster.testing.EmbeddedRoster;
-import org.apache.curator.framework.CuratorFramework;
+import io.roster.testing.TestConfig;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 @SpringBootTest
 @EmbeddedRoster
 class RidePropertiesTests {
 
 	@Test
-	void aChangedPriceNeedsNoRestart(@Autowired RideProperties ride, @Autowired CuratorFramework zookeeper)
-			throws Exception {
-		zookeeper.create()
-			.creatingParentsIfNeeded()
-			.forPath("/config/trips/ride.price", "2.75".getBytes(StandardCharsets.UTF_8));
-		await().atMost(Duration.ofSeconds(30))
-			.untilAsserted(() -> assertThat(ride.getPrice()).isEqualByComparingTo("2.75"));
+	void aChangedPriceNeedsNoRestart(@Autowired RideProperties ride, @Autowired TestConfig config) {
+		config.set("ride.price", "2.75");
+		assertThat(ride.getPrice()).isEqualByComparingTo("2.75");
+		assertThatIllegalStateException().isThrownBy(() -> config.set("ride.price", "3,20"))
+			.withMessageContaining("'3,20' is not a number");
+		config.unset("ride.price");
+		assertThat(ride.getPrice()).isNotEqualByComparingTo("2.75");
 	}
 
 }

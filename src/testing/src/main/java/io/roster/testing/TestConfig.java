@@ -1,0 +1,105 @@
+package io.roster.testing;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.utils.ThreadUtils;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Pushes values to the tested application, as {@code roster config set} does. Inject this
+ * bean into a test with {@link EmbeddedRoster}. The tested application needs
+ * {@code spring.config.import=optional:zookeeper:}. A value stays for all tests that
+ * share the application context.
+ */
+public final class TestConfig {
+
+	private static final String REPORTS = "/roster/refusals";
+
+	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private final CuratorFramework client;
+
+	private final String context;
+
+	TestConfig(CuratorFramework client, String context) {
+		this.client = client;
+		this.context = context;
+	}
+
+	/**
+	 * Writes a value. Blocks until the application has taken it.
+	 * @param property such as {@code ride.price}
+	 * @param value the value
+	 * @throws IllegalStateException if the application refuses the value, uses another
+	 * one, or does not answer within 30 s
+	 */
+	public void set(String property, String value) {
+		push(property, value);
+	}
+
+	/**
+	 * Deletes a value, if there is one. Blocks and fails as {@link #set} does.
+	 * @param property such as {@code ride.price}
+	 */
+	public void unset(String property) {
+		push(property, null);
+	}
+
+	private void push(String property, @Nullable String value) {
+		String path = this.context + "/" + property;
+		Optional<String> objection;
+		try {
+			this.client.create().orSetData().creatingParentsIfNeeded().forPath(REPORTS, new byte[0]);
+			if (value != null) {
+				this.client.create()
+					.orSetData()
+					.creatingParentsIfNeeded()
+					.forPath(path, value.getBytes(StandardCharsets.UTF_8));
+			}
+			else {
+				this.client.delete().quietly().forPath(path);
+			}
+			Stat stat = Objects.requireNonNullElseGet(
+					this.client.checkExists().forPath((value != null) ? path : this.context), Stat::new);
+			JsonNode report = awaitReport(Math.max(stat.getMzxid(), stat.getPzxid()));
+			objection = Stream.concat(report.path("refused").valueStream(), report.path("notes").valueStream())
+				.filter((entry) -> path
+					.equals(entry.path("context").asString() + "/" + entry.path("property").asString()))
+				.filter((entry) -> !entry.path("kind").asString("").equals("unread"))
+				.map((entry) -> entry.path("reason").asString())
+				.findFirst();
+		}
+		catch (Exception ex) {
+			ThreadUtils.checkInterrupted(ex);
+			throw new IllegalStateException(path + " was not pushed: " + ex.getMessage(), ex);
+		}
+		if (objection.isPresent()) {
+			throw new IllegalStateException("The application does not take " + property + ": " + objection.get());
+		}
+	}
+
+	private JsonNode awaitReport(long version) throws Exception {
+		long start = System.nanoTime();
+		while (System.nanoTime() - start < BOUND.toNanos()) {
+			for (String name : this.client.getChildren().forPath(REPORTS)) {
+				JsonNode report = JsonMapper.shared().readTree(this.client.getData().forPath(REPORTS + "/" + name));
+				if (report.path("contexts").valueStream().anyMatch((each) -> each.asString().equals(this.context))
+						&& Long.parseLong(report.path("revision").asString()) >= version) {
+					return report;
+				}
+			}
+			Thread.sleep(10);
+		}
+		throw new IllegalStateException(
+				"the application has not read it. Does it have spring.config.import=optional:zookeeper:?");
+	}
+
+}
