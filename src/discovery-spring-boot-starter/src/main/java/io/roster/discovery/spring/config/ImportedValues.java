@@ -39,8 +39,9 @@ final class ImportedValues {
 		return this.sources.keySet();
 	}
 
+	/** An import that was added after the start stays empty. */
 	PropertySource<?> source(String path) {
-		return Objects.requireNonNull(this.sources.get(context(path)));
+		return Objects.requireNonNullElseGet(this.sources.get(context(path)), () -> new Source(path));
 	}
 
 	/** Never changes. */
