@@ -9,10 +9,29 @@ imagePullPolicy: IfNotPresent
 # Names of Secrets of this namespace, for a registry that asks for a login.
 imagePullSecrets: []
 
+# For all pods, with the fields of Kubernetes. Each of these also exists below zookeeper, registryServer, lockService and each
+# demo, where it replaces this one.
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+# By default, the pods of one kind prefer different nodes and zones.
+affinity: {}
+topologySpreadConstraints: []
+podLabels: {}
+podAnnotations: {}
+# By default the user and group 1000. OpenShift chooses them itself: set {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}.
+podSecurityContext: {}
+# By default a read-only root file system, no capabilities, and no escalation of privileges.
+containerSecurityContext: {}
+extraVolumes: []
+extraVolumeMounts: []
+
 # An ensemble that is there already, as "host:port,host:port" with an optional chroot. The chart makes none of its own
 # then, and of the values below "zookeeper" only the image is used, by a test. ZooKeeper 3.8 or newer.
 externalEnsemble:
   connectString: ""
+  # False if it has no TLS. tls.mode then concerns only HTTPS.
+  tls: true
 
 # Who may call registry-server and lock-service. The chart makes an API key for each role, once, in the Secret
 # "<release>-access", which upgrades and an uninstallation leave alone; the pods get hashes of the keys.
@@ -65,6 +84,9 @@ tls:
   # - required: all servers accept only TLS.
   # - mutual: ZooKeeper also accepts only clients with a certificate.
   mode: none
+  # Renews the chart's certificates, by three upgrades: "prepare", "switch", and empty again. See "Renew the certificates" in
+  # src/docs/how-to/kubernetes.md.
+  renewal: ""
   # Secrets of your own, each with ca.crt, tls.crt and tls.key, as cert-manager makes them. By default, the chart makes
   # "<release>-zookeeper-tls" and so on, once, good for ten years.
   existingSecrets:
@@ -82,6 +104,8 @@ zookeeper:
   image:
     repository: docker.io/library/zookeeper
     tag: "3.9.5"
+    # "sha256:…". Each image takes one.
+    digest: ""
   # 1, 3, 5 or 7. An ensemble of 2n + 1 members goes on without n of them.
   # To change it later, go by one from 3 to 7 or back, with an upgrade for each step: from 3 to 4, and then to 5. Two at once
   # could be a majority without those who have the data. So 1 can never become 3.
@@ -90,6 +114,10 @@ zookeeper:
   # thousand applications on: src/docs/how-to/many-applications.md. They need 3 members or more. Use 2 or more, so that
   # one may fail. They have no volumes.
   observers: 0
+  # Connections of one address to one server; 0 for any number. Behind Istio's sidecar, all clients have one address.
+  maxClientCnxns: 60
+  # As for registryServer. Flags in SERVER_JVMFLAGS are added to the chart's.
+  env: {}
   # The heap of one member or observer; all znodes stay in memory. Give the container some 300 MiB more.
   heapMiB: 512
   # Two volumes for each member: its snapshots, and its transaction log, which every write waits for. They outlive the release.
@@ -114,8 +142,11 @@ registryServer:
     # Empty: the chart's appVersion.
     tag: ""
   replicas: 2
-  # Properties of the application, as environment variables.
+  # Properties of the application, as environment variables. Flags in JAVA_TOOL_OPTIONS are added to the chart's.
   env: {}
+  # Variables from Secrets and ConfigMaps: by name with a valueFrom each, or all of one. Each part with env takes these, too.
+  envValueFrom: {}
+  envFrom: []
   resources:
     requests:
       cpu: 100m
@@ -187,6 +218,8 @@ networkPolicy:
   clientNamespaces: {}
   # Namespaces, by their labels, whose pods reach the members' metrics; {} is all of them.
   metricsNamespaces: {}
+  # Opens the port 15008 of Istio's ambient mode. It leads to all ports of a pod, so limit them by an AuthorizationPolicy.
+  istioAmbient: false
 
 monitoring:
   # For the Prometheus Operator.

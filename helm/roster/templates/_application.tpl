@@ -14,12 +14,12 @@ A server shows ZooKeeper the certificate of the services, and all others that of
 {{- $ports := $server | ternary (include "roster.servicePorts" $root) "http" | splitList " " -}}
 {{- $numbers := dict "http" .port "https" (include "roster.httpsPort" .port) -}}
 {{- $main := first $ports -}}
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
-automountServiceAccountToken: false
+{{- $own := dict "root" $root "https" $https "certificate" $certificate "port" .port "first" (get $numbers $main) "both" (rest $ports) "connectString" .connectString "environment" .environment -}}
+{{- $pod := dict "root" $root "part" .part "values" .values "image" (include "roster.image" (list .values.image $root)) "labels" (include "roster.clientLabel" . | fromYaml) -}}
+{{- $_ := set $pod "variables" (include "roster.applicationVariables" $own) -}}
+{{- $_ = set $pod "mounts" (include "roster.clientMounts" $own) -}}
+{{- $_ = set $pod "volumes" (include "roster.clientVolumes" $own) -}}
+{{ include "roster.accountAndBudget" (list $root .part) }}
 ---
 apiVersion: v1
 kind: Service
@@ -38,16 +38,6 @@ spec:
       {{- end }}
     {{- end }}
 ---
-apiVersion: {{ include "roster.budgetApiVersion" $root }}
-kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {{- $selector | nindent 6 }}
----
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -64,50 +54,14 @@ spec:
       maxSurge: 1
       maxUnavailable: 0
   template:
-    metadata:
-      labels: {{- $labels | nindent 8 }}
-        {{- include "roster.clientLabel" . | nindent 8 }}
+    metadata: {{- include "roster.podMetadata" $pod | nindent 6 }}
     spec:
-      serviceAccountName: {{ $name }}
-      automountServiceAccountToken: false
-      # Kubernetes' own LOCK_SERVICE_PORT and the like are not to be taken for properties.
-      enableServiceLinks: false
-      {{- include "roster.pullSecrets" $root | nindent 6 }}
+      {{- include "roster.podSpec" $pod | nindent 6 }}
       # The pause before the stop, and then at most 30 s in which the application leaves and ends the requests under way.
       terminationGracePeriodSeconds: 45
-      {{- include "roster.spread" (list $root .part) | nindent 6 }}
-      securityContext: {{- include "roster.podSecurity" . | nindent 8 }}
       containers:
         - name: {{ .part }}
-          image: "{{ .values.image.repository }}:{{ .values.image.tag | default $root.Chart.AppVersion }}"
-          imagePullPolicy: {{ $root.Values.imagePullPolicy }}
-          env:
-            # The application listens on loopback alone unless it is told otherwise.
-            - name: SERVER_ADDRESS
-              value: 0.0.0.0
-            - name: SERVER_PORT
-              value: {{ get $numbers $main | quote }}
-            {{- if rest $ports }}
-            - name: ROSTER_ACCESS_PLAINPORT
-              value: {{ .port | quote }}
-            {{- end }}
-            - name: SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING
-              value: {{ .connectString | default (include "roster.connectString" $root) | quote }}
-            - name: JAVA_TOOL_OPTIONS
-              value: "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError {{ include "roster.dnsFlags" . }}"
-            {{- with .environment | default "" | trim }}
-            {{- . | nindent 12 }}
-            {{- end }}
-            {{- with include "roster.tlsEnvironment" $certificate | trim }}
-            {{- . | nindent 12 }}
-            {{- end }}
-            {{- if $https }}
-            {{- include "roster.httpsEnvironment" (list $root $https) | nindent 12 }}
-            {{- end }}
-            {{- range $key, $value := .values.env }}
-            - name: {{ $key }}
-              value: {{ $value | quote }}
-            {{- end }}
+          {{- include "roster.container" $pod | nindent 10 }}
           ports:
             {{- range $ports }}
             - name: {{ . }}
@@ -140,24 +94,52 @@ spec:
               exec:
                 # Until every node has taken this pod out of the Service: a new request finds another one.
                 command: [sleep, "5"]
-          securityContext: {{- include "roster.containerSecurity" . | nindent 12 }}
           resources: {{- toYaml .values.resources | nindent 12 }}
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            {{- if include "roster.tls" (list $root "preferred") }}
-            {{- include "roster.tlsMount" $root | nindent 12 }}
-            {{- end }}
-            {{- if $https }}
-            {{- include "roster.httpsMounts" $root | nindent 12 }}
-            {{- end }}
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        {{- if include "roster.tls" (list $root "preferred") }}
-        {{- include "roster.tlsVolume" $certificate | nindent 8 }}
-        {{- end }}
-        {{- if $https }}
-        {{- include "roster.httpsVolumes" (list $root $https) | nindent 8 }}
-        {{- end }}
+      {{- include "roster.volumes" $pod | nindent 6 }}
+{{- end }}
+
+{{- define "roster.applicationVariables" -}}
+# The application listens on loopback alone unless it is told otherwise.
+- name: SERVER_ADDRESS
+  value: 0.0.0.0
+- name: SERVER_PORT
+  value: {{ .first | quote }}
+{{- if .both }}
+- name: ROSTER_ACCESS_PLAINPORT
+  value: {{ .port | quote }}
+{{- end }}
+- name: SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING
+  value: {{ .connectString | default (include "roster.connectString" .root) | quote }}
+- name: JAVA_TOOL_OPTIONS
+  value: "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError {{ include "roster.dnsFlags" . }}"
+{{- with .environment | default "" | trim }}
+{{ . }}
+{{- end }}
+{{- with include "roster.tlsEnvironment" .certificate | trim }}
+{{ . }}
+{{- end }}
+{{- if .https }}
+{{ include "roster.httpsEnvironment" (list .root .https) }}
+{{- end }}
+{{- end }}
+
+{{/* Of an application or a test: (dict "root" $ "https" "caller" "certificate" (list $ "applications")). */}}
+{{- define "roster.clientMounts" -}}
+- {name: tmp, mountPath: /tmp}
+{{- if include "roster.ensembleTls" (list .root "preferred") }}
+{{ include "roster.tlsMount" .root }}
+{{- end }}
+{{- if .https }}
+{{ include "roster.httpsMounts" .root }}
+{{- end }}
+{{- end }}
+
+{{- define "roster.clientVolumes" -}}
+- {name: tmp, emptyDir: {}}
+{{- if include "roster.ensembleTls" (list .root "preferred") }}
+{{ include "roster.tlsVolume" .certificate }}
+{{- end }}
+{{- if .https }}
+{{ include "roster.httpsVolumes" (list .root .https) }}
+{{- end }}
 {{- end }}

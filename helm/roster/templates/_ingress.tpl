@@ -27,7 +27,8 @@ spec:
           {{- $paths := list "/api" "/v3/api-docs" "/swagger-ui" "/swagger-ui.html" }}
           {{- range concat $paths (.console | default list) }}
           - path: {{ . }}
-            pathType: {{ eq . "/" | ternary "Exact" "Prefix" }}
+            {{- /* Some releases of ingress-nginx refuse a dot in a path of the other types. */}}
+            pathType: {{ contains "." . | ternary "ImplementationSpecific" (eq . "/" | ternary "Exact" "Prefix") }}
             backend:
               service:
                 name: {{ include "roster.name" (list $.root $.part) }}

@@ -63,59 +63,9 @@ helm.sh/chart: {{ $root.Chart.Name }}-{{ $root.Chart.Version | replace "+" "_" }
 {{- end -}}
 {{- end }}
 
-{{/* PodDisruptionBudget is policy/v1 from Kubernetes 1.21 on. By the version, because a template made without a cluster knows no API versions. */}}
-{{- define "roster.budgetApiVersion" -}}
-{{ if semverCompare ">=1.21.0-0" .Capabilities.KubeVersion.Version }}policy/v1{{ else }}policy/v1beta1{{ end }}
-{{- end }}
-
-{{/* Pods of one part on different nodes and in different zones where there are enough. Not required: a cluster of one node must do, too. */}}
-{{- define "roster.spread" -}}
-topologySpreadConstraints:
-  {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
-  - maxSkew: 1
-    topologyKey: {{ . }}
-    whenUnsatisfiable: ScheduleAnyway
-    labelSelector:
-      matchLabels: {{- include "roster.selector" $ | nindent 8 }}
-  {{- end }}
-affinity:
-  podAntiAffinity:
-    preferredDuringSchedulingIgnoredDuringExecution:
-      - weight: 100
-        podAffinityTerm:
-          topologyKey: kubernetes.io/hostname
-          labelSelector:
-            matchLabels: {{- include "roster.selector" . | nindent 14 }}
-{{- end }}
-
 {{/* What a pod needs to reach the ensemble where the network enforces policies. */}}
 {{- define "roster.clientLabel" -}}
 roster/zookeeper-client: "true"
-{{- end }}
-
-{{- define "roster.podSecurity" -}}
-runAsNonRoot: true
-runAsUser: 1000
-runAsGroup: 1000
-fsGroup: 1000
-seccompProfile:
-  type: RuntimeDefault
-{{- end }}
-
-{{- define "roster.containerSecurity" -}}
-allowPrivilegeEscalation: false
-readOnlyRootFilesystem: true
-capabilities:
-  drop: [ALL]
-{{- end }}
-
-{{- define "roster.pullSecrets" -}}
-{{- with .Values.imagePullSecrets }}
-imagePullSecrets:
-  {{- range . }}
-  - name: {{ . }}
-  {{- end }}
-{{- end }}
 {{- end }}
 
 {{/* A JVM keeps a DNS answer for 30 s; a pod that is back has another address at once. */}}

@@ -13,6 +13,12 @@ none offered preferred required mutual
 {{- if contains (index . 1) (regexFind (printf ".*%s" (include "roster.tlsMode" (index . 0))) $modes) }}true{{ end -}}
 {{- end }}
 
+{{/* The same for the connections to ZooKeeper: an external ensemble may have no TLS. */}}
+{{- define "roster.ensembleTls" -}}
+{{- $external := (index . 0).Values.externalEnsemble -}}
+{{- if not (and $external.connectString (eq (toString $external.tls) "false")) }}{{ include "roster.tls" . }}{{ end -}}
+{{- end }}
+
 {{/* The user's Secret with a certificate, of (list $ "zookeeper"); nothing if there is none. */}}
 {{- define "roster.existingTlsSecret" -}}
 {{ get (((index . 0).Values.tls | default dict).existingSecrets | default dict) (index . 1) }}
@@ -27,7 +33,7 @@ So there may be none for "services" and "applications".
 {{- $kind := index . 1 -}}
 {{- if include "roster.existingTlsSecret" . -}}
 {{ include "roster.existingTlsSecret" . }}
-{{- else if or (eq $kind "http") (not (include "roster.existingTlsSecret" (list $root "zookeeper"))) -}}
+{{- else if or (eq $kind "http") (not (or $root.Values.externalEnsemble.connectString (include "roster.existingTlsSecret" (list $root "zookeeper")))) -}}
 {{ include "roster.secretName" (list $root (printf "%s-tls" $kind)) }}
 {{- end -}}
 {{- end }}
@@ -80,7 +86,10 @@ PKCS #1 by default, which is the last part of PKCS #8.
 umask 077
 length() { printf '\\x%02x\\x%02x' $(($1 / 256)) $(($1 % 256)); }
 key() {
-  if grep -q 'BEGIN PRIVATE KEY' /tls/tls.key; then
+  if grep -qE '^M(C4|Ec)CAQAwBQYDK2V' /tls/tls.key; then
+    echo "tls.key of the Secret {{ . }} is an Ed25519 or Ed448 key, which ZooKeeper cannot read: set privateKey.algorithm to RSA or ECDSA" >&2
+    return 1
+  elif grep -q 'BEGIN PRIVATE KEY' /tls/tls.key; then
     cat /tls/tls.key
   elif grep -q 'BEGIN RSA PRIVATE KEY' /tls/tls.key; then
     sed '/-----/d' /tls/tls.key | base64 -d >/tmp/tls.der
@@ -162,8 +171,10 @@ of the Service. Other steps may be left out: the ensemble may require TLS alread
 {{/* Refuses Secrets that are missing, and one Secret for two purposes: the pods of one could pass as those of the other. */}}
 {{- define "roster.checkTlsSecrets" -}}
 {{- $external := .Values.externalEnsemble.connectString -}}
-{{- if and $external (not (include "roster.existingTlsSecret" (list . "zookeeper"))) -}}
-{{- fail "tls.existingSecrets.zookeeper must name the Secret that has the ca.crt of your ensemble." -}}
+{{- if not (include "roster.ensembleTls" (list . "offered")) -}}
+{{- if include "roster.tls" (list . "mutual") }}{{ fail "tls.mode \"mutual\" is about ZooKeeper, and externalEnsemble.tls is false. Use \"required\"." }}{{ end -}}
+{{- else if and $external (not (include "roster.existingTlsSecret" (list . "zookeeper"))) -}}
+{{- fail "tls.existingSecrets.zookeeper must name the Secret that has the ca.crt of your ensemble. If the ensemble has no TLS, set externalEnsemble.tls to false." -}}
 {{- end -}}
 {{- $seen := dict -}}
 {{- range $kind := concat (empty $external | ternary (list "zookeeper") list) (list "http" "services" "applications") -}}
@@ -190,7 +201,7 @@ How an application of Spring Boot connects to ZooKeeper, of (list $ "services") 
 members ask for one.
 */}}
 {{- define "roster.tlsEnvironment" -}}
-{{- if include "roster.tls" (list (index . 0) "preferred") }}
+{{- if include "roster.ensembleTls" (list (index . 0) "preferred") }}
 - name: ROSTER_ZOOKEEPER_SSL_BUNDLE
   value: ensemble
 - name: SPRING_SSL_BUNDLE_PEM_ENSEMBLE_TRUSTSTORE_CERTIFICATE
@@ -241,37 +252,4 @@ No pod gets the key of another kind.
             - {key: ca.crt, path: {{ . }}.crt}
       {{- end }}
       {{- end }}
-{{- end }}
-
-{{/* The names of a Service, separated by spaces, of (list $ "zookeeper"). */}}
-{{- define "roster.hostNames" -}}
-{{- $name := include "roster.name" . -}}
-{{- $namespace := (index . 0).Release.Namespace -}}
-{{ $name }} {{ $name }}.{{ $namespace }} {{ $name }}.{{ $namespace }}.svc {{ include "roster.domain" . }}
-{{- end }}
-
-{{/* A Secret with a certificate and its issuer, made once, of (dict "root" $ "name" "…" "issuer" "…" "hosts" (list …) "addresses" (list …)). */}}
-{{- define "roster.certificates" -}}
-{{- $name := .name -}}
-{{- $known := dict -}}
-{{- with .root -}}
-{{- $known = (lookup "v1" "Secret" .Release.Namespace $name).data | default dict -}}
-{{- end -}}
-{{- if not $known -}}
-{{- $issuer := genCA (printf "%s in %s, %s" .issuer .root.Release.Namespace (now | date "2006-01-02 15:04")) 3650 -}}
-{{- $certificate := genSignedCert (first .hosts) (.addresses | default list) (concat .hosts) 3650 $issuer -}}
-{{- $known = dict "ca.crt" ($issuer.Cert | b64enc) "tls.crt" ($certificate.Cert | b64enc) "tls.key" ($certificate.Key | b64enc) -}}
-{{- end -}}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}
-  labels: {{- include "roster.labels" (list .root "tls") | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-type: kubernetes.io/tls
-data:
-  {{- range $key, $value := $known }}
-  {{ $key }}: {{ $value }}
-  {{- end }}
 {{- end }}

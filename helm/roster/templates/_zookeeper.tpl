@@ -8,22 +8,12 @@ The last one says whether their data outlive them.
 {{- $name := include "roster.name" (list $root .part) -}}
 {{- $labels := include "roster.labels" (list $root .part) -}}
 {{- $selector := include "roster.selector" (list $root .part) -}}
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
-automountServiceAccountToken: false
----
-apiVersion: {{ include "roster.budgetApiVersion" $root }}
-kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {{- $selector | nindent 6 }}
+{{- $pod := dict "root" $root "part" .part "values" $values "image" (include "roster.zookeeperImage" $root) -}}
+{{- $_ := set $pod "annotations" (dict "checksum/config" (include (print $root.Template.BasePath "/zookeeper-config.yaml") $root | sha256sum)) -}}
+{{- $_ = set $pod "variables" (include "roster.zookeeperVariables" $root) -}}
+{{- $_ = set $pod "mounts" (include "roster.zookeeperMounts" $root) -}}
+{{- $_ = set $pod "volumes" (include "roster.zookeeperVolumes" .) -}}
+{{ include "roster.accountAndBudget" (list $root .part) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -38,41 +28,18 @@ spec:
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:
-    metadata:
-      labels: {{- $labels | nindent 8 }}
-      annotations:
-        # A change of the configuration restarts the members, one at a time.
-        checksum/config: {{ include (print $root.Template.BasePath "/zookeeper-config.yaml") $root | sha256sum }}
+    # A change of the configuration changes an annotation, and so restarts the members, one at a time.
+    metadata: {{- include "roster.podMetadata" $pod | nindent 6 }}
     spec:
-      serviceAccountName: {{ $name }}
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      {{- include "roster.pullSecrets" $root | nindent 6 }}
+      {{- include "roster.podSpec" $pod | nindent 6 }}
       terminationGracePeriodSeconds: 30
-      {{- include "roster.spread" (list $root .part) | nindent 6 }}
-      securityContext: {{- include "roster.podSecurity" . | nindent 8 }}
       containers:
         - name: zookeeper
-          image: {{ include "roster.zookeeperImage" $root | quote }}
-          imagePullPolicy: {{ $root.Values.imagePullPolicy }}
+          {{- include "roster.container" $pod | nindent 10 }}
           command:
             - bash
             - -c
             - |- {{- .start | nindent 14 }}
-          env:
-            - name: ZK_SERVER_HEAP
-              value: {{ $values.heapMiB | quote }}
-            - name: SERVER_JVMFLAGS
-              value: "-XX:+ExitOnOutOfMemoryError {{ include "roster.dnsFlags" . }}"
-            # It would be open to the pod's network.
-            - name: JMXDISABLE
-              value: "true"
-            {{- if include "roster.tls" (list $root "offered") }}
-            - name: POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            {{- end }}
           ports:
             - name: client
               containerPort: 2181
@@ -84,56 +51,27 @@ spec:
               containerPort: 7000
           # The port opens when the database has been read, which takes its time where there is much of it.
           startupProbe:
-            {{- include "roster.portProbe" $root | nindent 12 }}
+            exec:
+              command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181']
             periodSeconds: 2
-            failureThreshold: 150
-          # Alive, with or without a quorum: killing members that wait for one would keep it from coming back.
-          livenessProbe:
-            {{- include "roster.portProbe" $root | nindent 12 }}
-            periodSeconds: 10
             timeoutSeconds: 5
+            failureThreshold: 150
+          # Any answer, with or without a quorum: killing members that wait for one would keep it from coming back.
+          # The system accepts connections for a frozen process, too. Only a timeout ends "read" with more than 128.
+          livenessProbe:
+            exec:
+              command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && { read -rt 8 -d "" -u 3; (($? < 128)); }']
+            periodSeconds: 10
+            timeoutSeconds: 10
             failureThreshold: 6
-          # Part of a quorum: "ruok" says imok without one. With bash alone, which the image's own scripts need.
+          # Part of a quorum: "ruok" says imok without one. Bash alone: a child process would outlive the timeout.
           readinessProbe:
             exec:
-              command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181; printf srvr >&3; grep -q ^Mode: <&3']
+              command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && read -rt 4 -d "" -u 3; [[ $REPLY == *Mode:* ]]']
             periodSeconds: 3
             timeoutSeconds: 5
-          securityContext: {{- include "roster.containerSecurity" . | nindent 12 }}
           resources: {{- toYaml $values.resources | nindent 12 }}
-          volumeMounts:
-            - name: data
-              mountPath: /data
-            - name: datalog
-              mountPath: /datalog
-            - name: config
-              mountPath: /conf/zoo.cfg
-              subPath: zoo.cfg
-              readOnly: true
-            - name: scratch
-              mountPath: /logs
-              subPath: logs
-            - name: scratch
-              mountPath: /tmp
-              subPath: tmp
-            {{- if include "roster.tls" (list $root "offered") }}
-            {{- include "roster.tlsMount" $root | nindent 12 }}
-            {{- end }}
-      volumes:
-        - name: config
-          configMap:
-            name: {{ include "roster.name" (list $root "zookeeper") }}
-        - name: scratch
-          emptyDir: {}
-        {{- if include "roster.tls" (list $root "offered") }}
-        {{- include "roster.tlsVolume" (list $root "zookeeper") | nindent 8 }}
-        {{- end }}
-        {{- if not .keep }}
-        - name: data
-          emptyDir: {}
-        - name: datalog
-          emptyDir: {}
-        {{- end }}
+      {{- include "roster.volumes" $pod | nindent 6 }}
   {{- if .keep }}
   volumeClaimTemplates:
     {{- range $volume, $storage := dict "data" $values.storage "datalog" $values.logStorage }}
@@ -152,17 +90,43 @@ spec:
   {{- end }}
 {{- end }}
 
-{{/* Whether the port is open. On the port with TLS, ZooKeeper would log an error for each probe. */}}
-{{- define "roster.portProbe" -}}
-{{- if include "roster.tls" (list . "required") -}}
-exec:
-  command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181']
-{{- else -}}
-tcpSocket:
-  port: client
-{{- end -}}
+{{- define "roster.zookeeperVariables" -}}
+- name: ZK_SERVER_HEAP
+  value: {{ .Values.zookeeper.heapMiB | quote }}
+- name: SERVER_JVMFLAGS
+  value: "-XX:+ExitOnOutOfMemoryError {{ include "roster.dnsFlags" . }}"
+# It would be open to the pod's network.
+- name: JMXDISABLE
+  value: "true"
+{{- if include "roster.tls" (list . "offered") }}
+- name: POD_IP
+  valueFrom: {fieldRef: {fieldPath: status.podIP}}
+{{- end }}
+{{- end }}
+
+{{- define "roster.zookeeperMounts" -}}
+- {name: data, mountPath: /data}
+- {name: datalog, mountPath: /datalog}
+- {name: config, mountPath: /conf/zoo.cfg, subPath: zoo.cfg, readOnly: true}
+- {name: scratch, mountPath: /logs, subPath: logs}
+- {name: scratch, mountPath: /tmp, subPath: tmp}
+{{- if include "roster.tls" (list . "offered") }}
+{{ include "roster.tlsMount" . }}
+{{- end }}
+{{- end }}
+
+{{- define "roster.zookeeperVolumes" -}}
+- {name: config, configMap: {name: {{ include "roster.name" (list .root "zookeeper") }}}}
+- {name: scratch, emptyDir: {}}
+{{- if include "roster.tls" (list .root "offered") }}
+{{ include "roster.tlsVolume" (list .root "zookeeper") }}
+{{- end }}
+{{- if not .keep }}
+- {name: data, emptyDir: {}}
+- {name: datalog, emptyDir: {}}
+{{- end }}
 {{- end }}
 
 {{- define "roster.zookeeperImage" -}}
-{{ .Values.zookeeper.image.repository }}:{{ .Values.zookeeper.image.tag }}
+{{ include "roster.image" (list .Values.zookeeper.image .) }}
 {{- end }}

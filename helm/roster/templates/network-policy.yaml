@@ -17,6 +17,7 @@ spec:
         - port: quorum
         - port: election
         - port: client
+        {{- include "roster.tunnelPort" $ | nindent 8 }}
     {{- if include "roster.observers" $ }}
     - from:
         - podSelector:
@@ -24,6 +25,7 @@ spec:
       ports:
         - port: quorum
         - port: election
+        {{- include "roster.tunnelPort" $ | nindent 8 }}
     {{- end }}
     {{- include "roster.ensembleClients" $ | nindent 4 }}
 {{- if include "roster.observers" $ }}
@@ -62,6 +64,7 @@ spec:
         {{- range hasPrefix "demo-" . | ternary "http" (include "roster.servicePorts" $) | splitList " " }}
         - port: {{ . }}
         {{- end }}
+        {{- include "roster.tunnelPort" $ | nindent 8 }}
 {{- end }}
 {{- end }}
 {{/* Who may use a ZooKeeper server, and who may read its metrics. */}}
@@ -75,8 +78,14 @@ spec:
         matchLabels: {{- include "roster.clientLabel" $ | nindent 10 }}
   ports:
     - port: client
+    {{- include "roster.tunnelPort" $ | nindent 4 }}
 - from:
     - namespaceSelector: {{- toYaml .Values.networkPolicy.metricsNamespaces | nindent 8 }}
   ports:
     - port: metrics
+    {{- include "roster.tunnelPort" $ | nindent 4 }}
+{{- end }}
+{{/* In Istio's ambient mode, all traffic between pods comes by this port. */}}
+{{- define "roster.tunnelPort" -}}
+{{ if .Values.networkPolicy.istioAmbient }}- port: 15008{{ end }}
 {{- end }}

@@ -2,16 +2,11 @@
 Made once: what stands in the cluster is kept. "helm template" and a dry run see no cluster, and show other values each time.
 They stay after an uninstallation, because the volumes do, and the znodes on them belong to these users.
 */}}
+{{- $used := list (include "roster.accessSecret" .) }}
 {{- if not .Values.access.existingSecret }}
 {{- $name := include "roster.accessSecret" . }}
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}
-  labels: {{- include "roster.labels" (list $ "access") | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
+{{ include "roster.secretHead" (list $ $name "access") }}
 type: Opaque
 stringData:
   {{- range $role := list "operator" "client" "viewer" }}
@@ -34,23 +29,28 @@ stringData:
 {{- /* Each has an issuer of its own: ZooKeeper takes each certificate of its issuer for that of a member. */}}
 {{- range $kind, $hosts := dict "zookeeper" $members "http" $http "services" (list "roster") "applications" (list "applications") }}
 {{- $name := include "roster.tlsSecret" (list $ $kind) }}
+{{- $used = append $used $name }}
 {{- if and $name (not (include "roster.existingTlsSecret" (list $ $kind))) }}
+{{- if eq $kind "zookeeper" }}{{ include "roster.checkMemberNames" $ }}{{ end }}
 {{ include "roster.certificates" (dict "root" $ "name" $name "issuer" (printf "Roster %s" $kind) "hosts" $hosts "addresses" (eq $kind "http" | ternary (list "127.0.0.1") list)) }}
 ---
 {{- end }}
 {{- end }}
 {{- end }}
 {{- include "roster.checkEnsembleAccess" . }}
+{{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.byCertificate) }}
+{{- $used = append $used (include "roster.ensembleSecret" .) }}
+{{- end }}
+{{- range list "access" "zookeeper" "zookeeper-tls" "http-tls" "services-tls" "applications-tls" }}
+{{- $name := include "roster.secretName" (list $ .) }}
+{{- if not (has $name $used) }}
+{{- include "roster.unusedSecret" (list $ $name (hasSuffix "-tls" . | ternary "tls" .)) }}
+{{- end }}
+{{- end }}
 {{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.existingSecret) (not .Values.ensembleAccess.byCertificate) }}
 {{- $name := include "roster.ensembleSecret" . }}
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}
-  labels: {{- include "roster.labels" (list $ "zookeeper") | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
+{{ include "roster.secretHead" (list $ $name "zookeeper") }}
 type: Opaque
 stringData:
   username: {{ index $known "username" | default "" | b64dec | default "roster" | quote }}

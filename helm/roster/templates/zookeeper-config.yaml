@@ -22,6 +22,9 @@ data:
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
     metricsProvider.httpPort=7000
     metricsProvider.exportJvmInfo=true
+    {{- if hasKey .Values.zookeeper "maxClientCnxns" }}
+    maxClientCnxns={{ int .Values.zookeeper.maxClientCnxns }}
+    {{- end }}
     # Quotas, if an operator sets some.
     enforceQuota=true
     # A pod's address changes, and it must not bind to the one that its name still had.

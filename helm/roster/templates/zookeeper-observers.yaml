@@ -17,6 +17,7 @@ spec:
     - name: client
       port: 2181
       targetPort: client
+      appProtocol: tcp
     - name: metrics
       port: 7000
       targetPort: metrics

@@ -16,12 +16,15 @@ spec:
     - name: client
       port: 2181
       targetPort: client
+      appProtocol: tcp
     - name: quorum
       port: 2888
       targetPort: quorum
+      appProtocol: tcp
     - name: election
       port: 3888
       targetPort: election
+      appProtocol: tcp
     - name: metrics
       port: 7000
       targetPort: metrics
@@ -37,4 +40,5 @@ spec:
     - name: client
       port: 2181
       targetPort: client
+      appProtocol: tcp
 {{- end }}

@@ -1,7 +1,7 @@
 {{- if not .Values.externalEnsemble.connectString }}
 {{- $members := int .Values.zookeeper.members }}
-{{- if .Release.IsUpgrade }}
 {{- include "roster.checkMembers" (list $ $members) }}
+{{- if .Release.IsUpgrade }}
 {{- include "roster.checkVolumes" $ }}
 {{- include "roster.checkTlsStep" $ }}
 {{- end }}
@@ -23,14 +23,24 @@ list, and new ones of the new list. From 3 to 5 these can be two leaders at once
 differ by one, every two majorities share a member. A single member has no majority to share.
 
 The configuration says how many there are: the StatefulSet may be away, or have no pods, while somebody changes its volumes or restores a
-backup.
+backup. After an uninstallation, only the volumes say it. Those of removed members stay, so there may have been fewer members.
 */}}
 {{- define "roster.checkMembers" -}}
 {{- $root := index . 0 -}}
 {{- $members := index . 1 -}}
 {{- $known := (lookup "v1" "ConfigMap" $root.Release.Namespace (include "roster.name" (list $root "zookeeper"))).data | default dict -}}
 {{- $before := len (regexFindAll "(?m)^server\\." (index $known "zoo.cfg" | default "") -1) -}}
-{{- if and $before (ne $before $members) (or (eq 1 $before $members) (gt (sub (max $before $members) (min $before $members)) 1)) -}}
+{{- if not $before -}}
+{{- range until 7 -}}
+{{- $name := printf "data-%s-%d" (include "roster.name" (list $root "zookeeper")) . -}}
+{{- with $root }}{{ with (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $name).metadata -}}
+{{- $before = add $before (empty .deletionTimestamp | ternary 1 0) -}}
+{{- end }}{{ end -}}
+{{- end -}}
+{{- if and $before (or (ne (eq $before 1) (eq $members 1)) (gt $members (add1 $before))) -}}
+{{- fail (printf "zookeeper.members is %d, and the volumes of %d are there already: data would be lost. Install with the old number. If the data are not needed: kubectl -n %s delete pvc -l app.kubernetes.io/instance=%s" $members $before $root.Release.Namespace $root.Release.Name) -}}
+{{- end -}}
+{{- else if and (ne $before $members) (or (eq 1 $before $members) (gt (sub (max $before $members) (min $before $members)) 1)) -}}
 {{- fail (printf "zookeeper.members cannot change from %d to %d: two majorities could form, and data would be lost. Between 3 and 7, change it by one, and wait for the end of each upgrade. A single member stays alone." $before $members) -}}
 {{- end -}}
 {{- end }}

@@ -47,6 +47,12 @@ spec:
           (printf "sum(increase(roster_discovery_sessions_lost_total{%s}[15m])) > 2" $registry)
           "Sessions with the ensemble end without being closed."
           "Pauses longer than a session, or a network that loses packets.") }}
+        {{- if include "roster.tls" (list $ "offered") }}
+        {{- include "roster.alert" (list $ "RosterCertificateExpires" "warning" "1h"
+          (printf "min by (bundle) (ssl_chain_expiry_seconds{%s}) < 14 * 86400" $select)
+          "A certificate of the SSL bundle {{ $labels.bundle }} expires within 14 days."
+          "After that, no new connection succeeds.") }}
+        {{- end }}
         {{- if not .Values.externalEnsemble.connectString }}
         {{- include "roster.alert" (list $ "RosterMemberDown" "warning" "5m"
           (printf "(count(up{%s} == 1) or vector(0)) < %d" $servers (add .Values.zookeeper.members (int .Values.zookeeper.observers)))

@@ -2,80 +2,42 @@
 {{- define "roster.test" -}}
 {{- $https := include "roster.https" .root -}}
 {{- $memory := empty $https | ternary "192Mi" "384Mi" -}}
+{{- $own := dict "root" .root "https" (and $https "caller") "certificate" (list .root "applications") -}}
+{{- $pod := dict "root" .root "part" .name "account" "registry-server" "image" .image "labels" (include "roster.clientLabel" . | fromYaml) -}}
+{{- $_ := set $pod "variables" (printf "- {name: JAVA_TOOL_OPTIONS, value: -Xmx96m}\n%s" (.environment | default "")) -}}
+{{- $_ = set $pod "mounts" (printf "%s\n- {name: tmp, mountPath: /logs}\n%s" (include "roster.clientMounts" $own) (and $https "- {name: programs, mountPath: /usr/local/bin}")) -}}
+{{- $_ = set $pod "volumes" (printf "%s\n%s" (include "roster.clientVolumes" $own) (and $https "- {name: programs, emptyDir: {}}")) -}}
+{{- /* "helm uninstall" leaves hooks alone. One that failed stays for its log, until the next test. */ -}}
+{{- $_ = set $pod "annotations" (dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded") -}}
 apiVersion: v1
 kind: Pod
 metadata:
   name: {{ include "roster.name" (list .root .name) }}
-  labels: {{- include "roster.labels" (list .root .name) | nindent 4 }}
-    {{- include "roster.clientLabel" . | nindent 4 }}
-  annotations:
-    helm.sh/hook: test
-    # "helm uninstall" leaves hooks alone. One that failed stays for its log, until the next test.
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+  {{- include "roster.podMetadata" $pod | nindent 2 }}
 spec:
   restartPolicy: Never
-  serviceAccountName: {{ include "roster.name" (list .root "registry-server") }}
-  automountServiceAccountToken: false
-  enableServiceLinks: false
-  {{- include "roster.pullSecrets" .root | nindent 2 }}
-  securityContext: {{- include "roster.podSecurity" . | nindent 4 }}
+  {{- include "roster.podSpec" $pod | nindent 2 }}
   {{- if $https }}
   # The shell has no TLS, and ZooKeeper's image has no command "roster".
   initContainers:
     - name: command
-      image: {{ include "roster.testImage" .root | quote }}
-      imagePullPolicy: {{ .root.Values.imagePullPolicy }}
+      {{- include "roster.container" (dict "root" .root "image" (include "roster.testImage" .root) "mounts" "- {name: programs, mountPath: /programs}") | nindent 6 }}
       command: [cp, /usr/local/bin/roster, /usr/local/share/roster/roster-command.jar, /programs]
-      securityContext: {{- include "roster.containerSecurity" . | nindent 8 }}
       resources: {{- include "roster.testResources" $memory | nindent 8 }}
-      volumeMounts:
-        - name: programs
-          mountPath: /programs
   {{- end }}
   containers:
     - name: test
-      image: {{ .image | quote }}
-      imagePullPolicy: {{ .root.Values.imagePullPolicy }}
-      env:
-        - name: JAVA_TOOL_OPTIONS
-          value: -Xmx96m
-        {{- with .environment | default "" | trim }}
-        {{- . | nindent 8 }}
-        {{- end }}
+      {{- include "roster.container" $pod | nindent 6 }}
       command:
         - bash
         - -c
         - | {{- .script | nindent 10 }}
-      securityContext: {{- include "roster.containerSecurity" . | nindent 8 }}
       resources: {{- include "roster.testResources" $memory | nindent 8 }}
-      volumeMounts:
-        - name: tmp
-          mountPath: /tmp
-        - name: tmp
-          mountPath: /logs
-        {{- if include "roster.tls" (list .root "preferred") }}
-        {{- include "roster.tlsMount" .root | nindent 8 }}
-        {{- end }}
-        {{- if $https }}
-        - name: programs
-          mountPath: /usr/local/bin
-        {{- include "roster.httpsMounts" .root | nindent 8 }}
-        {{- end }}
-  volumes:
-    - name: tmp
-      emptyDir: {}
-    {{- if include "roster.tls" (list .root "preferred") }}
-    {{- include "roster.tlsVolume" (list .root "applications") | nindent 4 }}
-    {{- end }}
-    {{- if $https }}
-    - name: programs
-      emptyDir: {}
-    {{- include "roster.httpsVolumes" (list .root "caller") | nindent 4 }}
-    {{- end }}
+  {{- include "roster.volumes" $pod | nindent 2 }}
 {{- end }}
 
 {{- define "roster.testImage" -}}
-{{ .Values.registryServer.image.repository }}:{{ .Values.registryServer.image.tag | default .Chart.AppVersion }}
+{{ include "roster.image" (list .Values.registryServer.image .) }}
 {{- end }}
 
 {{/* Of the memory, such as "192Mi". */}}

@@ -54,7 +54,7 @@ fail "the instance is not gone"
 {{- define "roster.testRegistrationEnvironment" -}}
 - name: CONNECT_STRING
   value: {{ include "roster.connectString" $ | quote }}
-{{- if include "roster.tls" (list $ "preferred") }}
+{{- if include "roster.ensembleTls" (list $ "preferred") }}
 - name: CLIENT_JVMFLAGS
   value: "-Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM"
 {{- end }}

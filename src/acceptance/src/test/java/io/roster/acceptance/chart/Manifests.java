@@ -105,13 +105,12 @@ final class Manifests {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				Path target = copy.resolve(chart.relativize(file));
 				Files.createDirectories(target.getParent());
-				Files.writeString(target,
-						Files.readString(file)
-							.replaceAll("(?m)^ +helm.sh/hook.*$", "")
-							.replace("(lookup \"v1\" \"Secret\" .Release.Namespace $name)",
-									"(index (.Values.global | default dict) $name | default dict)")
-							.replace("(lookup \"v1\" \"Service\" .Release.Namespace $name)",
-									"(index (.Values.global | default dict) $name | default dict)"));
+				Files.writeString(target, Files.readString(file)
+					.replace("\"helm.sh/hook", "\"test/hook")
+					.replaceAll(
+							"\\(lookup \"v1\" \"(Secret|Service|PersistentVolumeClaim)\" .Release.Namespace \\$name\\)",
+							"(index (.Values.global | default dict) \\$name | default dict)")
+					.replaceAll("\\(lookup \"v1\" \"ConfigMap\" \\$root.*\\)\\.data", "(dict).data"));
 			}
 			return copy;
 		}

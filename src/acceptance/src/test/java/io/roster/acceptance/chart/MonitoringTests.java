@@ -35,7 +35,7 @@ class MonitoringTests {
 
 	/** Prometheus' own, the kubelet's, and Spring Boot's. */
 	private static final Set<String> OTHERS = Set.of("up", "kubelet_volume_stats_available_bytes",
-			"kubelet_volume_stats_capacity_bytes", "http_server_requests_seconds_count");
+			"kubelet_volume_stats_capacity_bytes", "http_server_requests_seconds_count", "ssl_chain_expiry_seconds");
 
 	/** A name before its labels, or before what it is compared with or divided by. */
 	private static final Pattern METRIC = Pattern.compile("\\b([a-z_]+)(?=\\{|\\)* [<>=/])");
@@ -44,7 +44,7 @@ class MonitoringTests {
 
 	@BeforeAll
 	static void render() {
-		manifests = Manifests.rendered("roster", "1.33", ChartTests.EVERYTHING);
+		manifests = Manifests.rendered("roster", "1.33", ChartTests.ENCRYPTED);
 	}
 
 	@Test

@@ -19,6 +19,9 @@ final class Operator {
 
 	private static final Path FOLDER = Path.of("target/operator");
 
+	/** The function that the page defines for upgrades. */
+	private static final String UP = PageCommands.read("kubernetes.md").block("Install Roster on Kubernetes", "up()");
+
 	private final Settings settings;
 
 	private final String preparation;
@@ -34,8 +37,8 @@ final class Operator {
 				    *) command helm "$@";;
 				  esac
 				}
-				""".formatted(settings.namespace(),
-				version.matches("v1\\.(1\\d|2[01])\\..*") ? "--server-side=false" : "");
+				""".formatted(settings.namespace(), version.matches("v1\\.(1\\d|2[01])\\..*") ? "--server-side=false"
+				: "--server-side=true --force-conflicts");
 		try {
 			Files.createDirectories(FOLDER);
 		}
@@ -61,8 +64,7 @@ final class Operator {
 			.stream()
 			.map((file) -> " -f " + file.toAbsolutePath())
 			.collect(Collectors.joining());
-		String script = String.join("\n", commands)
-			.replace("-n roster", "-n " + this.settings.namespace())
+		String script = (UP + String.join("\n", commands)).replace("-n roster", "-n " + this.settings.namespace())
 			.replaceAll(" \\\\\\R *--set \\w+\\.image\\.repository=\\S+", "")
 			.replace(" --create-namespace", values);
 		String whole = this.preparation + "cd " + Repository.root() + "\n" + script;

@@ -44,7 +44,7 @@ class PagesIT {
 
 	private static final PageCommands OPERATE = PageCommands.read("operate.md");
 
-	private static final String UPGRADE = KUBERNETES.block("Upgrade and roll back", "helm upgrade");
+	private static final String UPGRADE = KUBERNETES.block("Upgrade and roll back", "up");
 
 	private static final String TEST = KUBERNETES.block("Install", "helm test").replaceAll("(?s).*(?=helm test)", "");
 
@@ -275,7 +275,7 @@ class PagesIT {
 		this.operator.run(TEST);
 	}
 
-	/** If it hangs, the leader's pod is deleted, as the page says. */
+	/** If it hangs, the old members are restarted, as the page says. */
 	private void scale(String upgrade) {
 		CompletableFuture<String> scaled = CompletableFuture.supplyAsync(() -> this.operator.run(upgrade));
 		while (!scaled.isDone()) {
@@ -283,7 +283,7 @@ class PagesIT {
 				Awaitility.await().atMost(Duration.ofMinutes(3)).until(scaled::isDone);
 			}
 			catch (ConditionTimeoutException ex) {
-				this.cluster.leader().ifPresent((leader) -> this.cluster.client().resource(leader).delete());
+				this.operator.run(KUBERNETES.block("The upgrade hangs", "k delete pod"));
 			}
 		}
 		scaled.join();

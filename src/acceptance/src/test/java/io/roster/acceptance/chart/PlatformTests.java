@@ -1,0 +1,123 @@
+package io.roster.acceptance.chart;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static io.roster.acceptance.chart.Manifests.at;
+import static io.roster.acceptance.chart.Manifests.environment;
+import static io.roster.acceptance.chart.Manifests.list;
+import static io.roster.acceptance.chart.Manifests.map;
+import static io.roster.acceptance.chart.Manifests.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What a platform team sets, and what its cluster asks of a member. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
+@Tag("slow")
+class PlatformTests {
+
+	private static Manifests rendered(Map<String, ?> values) {
+		return Manifests.rendered("roster", "1.34", values);
+	}
+
+	@Test
+	void theValuesForPodsReachAllOfThemAndAPartMayHaveItsOwn() {
+		Map<String, Object> values = new HashMap<>(ChartTests.BY_CERTIFICATE);
+		values.putAll(Map.of("nodeSelector.pool", "all", "zookeeper.nodeSelector.pool", "disks", "tolerations[0].key",
+				"spot", "priorityClassName", "high", "podLabels.team", "platform", "podAnnotations.owner", "ann",
+				"podSecurityContext.runAsNonRoot", true, "extraVolumes[0].name", "ca", "extraVolumeMounts[0].name",
+				"ca", "global.imagePullSecrets[0].name", "login"));
+		values.putAll(Map.of("enabled", true, "podLabels.app\\.kubernetes\\.io/name", "other"));
+		assertThat(rendered(values).pods()).hasSize(9).allSatisfy((pod) -> {
+			boolean member = text(pod, "spec", "containers", 0, "name").equals("zookeeper");
+			assertThat(map(pod, "spec")).containsEntry("nodeSelector", Map.of("pool", member ? "disks" : "all"))
+				.containsEntry("tolerations", List.of(Map.of("key", "spot")))
+				.containsEntry("priorityClassName", "high")
+				.containsEntry("securityContext", Map.of("runAsNonRoot", true))
+				.containsEntry("imagePullSecrets", List.of(Map.of("name", "login")));
+			assertThat(map(pod, "metadata", "labels")).containsEntry("team", "platform").doesNotContainValue("other");
+			assertThat(map(pod, "metadata", "annotations")).containsEntry("owner", "ann");
+			assertThat(list(pod, "spec", "volumes")).contains(Map.of("name", "ca"));
+			assertThat(list(pod, "spec", "containers", 0, "volumeMounts")).contains(Map.of("name", "ca"));
+		});
+	}
+
+	@Test
+	void aVariableStandsOnceAndAFlagIsAdded() {
+		String digest = "sha256:" + "0a".repeat(32);
+		Map<String, Object> pod = map(
+				rendered(Map.of("lockService.env.JAVA_TOOL_OPTIONS", "-Dmine", "lockService.env.SERVER_ADDRESS", "::",
+						"lockService.envValueFrom.KEY.secretKeyRef.name", "keys",
+						"lockService.envFrom[0].secretRef.name", "all", "lockService.image.digest", digest,
+						"lockService.resources.limits.cpu", 1))
+					.object("Deployment", "lock-service"),
+				"spec", "template");
+		assertThat(environment(pod)).containsEntry("SERVER_ADDRESS", "::").containsKey("KEY");
+		assertThat(environment(pod).get("JAVA_TOOL_OPTIONS")).contains("ExitOnOutOfMemoryError").endsWith(" -Dmine");
+		Map<String, Object> container = map(pod, "spec", "containers", 0);
+		assertThat(text(container, "envFrom", 0, "secretRef", "name")).isEqualTo("all");
+		assertThat(text(container, "image")).endsWith("@" + digest);
+		assertThat(text(container, "resources", "limits", "cpu")).isEqualTo("1");
+	}
+
+	@Test
+	void httpsNeedsNoTlsAtAnExternalEnsemble() {
+		Manifests manifests = rendered(Map.of("externalEnsemble.connectString", "[2001:db8::1]:2181",
+				"externalEnsemble.tls", false, "tls.mode", "required"));
+		assertThat(manifests.names("Secret")).containsExactlyInAnyOrder("roster-access", "roster-zookeeper",
+				"roster-http-tls");
+		assertThat(manifests.pods()).allSatisfy(
+				(pod) -> assertThat(pod.toString()).contains("/https").doesNotContain("/tls/", "zookeeper-tls"));
+	}
+
+	@Test
+	void istioGetsItsConnectionsAndItsPort() {
+		Manifests manifests = rendered(Map.of("zookeeper.maxClientCnxns", 0, "networkPolicy.istioAmbient", true));
+		assertThat(text(manifests.object("ConfigMap", "zookeeper"), "data", "zoo.cfg")).contains("maxClientCnxns=0");
+		assertThat(manifests.all("NetworkPolicy").flatMap((policy) -> list(policy, "spec", "ingress").stream()))
+			.isNotEmpty()
+			.allSatisfy((rule) -> assertThat(list(rule, "ports")).contains(Map.of("port", 15008)));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "readinessProbe, 'Zxid: 0x1\nMode: follower\n', true",
+			"readinessProbe, 'not currently serving requests\n', false", "readinessProbe, , false",
+			"livenessProbe, 'not currently serving requests\n', true", "livenessProbe, , false" })
+	void aProbeEndsByItselfAlsoIfTheMemberIsFrozen(String probe, @Nullable String answer, boolean passes)
+			throws Exception {
+		Object command = at(rendered(Map.of()).object("StatefulSet", "zookeeper"), "spec", "template", "spec",
+				"containers", 0, probe, "exec", "command", 2);
+		try (ServerSocket member = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			Process process = new ProcessBuilder("bash", "-c",
+					String.valueOf(command).replace("2181", String.valueOf(member.getLocalPort())))
+				.start();
+			try {
+				if (answer != null) {
+					try (Socket asked = member.accept()) {
+						assertThat(asked.getInputStream().readNBytes(4)).asString().isEqualTo("srvr");
+						asked.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
+					}
+				}
+				assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+				assertThat(process.exitValue() == 0).isEqualTo(passes);
+			}
+			finally {
+				process.destroyForcibly();
+			}
+		}
+	}
+
+}

@@ -1,0 +1,143 @@
+package io.roster.acceptance.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * The ways out of an operator's bad days, by the commands of the pages. Most need only a
+ * control plane, and take seconds: no node matches their pods.
+ */
+@Tag("cluster")
+class RecoveryIT {
+
+	private static final PageCommands KUBERNETES = PageCommands.read("kubernetes.md");
+
+	private static final String NO_PODS = " --set nodeSelector.node=none";
+
+	private Cluster cluster;
+
+	private Operator operator;
+
+	@BeforeEach
+	void makeTheNamespace() {
+		Optional<Settings> settings = Settings.read();
+		assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
+		assumeTrue(Operator.canWork(), "bash, kubectl, helm and openssl are not all on the path");
+		this.cluster = new Cluster(settings.orElseThrow());
+		this.operator = new Operator(settings.orElseThrow(), this.cluster.version());
+		this.cluster.createNamespace();
+		run("kubectl label namespace " + this.cluster.namespace() + " pod-security.kubernetes.io/enforce=restricted");
+	}
+
+	@AfterEach
+	void removeTheNamespace() {
+		if (this.cluster != null) {
+			try (Cluster closed = this.cluster) {
+				closed.deleteNamespace();
+			}
+		}
+	}
+
+	@Test
+	void anInstallationOnOldVolumesNeedsTheirNumberOfMembers() {
+		install(NO_PODS + " --set zookeeper.members=1");
+		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-zookeeper-0"));
+		run("helm uninstall roster -n roster");
+		assertThatThrownBy(() -> install(NO_PODS)).hasMessageContaining("the volumes of 1 are there");
+		install(NO_PODS + " --set zookeeper.members=1");
+	}
+
+	@Test
+	void anUpgradeWorksAfterARestoreOfTheSecretsAndAScale() {
+		install(NO_PODS);
+		Map<String, Map<String, String>> secrets = this.cluster.secrets();
+		run("k get secret roster-access roster-zookeeper -o yaml | k replace --force -f -",
+				"k scale deployment lock-service --replicas=3");
+		up("--set lockService.replicas=4");
+		assertThat(run("k get deployment lock-service -o jsonpath={.spec.replicas}")).isEqualTo("4");
+		assertThat(this.cluster.secrets()).isEqualTo(secrets);
+	}
+
+	@Test
+	void aRollbackGoesBackToTheSecretsOfTheChart() {
+		install(NO_PODS + " --set tls.mode=offered");
+		Map<String, Map<String, String>> secrets = this.cluster.secrets();
+		for (String change : List.of("tls.mode=none", "tls.existingSecrets.http=own", "access.existingSecret=own")) {
+			up("--set " + change);
+			run("helm rollback roster -n roster");
+			assertThat(this.cluster.secrets()).isEqualTo(secrets);
+		}
+	}
+
+	@Test
+	void aCertificateForAnotherDomainIsRefused() {
+		install(NO_PODS + " --set tls.mode=required");
+		assertThatThrownBy(() -> up("--set clusterDomain=cluster.lo")).hasMessageContaining("Delete the Secret");
+		run("k delete secret roster-zookeeper-tls");
+		up("--set clusterDomain=cluster.lo");
+	}
+
+	@Test
+	void eachStepOfARenewalTrustsTheCertificateOfTheStepBefore() {
+		install(NO_PODS + " --set tls.mode=required");
+		assertThatThrownBy(() -> up("--set tls.renewal=switch")).hasMessageContaining("tls.renewal=prepare");
+		Certificate first = certificate();
+		for (String step : KUBERNETES.block("Renew the certificates", "prepare").lines().toList()) {
+			Certificate before = certificate();
+			run(step.replaceFirst("up", "up --wait=false"));
+			assertThat(trusts(certificate(), before)).as(step).isTrue();
+			assertThat(trusts(before, certificate())).as(step).isTrue();
+		}
+		assertThat(trusts(certificate(), first)).isFalse();
+	}
+
+	private Certificate certificate() {
+		return Certificate.read(this.cluster, "roster-zookeeper-tls");
+	}
+
+	private boolean trusts(Certificate one, Certificate other) {
+		return run("openssl verify -CAfile <(echo '%s') <(echo '%s') || true".formatted(one.issuer(), other.chain()))
+			.contains(": OK");
+	}
+
+	@Test
+	void membersThatAllDieComeBackByThePageAndGrowToFour() {
+		assumeTrue(!this.cluster.nodes().isEmpty(), "the cluster has no node");
+		// As OpenShift chooses a user.
+		install(" --set registryServer.replicas=0,lockService.replicas=0,zookeeper.env.SERVER_JVMFLAGS=-XX:MaxMetaspaceSize=4m --set-json 'podSecurityContext={\"runAsNonRoot\":true,\"runAsUser\":1000680000,\"fsGroup\":1000680000,\"seccompProfile\":{\"type\":\"RuntimeDefault\"}}'");
+		await().atMost(Duration.ofMinutes(5))
+			.pollInterval(Duration.ofSeconds(2))
+			.until(() -> run("k get pods").split("CrashLoopBackOff|Error", -1).length > 3);
+		for (String values : List.of("zookeeper.env.SERVER_JVMFLAGS=", "zookeeper.members=4")) {
+			up("--set " + values);
+			run(KUBERNETES.block("The upgrade hangs", "k delete pod").strip() + " --timeout=10m");
+			assertThat(this.cluster.leader()).isPresent();
+		}
+		assertThat(this.cluster.pods(Cluster.ENSEMBLE)).hasSize(4);
+	}
+
+	private void install(String values) {
+		run("helm install roster helm/roster -n roster --create-namespace" + values);
+	}
+
+	private void up(String values) {
+		run("up --wait=false " + values);
+	}
+
+	private String run(String... commands) {
+		return this.operator.run(commands);
+	}
+
+}
