@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Properties;
 
 import org.apache.jute.BinaryInputArchive;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.util.ServiceUtils;
@@ -61,6 +62,9 @@ final class SharedJvm {
 		// By default, ZooKeeper accepts a write that exceeds a hard limit.
 		if (System.getProperty(QUOTA_PROPERTY) == null) {
 			System.setProperty(QUOTA_PROPERTY, "true");
+		}
+		if (System.getProperty(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY) == null) {
+			System.setProperty(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
 		}
 	}
 

@@ -2,6 +2,9 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,12 +143,45 @@ class MemberProcessTests {
 		assertThat(Files.readString(log())).contains("clientPort must be a whole number, but is 'none'");
 	}
 
-	private Process launch(MemberConfig config) throws IOException {
+	/** A new process loads classes, and so starts slowly enough to show each step. */
+	@Test
+	void aClientThatConnectsDuringTheStartIsAnsweredOrDisconnected() throws Exception {
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		run(write(config));
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(60))
+			.pollInterval(Duration.ofMillis(1))
+			.until(() -> getsSession(config.client().port()));
+	}
+
+	/** Fails with a timeout if the member neither answers nor closes the connection. */
+	private static boolean getsSession(int port) throws IOException {
+		try (Socket socket = new Socket("127.0.0.1", port)) {
+			if (socket.getLocalPort() == port) {
+				// TCP has connected the socket to itself.
+				return false;
+			}
+			socket.setSoTimeout(20_000);
+			// ZooKeeper's ConnectRequest: version, zxid, timeout, session and password.
+			ByteBuffer request = ByteBuffer.allocate(49).putInt(45).putInt(0).putLong(0).putInt(10_000);
+			socket.getOutputStream().write(request.putLong(0).putInt(16).array());
+			return socket.getInputStream().readNBytes(41).length == 41;
+		}
+		catch (SocketException ex) {
+			return false;
+		}
+	}
+
+	private Path write(MemberConfig config) throws IOException {
 		Path zooCfg = this.folder.resolve("zoo.cfg");
 		try (Writer writer = Files.newBufferedWriter(zooCfg)) {
 			config.toProperties().store(writer, null);
 		}
-		Process process = run(zooCfg);
+		return zooCfg;
+	}
+
+	private Process launch(MemberConfig config) throws IOException {
+		Process process = run(write(config));
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> EnsembleStatus.of(List.of(config.client()), Duration.ofSeconds(1)), EnsembleStatus::quorum);
