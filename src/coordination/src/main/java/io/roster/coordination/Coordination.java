@@ -59,6 +59,8 @@ public final class Coordination implements AutoCloseable {
 
 	private final ConnectionCheck problems;
 
+	private final LoginCheck login = new LoginCheck();
+
 	private final Elections elections = new Elections();
 
 	private final ConnectionStateListener connectionListener = this::connectionChanged;
@@ -192,13 +194,14 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Why there is no connection although servers listen, if TLS or a certificate is the
-	 * cause. Known some seconds after the loss of the connection.
+	 * Why there is no connection although servers listen, if TLS, a certificate or a JAAS
+	 * login is the cause. Known some seconds after the loss of the connection.
 	 * @return a sentence for a person, without a full stop; {@code null} if there is a
 	 * connection or no such cause
 	 */
 	public @Nullable String connectionProblem() {
-		return this.problems.found();
+		String refusal = this.login.found();
+		return (refusal != null) ? refusal : this.problems.found();
 	}
 
 	/**
@@ -377,6 +380,7 @@ public final class Coordination implements AutoCloseable {
 
 	private void tick() {
 		this.problems.tick();
+		this.login.look(currentHandle());
 		this.mirrors.forEach((mirror) -> {
 			try {
 				attach(mirror);

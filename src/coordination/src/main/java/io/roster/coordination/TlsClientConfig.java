@@ -51,7 +51,7 @@ final class TlsClientConfig extends ZKClientConfig {
 	 */
 	@Override
 	public boolean isSaslClientEnabled() {
-		return super.isSaslClientEnabled() && hasLogin();
+		return super.isSaslClientEnabled() && hasLogin() && !JaasLogin.isUnusable(this);
 	}
 
 	private boolean hasLogin() {

@@ -114,10 +114,12 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 
 	/**
 	 * Lets a client authenticate, each time that it begins a connection, and create with
-	 * these ACLs what its recipes create. Without credentials it does nothing.
+	 * these ACLs what its recipes create. Also leaves out a JAAS login that ZooKeeper's
+	 * client cannot use, with or without credentials.
 	 * @param builder a client that has not been built
 	 */
 	public void applyTo(CuratorFrameworkFactory.Builder builder) {
+		JaasLogin.applyTo(builder);
 		if (!closed()) {
 			return;
 		}

@@ -21,7 +21,9 @@ final class EnsembleRefusalFailureAnalyzer extends AbstractFailureAnalyzer<Keepe
 
 	private static final Map<Code, String> ACTIONS = Map.of(Code.AUTHFAILED,
 			"Correct the credentials: the JAAS login context 'Client' that java.security.auth.login.config names, or "
-					+ "those that a CuratorFrameworkCustomizer of the application adds with authorization(..).",
+					+ "those that a CuratorFrameworkCustomizer of the application adds with authorization(..). If the "
+					+ "login context is for another system, such as Kafka, add -Dzookeeper.sasl.client=false to the "
+					+ "options of the JVM.",
 			Code.SESSIONCLOSEDREQUIRESASLAUTH,
 			"Name a JAAS configuration with a login context 'Client' by -Djava.security.auth.login.config, or stop the "
 					+ "members from enforcing it (enforce.auth.enabled).",
