@@ -93,7 +93,19 @@
       <artifactId>spring-web</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- WebClient, likewise. -->
+    <!-- The Tomcat that runs a WAR. -->
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.tomcat</groupId>
+          <artifactId>tomcat-annotations-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- WebClient, in an application that has it. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-webflux</artifactId>

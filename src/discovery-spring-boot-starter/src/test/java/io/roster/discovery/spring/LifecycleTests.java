@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
@@ -16,6 +17,8 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.catalina.Context;
+import org.apache.catalina.Lifecycle;
+import org.apache.catalina.LifecycleException;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -95,6 +98,22 @@ class LifecycleTests {
 			await().until(() -> instances("paused").get(0).status() == InstanceStatus.UP);
 			// What has left already has no grace period when the context closes.
 			context.getBean(ServiceRegistry.class).deregister(context.getBean(Registration.class));
+		}
+	}
+
+	@Test
+	void anApplicationIsOutOfServiceFromTheActuatorsPauseToItsResume() {
+		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "resting",
+				"management.endpoints.web.exposure.include=*", "management.endpoint.restart.access=unrestricted",
+				"management.endpoint.pause.access=unrestricted", "management.endpoint.resume.access=unrestricted")) {
+			await().until(() -> instances("resting").size() == 1);
+			RestClient actuator = RestClient.create("http://127.0.0.1:" + TestApplication.port(context) + "/actuator");
+			actuator.post().uri("/pause").retrieve().toBodilessEntity();
+			await().until(() -> instances("resting").get(0).status() == InstanceStatus.OUT_OF_SERVICE);
+			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+			assertThat(registered(context).get(0).metadata()).containsValue("the application is paused");
+			actuator.post().uri("/resume").retrieve().toBodilessEntity();
+			await().until(() -> instances("resting").get(0).status() == InstanceStatus.UP);
 		}
 	}
 
@@ -326,14 +345,7 @@ class LifecycleTests {
 
 	@Test
 	void aWarInAServletContainerOutsideIsRegisteredAtThePortThatItNames(@TempDir Path folder) throws Exception {
-		Tomcat tomcat = new Tomcat();
-		tomcat.setBaseDir(folder.toString());
-		tomcat.setPort(0);
-		tomcat.getConnector();
-		Context context = tomcat.addContext("", folder.toString());
-		context.setParentClassLoader(getClass().getClassLoader());
-		context.addServletContainerInitializer(new SpringServletContainerInitializer(), Set.of(War.class));
-		tomcat.start();
+		Tomcat tomcat = startTomcat(folder);
 		try {
 			await().until(() -> instances("war").size() == 1);
 			assertThat(instances("war").get(0)).returns(8443, Instance::port).returns(true, Instance::secure);
@@ -345,6 +357,55 @@ class LifecycleTests {
 		await().until(() -> instances("war").isEmpty());
 	}
 
+	@Test
+	void aWarLeavesTheListsWhileTomcatStillAnswers(@TempDir Path folder) throws Exception {
+		Tomcat tomcat = startTomcat(folder);
+		RestClient war = RestClient.create("http://127.0.0.1:" + tomcat.getConnector().getLocalPort());
+		AtomicBoolean answered = new AtomicBoolean();
+		// The last listener before Tomcat pauses its connectors.
+		tomcat.getService().addLifecycleListener((event) -> {
+			if (event.getType().equals(Lifecycle.BEFORE_STOP_EVENT)) {
+				answered.set(instances("war").isEmpty()
+						&& war.get().uri("/headers").retrieve().toBodilessEntity().getStatusCode().is2xxSuccessful());
+			}
+		});
+		try {
+			await().until(() -> instances("war").size() == 1);
+		}
+		finally {
+			tomcat.stop();
+			tomcat.destroy();
+		}
+		assertThat(answered).isTrue();
+	}
+
+	/** A listener would keep all classes of the application in memory. */
+	@Test
+	void aWarThatIsUndeployedLeavesNothingInTomcat(@TempDir Path folder) throws Exception {
+		Tomcat tomcat = startTomcat(folder);
+		try {
+			tomcat.getHost().removeChild(tomcat.getHost().findChild(""));
+			assertThat(tomcat.getService().findLifecycleListeners()).isEmpty();
+			await().until(() -> instances("war").isEmpty());
+		}
+		finally {
+			tomcat.stop();
+			tomcat.destroy();
+		}
+	}
+
+	private Tomcat startTomcat(Path folder) throws LifecycleException {
+		Tomcat tomcat = new Tomcat();
+		tomcat.setBaseDir(folder.toString());
+		tomcat.setPort(0);
+		tomcat.getConnector();
+		Context context = tomcat.addContext("", folder.toString());
+		context.setParentClassLoader(getClass().getClassLoader());
+		context.addServletContainerInitializer(new SpringServletContainerInitializer(), Set.of(War.class));
+		tomcat.start();
+		return tomcat;
+	}
+
 	/** What starts an application that is deployed as a WAR. */
 	static class War extends SpringBootServletInitializer {
 
@@ -353,7 +414,7 @@ class LifecycleTests {
 			return builder.sources(TestApplication.class)
 				.properties("spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
 						"spring.application.name=war", "spring.cloud.zookeeper.discovery.instance-host=127.0.0.1",
-						"spring.cloud.zookeeper.discovery.instance-ssl-port=8443", "roster.discovery.drain-grace=0s");
+						"spring.cloud.zookeeper.discovery.instance-ssl-port=8443", "roster.discovery.drain-grace=2s");
 		}
 
 	}

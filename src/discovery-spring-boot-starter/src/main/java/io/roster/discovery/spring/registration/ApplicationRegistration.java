@@ -69,6 +69,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 
 	private boolean refusing;
 
+	private boolean paused;
+
 	private @Nullable String ill;
 
 	private boolean healthKnown = true;
@@ -193,6 +195,14 @@ final class ApplicationRegistration implements RegisteredInstance {
 		reconcileAll();
 	}
 
+	/**
+	 * A paused application is out of service, whatever its readiness and its health are.
+	 */
+	synchronized void pauseChanged(boolean paused) {
+		this.paused = paused;
+		reconcileAll();
+	}
+
 	/** Events of child contexts come here too. */
 	boolean follows(AvailabilityChangeEvent<ReadinessState> event) {
 		return !(event.getSource() instanceof ApplicationContext) || isServedBy(event.getSource());
@@ -254,7 +264,7 @@ final class ApplicationRegistration implements RegisteredInstance {
 			return;
 		}
 		InstanceData data = this.ownData.of(added.instance, added.localPort, this.localPort);
-		String reason = this.refusing ? "the application refuses traffic" : this.ill;
+		String reason = reasonForOutOfService();
 		InstanceData effective = (reason != null && data.status() == InstanceStatus.UP) ? outOfService(data, reason)
 				: data;
 		if (added.registration == null) {
@@ -264,6 +274,13 @@ final class ApplicationRegistration implements RegisteredInstance {
 			// written again and again by the registrar until it stands
 			CompletableFuture<Void> unused = added.registration.update((before) -> effective);
 		}
+	}
+
+	private @Nullable String reasonForOutOfService() {
+		if (this.paused) {
+			return "the application is paused";
+		}
+		return this.refusing ? "the application refuses traffic" : this.ill;
 	}
 
 	/** The reason is for an operator who wonders why the instance is not UP. */

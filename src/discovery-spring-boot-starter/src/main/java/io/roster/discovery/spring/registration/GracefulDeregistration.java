@@ -45,6 +45,7 @@ import org.springframework.core.annotation.Order;
  * last Spring Cloud's {@code CuratorFramework}, whose session ends with it.</li>
  * </ol>
  * A context that stops without a close deregisters the application in the first phase.
+ * For a WAR, {@link TomcatStop} begins the first two steps earlier.
  * <p>
  * In a hierarchy of application contexts each has one, because each may have the web
  * server. Only the stop of the application has these steps.
@@ -129,7 +130,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 * Completes after the grace period. An application may publish its events on other
 	 * threads: then the stop waits for what the event has begun.
 	 */
-	private synchronized CompletableFuture<Void> deregister() {
+	synchronized CompletableFuture<Void> deregister() {
 		if (this.registration.needsDeregistration(this.context)) {
 			this.deregistered = deregisterAtOthers().thenCombine(deregisterAtRoster(), Boolean::logicalOr)
 				.thenCompose((confirmed) -> new CompletableFuture<Void>().completeOnTimeout(null,

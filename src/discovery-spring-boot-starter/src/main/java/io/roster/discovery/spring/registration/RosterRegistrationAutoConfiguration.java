@@ -12,12 +12,15 @@ import io.roster.discovery.spring.DiscoveryRoot;
 import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 import io.roster.discovery.spring.ServiceLookup;
+import jakarta.servlet.ServletContext;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWarDeployment;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryAutoConfiguration;
@@ -31,6 +34,7 @@ import org.springframework.cloud.zookeeper.support.CuratorServiceDiscoveryAutoCo
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 
@@ -90,6 +94,11 @@ public final class RosterRegistrationAutoConfiguration {
 	}
 
 	@Bean
+	RegistrationPause rosterRegistrationPause(ApplicationRegistration registration) {
+		return new RegistrationPause(registration);
+	}
+
+	@Bean
 	ForeignServerRegistration rosterForeignServerRegistration(ApplicationRegistration application,
 			ObjectProvider<ZookeeperAutoServiceRegistration> registration, ZookeeperDiscoveryProperties properties) {
 		return new ForeignServerRegistration(application, registration, properties);
@@ -108,6 +117,18 @@ public final class RosterRegistrationAutoConfiguration {
 	@Bean
 	static InstanceAddress rosterInstanceAddress(Environment environment) {
 		return new InstanceAddress(environment);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "org.apache.catalina.Service")
+	@ConditionalOnWarDeployment
+	static class TomcatConfiguration {
+
+		@Bean
+		TomcatStop rosterTomcatStop(ServletContext servletContext, GracefulDeregistration deregistration) {
+			return new TomcatStop(servletContext, deregistration);
+		}
+
 	}
 
 }

@@ -1,0 +1,56 @@
+package io.roster.discovery.spring.registration;
+
+import jakarta.servlet.ServletContext;
+import org.apache.catalina.Container;
+import org.apache.catalina.Globals;
+import org.apache.catalina.Lifecycle;
+import org.apache.catalina.LifecycleEvent;
+import org.apache.catalina.LifecycleListener;
+import org.apache.catalina.Service;
+import org.apache.catalina.WebResourceRoot;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+
+/**
+ * Deregisters a WAR when its Tomcat begins to stop, and holds up the stop for the grace
+ * period. Tomcat pauses its connectors before it stops the applications. So the close of
+ * the application context comes too late: callers would still send requests, which fail.
+ */
+final class TomcatStop implements LifecycleListener, InitializingBean, DisposableBean {
+
+	/** Has the connectors. It is {@code null} in another servlet container. */
+	private final @Nullable Service service;
+
+	private final GracefulDeregistration deregistration;
+
+	TomcatStop(ServletContext servletContext, GracefulDeregistration deregistration) {
+		this.service = (servletContext.getAttribute(Globals.RESOURCES_ATTR) instanceof WebResourceRoot resources)
+				? Container.getService(resources.getContext()) : null;
+		this.deregistration = deregistration;
+	}
+
+	@Override
+	public void afterPropertiesSet() {
+		if (this.service != null) {
+			this.service.addLifecycleListener(this);
+		}
+	}
+
+	@Override
+	public void lifecycleEvent(LifecycleEvent event) {
+		if (Lifecycle.BEFORE_STOP_EVENT.equals(event.getType())) {
+			this.deregistration.deregister().join();
+		}
+	}
+
+	/** Tomcat outlives an application that is undeployed. */
+	@Override
+	public void destroy() {
+		if (this.service != null) {
+			this.service.removeLifecycleListener(this);
+		}
+	}
+
+}
