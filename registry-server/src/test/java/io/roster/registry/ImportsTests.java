@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -43,6 +44,8 @@ class ImportsTests {
 	/** What the registry answers; {@code null} for an error. */
 	private volatile String billing = instances("10.0.0.1");
 
+	private volatile String maps = instances("10.0.1.1");
+
 	@SuppressWarnings("NullAway.Init")
 	private HttpServer registry;
 
@@ -58,6 +61,7 @@ class ImportsTests {
 		this.registry.setExecutor(this.threads);
 		this.registry.createContext("/api/v1/services/billing",
 				(exchange) -> answer(exchange, this.billing.isEmpty() ? 503 : 200, this.billing));
+		this.registry.createContext("/api/v1/services/maps", (exchange) -> answer(exchange, 200, this.maps));
 		this.registry.createContext("/api/v1/services/large", (exchange) -> answer(exchange, 200,
 				instances("10.0.0.8").replace("{}", "{\"text\":\"%s\"}".formatted("x".repeat(200_000)))));
 		this.registry.createContext("/slow/api/v1/services/rides", (exchange) -> {
@@ -85,7 +89,7 @@ class ImportsTests {
 		return new SpringApplicationBuilder(RegistryServerApplication.class).run("--server.port=0",
 				"--spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString(),
 				"--roster.imports[0].url=" + url + "/slow", "--roster.imports[0].services=rides",
-				"--roster.imports[1].url=" + url, "--roster.imports[1].services=large,billing");
+				"--roster.imports[1].url=" + url, "--roster.imports[1].services=large,billing,maps");
 	}
 
 	@AfterAll
@@ -109,13 +113,36 @@ class ImportsTests {
 			.formatted(address);
 	}
 
+	private ApiClient api() {
+		return new ApiClient(this.app.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+	}
+
+	private JsonNode maps() throws Exception {
+		return api().json("/api/v1/services/maps").path("instances");
+	}
+
 	private List<String> addresses() throws Exception {
-		int port = this.app.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-		return new ApiClient(port).json("/api/v1/services/billing")
+		return api().json("/api/v1/services/billing")
 			.path("instances")
 			.valueStream()
 			.map((instance) -> instance.path("address").asString())
 			.toList();
+	}
+
+	@Test
+	void anOperatorsStatusStaysWhenTheOtherRegistryGivesANewId() throws Exception {
+		await().atMost(BOUND).until(() -> maps().size() == 1);
+		String first = maps().path(0).path("id").asString();
+		assertThat(api().send("PATCH", "/api/v1/services/maps/instances/" + first, "{\"status\":\"DRAINING\"}")
+			.statusCode()).isEqualTo(200);
+		this.maps = instances("10.0.1.1").replace("\"id\":\"", "\"id\":\"second-");
+		await().atMost(BOUND).until(() -> maps().size() == 1 && !maps().toString().contains(first));
+		assertThat(maps().path(0).path("status").asString()).isEqualTo("DRAINING");
+		this.maps = "{\"instances\":[]}";
+		await().atMost(BOUND).until(() -> maps().isEmpty());
+		this.maps = instances("10.0.1.1").replace("\"id\":\"", "\"id\":\"third-");
+		await().atMost(BOUND).until(() -> maps().size() == 1);
+		assertThat(maps().path(0).path("status").asString()).isEqualTo("DRAINING");
 	}
 
 	@Test

@@ -116,6 +116,20 @@ class RestRegistrationTests extends ServerTest {
 	}
 
 	@Test
+	void anOperatorsStatusOutlivesTheExpiry() throws Exception {
+		String id = registered("lapsed", "5s");
+		HttpResponse<String> patched = this.api.send("PATCH", "/api/v1/services/lapsed/instances/" + id,
+				"{\"status\":\"OUT_OF_SERVICE\",\"reason\":\"bad disk\"}");
+		assertThat(patched.statusCode()).as(patched.body()).isEqualTo(200);
+		await().atMost(Duration.ofSeconds(30))
+			.until(() -> this.api.get("/api/v1/znodes?path=/servers/" + id).statusCode() == 404);
+		Problems.assertProblem(beat("lapsed", id), 410, "instance-gone");
+		JsonNode again = listed("lapsed", registered("lapsed", "30s"));
+		assertThat(again.get("status").asString()).isEqualTo("OUT_OF_SERVICE");
+		assertThat(again.toString()).contains("bad disk");
+	}
+
+	@Test
 	void anInstanceOfAnotherProgramIsKeptByItsSession() throws Exception {
 		String id = this.nodes.add("sessions", 9001);
 		Problems.assertProblem(beat("sessions", id), 409, "foreign-instance");

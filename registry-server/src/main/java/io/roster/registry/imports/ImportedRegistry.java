@@ -122,7 +122,10 @@ class ImportedRegistry implements AutoCloseable {
 		boolean unused = CompletableFuture.allOf(heartbeats).handle((done, failure) -> failure == null).join();
 	}
 
-	/** New instances come first, so that the service is not empty in between. */
+	/**
+	 * New instances come first, so that the service is not empty in between. An instance
+	 * that is gone may only have expired there, so an operator's status stays.
+	 */
 	private void take(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
 		Map<RegistrationKey, CompletableFuture<?>> changes = new HashMap<>();
 		there.forEach((key, registration) -> {
@@ -138,8 +141,7 @@ class ImportedRegistry implements AutoCloseable {
 		});
 		List<RegistrationKey> gone = here.stream().filter((key) -> !there.containsKey(key)).toList();
 		Map<RegistrationKey, CompletableFuture<?>> removals = gone.stream()
-			.collect(Collectors.toMap((key) -> key,
-					(key) -> this.registrations.deregister(key, RegistrationOwner.SERVER)));
+			.collect(Collectors.toMap((key) -> key, (key) -> this.registrations.withdraw(key)));
 		removals.forEach((key, removal) -> {
 			if (succeeds(key, removal)) {
 				this.taken.remove(key);

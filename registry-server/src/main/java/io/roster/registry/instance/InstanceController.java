@@ -69,8 +69,9 @@ class InstanceController {
 			description = "Callers send new requests only to instances with the status UP. The status stays "
 					+ "until an operator sets UP again, also when the application registers again after a lost "
 					+ "session. It ends with the process of the application. It is lost if it is set while the "
-					+ "application is disconnected from ZooKeeper, and the session then expires. For an instance of a "
-					+ "client of Eureka or Consul, the status ends when the client deregisters, or stays away for 30 days.")
+					+ "application is disconnected from ZooKeeper, and the session then expires. For registrations "
+					+ "over HTTP, the status stays with the service and address until the client deregisters, or "
+					+ "stays away for 30 days.")
 	@ApiResponse(responseCode = "200", description = "The changed instance.")
 	@ApiResponse(responseCode = "404", description = "The instance does not exist.")
 	@ApiResponse(responseCode = "409",

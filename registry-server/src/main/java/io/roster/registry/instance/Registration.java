@@ -17,6 +17,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instance.RegistrationRecord.ClientData;
+import io.roster.registry.instance.RegistrationRecord.Former;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,44 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		return (this.record != null) ? this.record.client() : null;
 	}
 
+	List<HealthCheck> checks() {
+		ClientData client = client();
+		return (client != null) ? client.checks() : List.of();
+	}
+
+	/** Whether the instance has expired, and only what operators have said is left. */
+	boolean isAway() {
+		ClientData client = client();
+		return client != null && client.isAway();
+	}
+
+	/** Where the instance stands, or stood before its expiry. */
+	@Nullable ServiceAddress address() {
+		Instance current = instance();
+		if (current != null) {
+			return ServiceAddress.of(current.name(), current.address(), current.port());
+		}
+		Former former = (this.record != null) ? this.record.former() : null;
+		return (former != null) ? former.address() : null;
+	}
+
+	/** Whether this is one of the {@link Predecessors} of what a caller registers. */
+	boolean passesTo(RegistrationOwner caller) {
+		RegistrationRecord owned = (this.record != null) ? this.record.withFormerOwner() : null;
+		return owned != null && (owned.principal() == null || caller.owns(owned));
+	}
+
+	/** What operators have said, for a successor; {@code null} for nothing. */
+	@Nullable ClientData operatorData() {
+		RegistrationRecord left = isAway() ? this.record : expired();
+		return (left != null) ? left.client() : null;
+	}
+
+	private @Nullable RegistrationRecord expired() {
+		Instance current = instance();
+		return (this.record != null) ? this.record.expired((current != null) ? data(current) : null, address()) : null;
+	}
+
 	/** The version for a change that nobody else's write may precede. */
 	static int version(@Nullable Node node) {
 		Stat stat = (node != null) ? node.stat() : null;
@@ -87,11 +126,13 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 * Registers the instance, or changes it in its place if it is there. What operators
 	 * have said stays.
 	 * @param said what the client says
+	 * @param inherited what operators have said of the {@link Predecessors}. It counts if
+	 * there is no record yet
 	 * @param caller who registers it
 	 * @param now the time of day
 	 * @return the operations; the first one is about the instance if it is new
 	 */
-	List<Op> register(ClientRegistration said, RegistrationOwner caller, Instant now) {
+	List<Op> register(ClientRegistration said, @Nullable ClientData inherited, RegistrationOwner caller, Instant now) {
 		Instance current = instance();
 		ClientData before = client();
 		if (this.record != null && before != null && current != null && isJoined()
@@ -100,10 +141,10 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 			return change(current, before, said, becomesOwn ? caller : this.record.owner(), now);
 		}
 		ClientData client = (before != null) ? before.next(said, (current != null) ? data(current) : null)
-				: ClientData.of(said);
+				: ((inherited != null) ? inherited.next(said, null) : ClientData.of(said));
 		String id = id();
 		List<Op> ops = new ArrayList<>();
-		boolean isOfOwnApi = RegistrationKey.clientOf(id).equals(RegistrationKey.REST);
+		boolean isOfOwnApi = RegistrationRecord.isOfOwnApi(String.valueOf(this.recordPath));
 		byte[] data = InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()));
 		ops.add(isOfOwnApi ? this.nodes.createInstance(said.service(), id, data)
 				: this.nodes.createInstance(said.service(), data));
@@ -230,15 +271,44 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 */
 	List<Op> expiry(int version) {
 		String path = String.valueOf(this.recordPath);
-		// An id that Roster has chosen never comes back.
-		boolean mayComeBack = !RegistrationKey.clientOf(id()).equals(RegistrationKey.REST);
-		Instance current = instance();
-		RegistrationRecord left = (this.record != null && mayComeBack)
-				? this.record.expired((current != null) ? data(current) : null) : null;
+		RegistrationRecord left = left();
 		List<Op> ops = new ArrayList<>();
 		ops.add((left != null) ? Op.setData(path, left.bytes(), version) : Op.delete(path, version));
-		instanceNodes().forEach((instance) -> ops.add(Op.delete(instance.path(), Znodes.ANY)));
+		// Without client data, only the version of the instance shows an operator's
+		// change.
+		instanceNodes().forEach(
+				(instance) -> ops.add(Op.delete(instance.path(), (client() != null) ? Znodes.ANY : version(instance))));
 		return ops;
+	}
+
+	/**
+	 * Ends the instance with a {@link DeregistrationMarker}, although its client has not
+	 * deregistered. What operators have said stays, as after an expiry.
+	 */
+	List<Op> withdrawal() {
+		RegistrationRecord left = left();
+		if (left == null) {
+			return deletion(Registration::version);
+		}
+		List<Op> ops = new ArrayList<>(List.of(writeRecord(left)));
+		instanceNodes()
+			.forEach((instance) -> ops.addAll(DeregistrationMarker.andDelete(instance.path(), version(instance))));
+		return ops;
+	}
+
+	/**
+	 * The record that stays when the instance is gone. Nothing stays if a successor has
+	 * taken it over: an operator may have set UP there since.
+	 */
+	private @Nullable RegistrationRecord left() {
+		RegistrationRecord left = expired();
+		return (left != null && this.nodes.at(address()).stream().noneMatch(this::precedes)) ? left : null;
+	}
+
+	private boolean precedes(Registration other) {
+		return this.recordNode != null && other.recordNode != null && other.record != null
+				&& other.recordNode.czxid() > this.recordNode.czxid()
+				&& passesTo(other.record.withFormerOwner().owner());
 	}
 
 	Stream<Node> instanceNodes() {

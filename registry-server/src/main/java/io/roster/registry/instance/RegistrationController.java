@@ -46,9 +46,9 @@ class RegistrationController {
 	private final RegistrationProperties properties;
 
 	@Operation(summary = "Register an instance",
-			description = "For programs without a ZooKeeper client. The instance stays registered until its TTL "
-					+ "has passed without a heartbeat. Send heartbeats to any replica. With a check, no heartbeats are "
-					+ "needed: the instance is UP while its check succeeds, and OUT_OF_SERVICE before and otherwise.")
+			description = "For programs without a ZooKeeper client. The instance expires after a TTL without a "
+					+ "heartbeat. With a check, it needs no heartbeats, and replaces the principal's checked instance "
+					+ "at that address. It is UP while its check succeeds, otherwise OUT_OF_SERVICE.")
 	@ApiResponse(responseCode = "201",
 			description = "The instance is registered. The header Location contains " + "its URL.")
 	@ApiResponse(responseCode = "429",

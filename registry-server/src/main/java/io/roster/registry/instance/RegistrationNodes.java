@@ -1,6 +1,7 @@
 package io.roster.registry.instance;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,11 @@ final class RegistrationNodes implements AutoCloseable {
 
 	private static final int FIRST_RANDOM = 1_000_000_000;
 
+	/**
+	 * Reading more registrations at one address would hold up ZooKeeper's event thread.
+	 */
+	private static final int MOST_AT_ONE_ADDRESS = 16;
+
 	private final Mirror instances;
 
 	private final Mirror records;
@@ -47,7 +53,9 @@ final class RegistrationNodes implements AutoCloseable {
 
 	private final InstanceParser instanceParser;
 
-	private final Subscription subscription;
+	private final RegistrationAddresses addresses = new RegistrationAddresses(this::mirrored);
+
+	private final List<Subscription> subscriptions;
 
 	/** By record, the paths of its instances. */
 	private volatile Map<String, List<String>> paths = new ConcurrentHashMap<>();
@@ -66,7 +74,8 @@ final class RegistrationNodes implements AutoCloseable {
 		this.records = records;
 		this.znodes = znodes;
 		this.instanceParser = new InstanceParser(instances.root(), null);
-		this.subscription = instances.subscribe(this::take);
+		this.subscriptions = List.of(instances.subscribe(this::take), instances.subscribe(this.addresses::take),
+				records.subscribe(this.addresses::take));
 	}
 
 	Mirror instances() {
@@ -182,6 +191,19 @@ final class RegistrationNodes implements AutoCloseable {
 		return withRecord(recordPath, this.records.snapshot().node(recordPath).orElse(null));
 	}
 
+	/**
+	 * The newest registrations at an address as this replica knows them, newest first.
+	 */
+	List<Registration> at(@Nullable ServiceAddress address) {
+		Snapshot snapshot = this.records.snapshot();
+		return ((address != null) ? this.addresses.at(address) : List.<String>of()).stream()
+			.flatMap((path) -> snapshot.node(path).stream())
+			.sorted(Comparator.comparingLong(Node::czxid).reversed())
+			.limit(MOST_AT_ONE_ADDRESS)
+			.map((record) -> withRecord(record.path(), record))
+			.toList();
+	}
+
 	/** A registration with a record that was just read. */
 	Registration withRecord(String recordPath, @Nullable Node record) {
 		Snapshot snapshot = this.instances.snapshot();
@@ -230,7 +252,7 @@ final class RegistrationNodes implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.subscription.close();
+		this.subscriptions.forEach(Subscription::close);
 	}
 
 }

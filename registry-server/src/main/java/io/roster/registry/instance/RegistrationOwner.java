@@ -66,12 +66,17 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	}
 
 	private void require(String id, @Nullable RegistrationRecord record, boolean nobodysToo) {
-		if (record == null || this.operator || owns(record) || (nobodysToo && record.principal() == null)) {
+		if (record == null || controls(record) || (nobodysToo && record.principal() == null)) {
 			return;
 		}
 		throw Problem.NOT_YOURS.exception(
 				"Instance '" + id + "' was not registered by '" + Objects.requireNonNullElse(this.name, "anonymous")
 						+ "'" + ((this.type != null) ? " (" + this.type + ")." : "."));
+	}
+
+	/** Whether it is an operator, or the owner. */
+	boolean controls(RegistrationRecord record) {
+		return this.operator || owns(record);
 	}
 
 	boolean owns(RegistrationRecord record) {

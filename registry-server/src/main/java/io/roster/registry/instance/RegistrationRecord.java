@@ -28,10 +28,13 @@ import tools.jackson.databind.json.JsonMapper;
  * replica of 0.1.0-preview.2 or older has written the record: then the name alone counts
  * @param client what the client and operators have said, {@code null} for an instance of
  * Roster's own API without checks
+ * @param former where the instance stood, if it has expired. It is {@code null} if a
+ * replica of 0.1.0-preview.2 or older has written the record
  */
 record RegistrationRecord(long ttlMs, @Nullable String principal,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String principalType,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientData client) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientData client,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Former former) {
 
 	/** Below it the records stand, by their registration ids. */
 	static final String ROOT = "/roster/registrations";
@@ -52,12 +55,29 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 		.build();
 
+	RegistrationRecord(long ttlMs, @Nullable String principal, @Nullable String principalType,
+			@Nullable ClientData client) {
+		this(ttlMs, principal, principalType, client, null);
+	}
+
 	static String path(String registrationId) {
 		return ROOT + "/" + registrationId;
 	}
 
 	static String id(String path) {
 		return path.substring(ROOT.length() + 1);
+	}
+
+	/** Whether the record at a path is of a registration over Roster's own API. */
+	static boolean isOfOwnApi(String path) {
+		return RegistrationKey.clientOf(id(path)).equals(RegistrationKey.REST);
+	}
+
+	/** The record as it names the owner of the instance, also after the expiry. */
+	RegistrationRecord withFormerOwner() {
+		return (this.former != null)
+				? new RegistrationRecord(this.ttlMs, this.former.principal, this.former.principalType, this.client)
+				: this;
 	}
 
 	/** The owner, who keeps the registration if an operator changes it. */
@@ -118,20 +138,34 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	/**
 	 * What stays when the instance has expired.
 	 * @param shown what is in the znode of the instance, {@code null} if it is gone
+	 * @param address where the instance stood, {@code null} if that is not known
 	 * @return the record with what operators have said; {@code null} if nothing stays
 	 */
-	@Nullable RegistrationRecord expired(@Nullable InstanceData shown) {
-		if (this.client == null || this.client.isAway()) {
+	@Nullable RegistrationRecord expired(@Nullable InstanceData shown, @Nullable ServiceAddress address) {
+		if (this.client != null && this.client.isAway()) {
 			return null;
 		}
-		ClientData said = this.client.withOperatorsOf(shown);
+		ClientData said = (this.client != null) ? this.client.withOperatorsOf(shown) : ClientData.ofStatus(shown);
 		// UP keeps nothing from the callers that would have to stay.
 		InstanceStatus override = (said.override != InstanceStatus.UP) ? said.override : null;
 		if (override == null && said.edits.isEmpty()) {
 			return null;
 		}
-		return new RegistrationRecord(OPERATOR_DATA_KEPT.toMillis(), null, null, new ClientData(said.status, override,
-				said.metadata, said.fields, List.of(), said.edits, true, said.overrideText));
+		return new RegistrationRecord(
+				OPERATOR_DATA_KEPT.toMillis(), null, null, new ClientData(said.status, override, said.metadata,
+						said.fields, List.of(), said.edits, true, said.overrideText),
+				new Former(address, this.principal, this.principalType));
+	}
+
+	/**
+	 * An instance that has expired. Its record belongs to nobody, so that any principal
+	 * can register the id again.
+	 *
+	 * @param address where it stood, {@code null} if that is not known
+	 * @param principal to whom it belonged, {@code null} for anybody
+	 * @param principalType the type of the principal's credentials
+	 */
+	record Former(@Nullable ServiceAddress address, @Nullable String principal, @Nullable String principalType) {
 	}
 
 	/**
@@ -170,6 +204,22 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		static ClientData of(ClientRegistration said) {
 			return new ClientData(said.data().status(), null, said.data().metadata(), said.fields(), said.checks(),
 					Map.of(), null, null);
+		}
+
+		/**
+		 * Reads an instance of Roster's own API without checks. Its client has no status
+		 * of its own, so each status but UP is an operator's.
+		 * @param shown what is in the znode of the instance, {@code null} if it is gone
+		 */
+		private static ClientData ofStatus(@Nullable InstanceData shown) {
+			ClientData none = new ClientData(InstanceStatus.UP, null, Map.of(), JSON.createObjectNode(), List.of(),
+					Map.of(), null, null);
+			if (shown == null || shown.status() == InstanceStatus.UP) {
+				return none;
+			}
+			Map<String, String> setting = new TreeMap<>(shown.metadata());
+			setting.keySet().retainAll(StatusSetting.KEYS);
+			return none.with(shown.status(), null, setting);
 		}
 
 		boolean isAway() {

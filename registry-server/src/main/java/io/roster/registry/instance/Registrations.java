@@ -1,7 +1,6 @@
 package io.roster.registry.instance;
 
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
@@ -28,6 +29,7 @@ import io.roster.registry.instance.RegistrationRecord.ClientData;
 import io.roster.registry.problem.Problem;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.proto.CreateRequest;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -128,36 +130,59 @@ public final class Registrations {
 		String id = key.registrationId();
 		// Throws if the data is too large.
 		InstanceFormat.write(said.service(), id, this.clock.instant(), said.data());
-		return change(id, caller, (found) -> {
+		return change(id, caller, (found, last) -> {
 			ClientData before = found.client();
 			caller.requireOwn(key.id(), found.record());
 			if (found.isJoined() && before != null && newer.test(before.fields())) {
 				return found.renew();
 			}
-			ClientRegistration next = said.withChecks(checks.apply((before != null) ? before.checks() : List.of()));
-			return found.register(next, caller, this.clock.instant());
+			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
+			Predecessors predecessors = (before != null) ? Predecessors.NONE
+					: Predecessors.find(this.nodes, RegistrationRecord.path(id), next, caller);
+			return register(found, next, predecessors, caller, last);
 		});
+	}
+
+	/**
+	 * Says what registers an instance.
+	 * @param last whether this is the last try. Then the predecessors stay as they are,
+	 * so that many registrations at one address do not refuse each other
+	 */
+	private List<Op> register(Registration found, ClientRegistration said, Predecessors predecessors,
+			RegistrationOwner caller, boolean last) {
+		List<Op> ops = new ArrayList<>(found.register(said, predecessors.operatorData(), caller, this.clock.instant()));
+		if (!last) {
+			ops.addAll(predecessors.changes());
+		}
+		return ops;
+	}
+
+	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
+			Function<Registration, List<Op>> change) {
+		return change(registrationId, limited, (found, last) -> change.apply(found));
 	}
 
 	/**
 	 * Reads, changes, and reads again if somebody else was first.
 	 * @param limited whose share of the {@link RegistrationLimits} counts; {@code null}
 	 * for a change that is always possible, such as the result of a check
-	 * @param change says what to write; nothing if there is nothing to change
+	 * @param change says what to write, and learns whether this is the last try; nothing
+	 * if there is nothing to change
 	 */
 	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
-			Function<Registration, List<Op>> change) {
+			BiFunction<Registration, Boolean, List<Op>> change) {
 		RegistrationLookup lookup = lookup(registrationId);
 		Znodes znodes = this.nodes.znodes();
 		return Tasks.bounded(lookup.find(znodes)
+			.thenCompose(this::withPredecessorsShown)
 			.thenCompose((found) -> change(znodes, lookup, found, limited, change, TRIES))
 			.thenCompose((done) -> this.nodes.caughtUp()));
 	}
 
 	private CompletableFuture<Void> change(Znodes znodes, RegistrationLookup lookup, Registration found,
-			@Nullable RegistrationOwner limited, Function<Registration, List<Op>> change, int tries) {
+			@Nullable RegistrationOwner limited, BiFunction<Registration, Boolean, List<Op>> change, int tries) {
 		long sent = this.ticker.getAsLong();
-		List<Op> ops = change.apply(found);
+		List<Op> ops = change.apply(found, tries == 1);
 		if (ops.isEmpty()) {
 			return CompletableFuture.completedFuture(null);
 		}
@@ -173,8 +198,17 @@ public final class Registrations {
 					reply.required();
 				}
 				return lookup.ask(znodes)
+					.thenCompose(this::withPredecessorsShown)
 					.thenCompose((asked) -> change(znodes, lookup, asked, limited, change, tries - 1));
 			});
+	}
+
+	/**
+	 * ZooKeeper was asked for the missing record. The mirrors catch up with its answer.
+	 */
+	private CompletableFuture<Registration> withPredecessorsShown(Registration found) {
+		return (found.client() != null) ? CompletableFuture.completedFuture(found)
+				: this.nodes.caughtUp().thenApply((done) -> found);
 	}
 
 	private RegistrationLookup lookup(String registrationId) {
@@ -189,31 +223,61 @@ public final class Registrations {
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
+		// Throws if the data is too large.
+		InstanceFormat.write(said.service(), RegistrationKey.newRegistrationId(), this.clock.instant(), said.data());
+		CompletableFuture<Registered> answer = new CompletableFuture<>();
+		CompletableFuture<Registered> unused = Tasks.bounded(register(this.nodes.znodes(), said, caller, answer, TRIES))
+			.whenComplete((registered, failure) -> {
+				if (failure != null) {
+					answer.completeExceptionally(failure);
+				}
+				else {
+					answer.complete(registered);
+				}
+			});
+		return answer;
+	}
+
+	/**
+	 * The mirrors first catch up with other replicas, because they show the predecessors.
+	 * @param answer what the client gets
+	 */
+	private CompletableFuture<Registered> register(Znodes znodes, ClientRegistration said, RegistrationOwner caller,
+			CompletableFuture<?> answer, int tries) {
+		return znodes.sync()
+			.thenApply(Reply::required)
+			.thenCompose((synced) -> this.nodes.caughtUp())
+			.thenCompose((done) -> create(znodes, said, caller, answer, tries));
+	}
+
+	private CompletableFuture<Registered> create(Znodes znodes, ClientRegistration said, RegistrationOwner caller,
+			CompletableFuture<?> answer, int tries) {
 		String id = RegistrationKey.newRegistrationId();
 		String recordPath = RegistrationRecord.path(id);
-		Instant now = this.clock.instant();
 		Registration none = Registration.of(this.nodes, null, recordPath, null, List.of());
-		List<Op> ops = none.register(said, caller, now);
-		Znodes znodes = this.nodes.znodes();
-		long sent = this.ticker.getAsLong();
-		CompletableFuture<Registered> registered = Tasks
-			.bounded(this.limits.write(caller.name(), recordPath, none, ops, () -> this.nodes.commit(znodes, ops))
-				.thenCompose((done) -> {
-					String path = done.node().path();
-					this.heartbeats.wrote(recordPath, sent);
-					return znodes.read(path)
-						.thenApply((read) -> read.isDone() ? read.node() : new Node(path, Node.UNKNOWN, null,
-								InstanceFormat.write(said.service(), id, now, said.data())));
-				})
-				.thenCompose((instance) -> this.nodes.caughtUp()
-					.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), sent))));
-		if (!said.checks().isEmpty() && znodes.session() != 0) {
-			endIfUnconfirmed(recordPath, registered);
+		Predecessors predecessors = Predecessors.find(this.nodes, recordPath, said, caller);
+		ClientRegistration next = said.withChecks(predecessors.continuing(said.checks()));
+		List<Op> ops = register(none, next, predecessors, caller, tries == 1);
+		if (!said.checks().isEmpty() && !predecessors.replacesInstance()) {
+			endIfUnconfirmed(recordPath, answer);
 		}
-		// Another instance has the random number.
-		return Tasks.withCause(
-				registered.exceptionallyCompose((failure) -> (failure instanceof KeeperException.NodeExistsException)
-						? register(said, caller) : CompletableFuture.failedFuture(failure)));
+		long sent = this.ticker.getAsLong();
+		return this.limits.write(caller.name(), recordPath, none, ops, () -> this.nodes.commit(znodes, ops))
+			.thenCompose((reply) -> {
+				if (!reply.isDone() && tries > 1) {
+					// A predecessor has changed, or another instance has the random
+					// number.
+					return register(znodes, said, caller, answer, tries - 1);
+				}
+				String path = reply.node().path();
+				this.heartbeats.wrote(recordPath, sent);
+				return znodes.read(path)
+					.thenApply((read) -> read.isDone() ? read.node()
+							: new Node(path, Node.UNKNOWN, null,
+									((CreateRequest) ops.get(0).toRequestRecord()).getData()))
+					.thenCompose((instance) -> this.nodes.caughtUp()
+						.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), sent)));
+			});
 	}
 
 	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {
@@ -232,8 +296,8 @@ public final class Registrations {
 		}
 		for (String recordPath : List.copyOf(this.unconfirmed)) {
 			this.unconfirmed.remove(recordPath);
-			endIfUnconfirmed(recordPath, deregister(recordPath, RegistrationLookup.ofRecord(this.nodes, recordPath),
-					RegistrationOwner.SERVER));
+			endIfUnconfirmed(recordPath, end(recordPath, RegistrationLookup.ofRecord(this.nodes, recordPath),
+					RegistrationOwner.SERVER, true));
 		}
 	}
 
@@ -374,7 +438,7 @@ public final class Registrations {
 	 * @return whether it was there, when it is gone
 	 */
 	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
-		return deregister(id, RegistrationLookup.ofInstance(this.nodes, id), caller);
+		return end(id, RegistrationLookup.ofInstance(this.nodes, id), caller, false);
 	}
 
 	/**
@@ -384,43 +448,60 @@ public final class Registrations {
 	 * @return whether it was there, when it is gone
 	 */
 	public CompletableFuture<Boolean> deregister(RegistrationKey key, RegistrationOwner caller) {
-		return deregister(key.id(), lookup(key.registrationId()), caller);
+		return end(key.id(), lookup(key.registrationId()), caller, false);
 	}
 
-	private CompletableFuture<Boolean> deregister(String id, RegistrationLookup lookup, RegistrationOwner caller) {
+	/**
+	 * Ends an instance that may come back, although its client has not deregistered.
+	 * Consumers drop the instance at once. What operators have said stays, as after an
+	 * expiry.
+	 * @param key the client's name for it
+	 * @return whether it was there, when it is gone
+	 */
+	public CompletableFuture<Boolean> withdraw(RegistrationKey key) {
+		return end(key.id(), lookup(key.registrationId()), RegistrationOwner.SERVER, true);
+	}
+
+	private CompletableFuture<Boolean> end(String id, RegistrationLookup lookup, RegistrationOwner caller,
+			boolean mayComeBack) {
 		Znodes znodes = this.nodes.znodes();
 		return Tasks.bounded(lookup.find(znodes)
-			.thenCompose((found) -> deregister(znodes, id, lookup, found, caller, TRIES))
+			.thenCompose((found) -> end(znodes, id, lookup, found, caller, mayComeBack, TRIES))
 			.thenCompose((there) -> this.nodes.caughtUp().thenApply((done) -> there)));
 	}
 
-	private CompletableFuture<Boolean> deregister(Znodes znodes, String id, RegistrationLookup lookup,
-			Registration found, RegistrationOwner caller, int tries) {
+	private CompletableFuture<Boolean> end(Znodes znodes, String id, RegistrationLookup lookup, Registration found,
+			RegistrationOwner caller, boolean mayComeBack, int tries) {
 		Node instance = found.instanceNode();
 		String recordPath = found.recordPath();
 		if (instance == null) {
-			return forgetOperators(znodes, found);
+			return mayComeBack ? CompletableFuture.completedFuture(false) : forgetOperators(znodes, found, caller);
 		}
 		caller.requireControl(id, found.record());
 		if (recordPath == null) {
 			throw foreign(id);
 		}
-		return znodes.commitOrDelete(found.deletion((node) -> Znodes.ANY), found.plainDeletion(Znodes.ANY))
-			.thenCompose((reply) -> {
-				forget(recordPath);
-				if (reply.decided().isDone() || tries == 1) {
-					return CompletableFuture.completedFuture(reply.isDone());
-				}
-				// It has expired meanwhile, or another replica has registered it anew.
-				return lookup.ask(znodes)
-					.thenCompose((asked) -> deregister(znodes, id, lookup, asked, caller, tries - 1));
-			});
+		List<Op> ops = mayComeBack ? found.withdrawal() : found.deletion((node) -> Znodes.ANY);
+		return znodes.commitOrDelete(ops, found.plainDeletion(Znodes.ANY)).thenCompose((reply) -> {
+			forget(recordPath);
+			if (reply.decided().isDone() || tries == 1) {
+				return CompletableFuture.completedFuture(reply.isDone());
+			}
+			// It has expired meanwhile, or another replica has registered it anew.
+			return lookup.ask(znodes)
+				.thenCompose((asked) -> end(znodes, id, lookup, asked, caller, mayComeBack, tries - 1));
+		});
 	}
 
-	/** Of an expired instance, only what operators have said is left. */
-	private static CompletableFuture<Boolean> forgetOperators(Znodes znodes, Registration found) {
-		ClientData client = found.client();
-		return (client == null || !client.isAway()) ? CompletableFuture.completedFuture(false)
+	/**
+	 * Of an expired instance, only what operators have said is left. Its former owner or
+	 * an operator ends that. For others, the instance is just not there.
+	 */
+	private static CompletableFuture<Boolean> forgetOperators(Znodes znodes, Registration found,
+			RegistrationOwner caller) {
+		RegistrationRecord record = found.record();
+		return (record == null || !found.isAway() || !caller.controls(record.withFormerOwner()))
+				? CompletableFuture.completedFuture(false)
 				: znodes.commit(found.deletion(Registration::version)).thenApply((reply) -> {
 					reply.decided();
 					return false;

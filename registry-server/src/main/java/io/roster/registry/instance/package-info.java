@@ -48,8 +48,11 @@
  * instances. For them, {@code InstanceController} calls {@code Registrations} instead of
  * {@code InstanceEditor}. Its {@code Registration} writes the znode of the instance, and
  * keeps what operators have said in the {@code RegistrationRecord}, as a part of the
- * {@code ClientData}. When the instance expires, this part stays, and the next
- * registration reads it.</li>
+ * {@code ClientData}.</li>
+ * <li>When an instance that was registered over HTTP expires, its record keeps what
+ * operators have said. The next registration with the same id reads it there. A
+ * registration with a new id reads it from its {@code Predecessors}, which
+ * {@code RegistrationAddresses} finds by the service and the address.</li>
  * <li>An application with a session of its own keeps the status itself. Its
  * {@code Registrar} receives the write from the mirror, and calls the
  * {@code Reconciler}.</li>

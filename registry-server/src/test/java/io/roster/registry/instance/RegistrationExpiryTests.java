@@ -17,9 +17,11 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -54,6 +56,17 @@ class RegistrationExpiryTests {
 		pass(TTL.multipliedBy(2));
 		assertThat(this.ensemble.paths("/")).contains(RECORD).noneMatch((path) -> path.startsWith("/servers/"));
 		assertThat(answer(this.replica.registrations.deregister(KEY, CLIENT))).isFalse();
+		assertThat(this.ensemble.paths("/")).doesNotContain(RECORD);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "other, key", "client, token", "," })
+	void nobodyElseEndsTheOperatorsStatusAfterTheExpiry(@Nullable String name, @Nullable String type) {
+		pass(TTL.multipliedBy(2));
+		assertThat(answer(this.replica.registrations.deregister(KEY, new RegistrationOwner(name, type, false))))
+			.isFalse();
+		assertThat(this.ensemble.paths("/")).contains(RECORD);
+		answer(this.replica.registrations.deregister(KEY, RegistrationOwner.SERVER));
 		assertThat(this.ensemble.paths("/")).doesNotContain(RECORD);
 	}
 

@@ -18,6 +18,9 @@ class RegistrationRecordTests {
 			"fields":{"app":"BIKES"}}}""", """
 			{"ttlMs":90000,"principal":null,"client":{"status":"UP","override":"DRAINING","metadata":{"zone":"a"},\
 			"fields":{"app":"BIKES"},"edits":{"weight":"5","zone":null},"away":true}}""", """
+			{"ttlMs":90000,"principal":null,"client":{"status":"UP","override":"DRAINING","metadata":{},"fields":{},\
+			"away":true},"former":{"address":{"service":"maps","host":"10.0.0.7","port":80},"principal":"billing",\
+			"principalType":"key"}}""", """
 			{"ttlMs":90000,"principal":null,"client":{"status":"UP","override":"OUT_OF_SERVICE","metadata":{},\
 			"fields":{"app":"BIKES"},"overrideText":"DOWN"}}""", """
 			{"ttlMs":90000,"principal":null,"client":{"status":"OUT_OF_SERVICE","override":null,"metadata":{},\

@@ -1,0 +1,74 @@
+package io.roster.registry.instance;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+import io.roster.coordination.MirrorEvent;
+import io.roster.coordination.NodeChange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the registrations of a service at an address. They include the expired ones whose
+ * record keeps what operators have said. Safe for use by many threads; nothing in it
+ * blocks.
+ */
+final class RegistrationAddresses {
+
+	private final Function<String, Registration> mirrored;
+
+	/** By the path of the record. */
+	private final Map<String, ServiceAddress> addresses = new HashMap<>();
+
+	private final Map<ServiceAddress, Set<String>> records = new HashMap<>();
+
+	/**
+	 * Begins without registrations.
+	 * @param mirrored finds a registration by the path of its record
+	 */
+	RegistrationAddresses(Function<String, Registration> mirrored) {
+		this.mirrored = mirrored;
+	}
+
+	/** Takes an event of the mirror of the instances, or of the mirror of the records. */
+	void take(MirrorEvent event) {
+		for (NodeChange change : event.changes()) {
+			// A heartbeat writes the same again.
+			boolean same = change instanceof NodeChange.Updated updated
+					&& Arrays.equals(updated.before().data(), updated.after().data());
+			String record = same ? null : RegistrationNodes.recordPath(change.node());
+			if (record != null) {
+				Registration found = this.mirrored.apply(record);
+				ServiceAddress address = found.address();
+				// After an expiry, the instance is gone before the record has its
+				// address.
+				if (address != null || found.recordNode() == null) {
+					move(record, address);
+				}
+			}
+		}
+	}
+
+	private synchronized void move(String record, @Nullable ServiceAddress address) {
+		ServiceAddress before = (address != null) ? this.addresses.put(record, address) : this.addresses.remove(record);
+		if (before != null) {
+			this.records.computeIfPresent(before, (key, paths) -> {
+				paths.remove(record);
+				return paths.isEmpty() ? null : paths;
+			});
+		}
+		if (address != null) {
+			this.records.computeIfAbsent(address, (key) -> new HashSet<>()).add(record);
+		}
+	}
+
+	/** The paths of the records. */
+	synchronized List<String> at(ServiceAddress address) {
+		return List.copyOf(this.records.getOrDefault(address, Set.of()));
+	}
+
+}
