@@ -1,5 +1,6 @@
 package io.roster.registry.instance;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -7,7 +8,6 @@ import java.util.Objects;
 import io.roster.coordination.Node;
 import io.roster.registry.instance.RegistrationRecord.ClientData;
 import org.apache.zookeeper.Op;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The registrations that have the service and the address of a new one. The new
@@ -49,11 +49,6 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 				&& caller.owns(Objects.requireNonNull(other.record()));
 	}
 
-	/** What operators have said; {@code null} for nothing. */
-	@Nullable ClientData operatorData() {
-		return this.all.isEmpty() ? null : this.all.get(0).operatorData();
-	}
-
 	/** Whether the new registration ends an instance that callers see. */
 	boolean replacesInstance() {
 		return this.replaced.stream().anyMatch(Registration::isComplete);
@@ -72,11 +67,23 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	}
 
 	/**
-	 * Ends the replaced registrations. Fails if the newest predecessor has changed, so
-	 * that an operator's change is read first.
+	 * Registers the successor, and ends the replaced registrations. Fails if the newest
+	 * predecessor has changed, so that an operator's change is read first.
+	 * @param found what stands of the successor
+	 * @param said what its client says
+	 * @param caller who registers it
+	 * @param now the time of day
+	 * @param last whether this is the last try. Then the predecessors stay as they are,
+	 * so that many registrations at one address do not refuse each other
+	 * @return the operations; the first one is about the instance if it is new
 	 */
-	List<Op> changes() {
-		List<Op> ops = new ArrayList<>();
+	List<Op> succession(Registration found, ClientRegistration said, RegistrationOwner caller, Instant now,
+			boolean last) {
+		ClientData inherited = this.all.isEmpty() ? null : this.all.get(0).operatorData();
+		List<Op> ops = new ArrayList<>(found.register(said, inherited, caller, now));
+		if (last) {
+			return ops;
+		}
 		if (!this.all.isEmpty()) {
 			// Heartbeats write the record all the time, and operators write the instance.
 			Registration newest = this.all.get(0);

@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
-import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
@@ -29,7 +28,6 @@ import io.roster.registry.instance.RegistrationRecord.ClientData;
 import io.roster.registry.problem.Problem;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.proto.CreateRequest;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -58,6 +56,8 @@ public final class Registrations {
 
 	private final Heartbeats heartbeats;
 
+	private final OwnApiRegistrations ownApi;
+
 	private final LongSupplier ticker;
 
 	private final Clock clock;
@@ -79,6 +79,7 @@ public final class Registrations {
 		this.nodes = nodes;
 		this.limits = limits;
 		this.heartbeats = new Heartbeats(nodes, ticker);
+		this.ownApi = new OwnApiRegistrations(nodes, limits, this.heartbeats, ticker, clock, this::endIfUnconfirmed);
 		this.ticker = ticker;
 		this.clock = clock;
 	}
@@ -139,22 +140,8 @@ public final class Registrations {
 			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
 			Predecessors predecessors = (before != null) ? Predecessors.NONE
 					: Predecessors.find(this.nodes, RegistrationRecord.path(id), next, caller);
-			return register(found, next, predecessors, caller, last);
+			return predecessors.succession(found, next, caller, this.clock.instant(), last);
 		});
-	}
-
-	/**
-	 * Says what registers an instance.
-	 * @param last whether this is the last try. Then the predecessors stay as they are,
-	 * so that many registrations at one address do not refuse each other
-	 */
-	private List<Op> register(Registration found, ClientRegistration said, Predecessors predecessors,
-			RegistrationOwner caller, boolean last) {
-		List<Op> ops = new ArrayList<>(found.register(said, predecessors.operatorData(), caller, this.clock.instant()));
-		if (!last) {
-			ops.addAll(predecessors.changes());
-		}
-		return ops;
 	}
 
 	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
@@ -223,61 +210,7 @@ public final class Registrations {
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
-		// Throws if the data is too large.
-		InstanceFormat.write(said.service(), RegistrationKey.newRegistrationId(), this.clock.instant(), said.data());
-		CompletableFuture<Registered> answer = new CompletableFuture<>();
-		CompletableFuture<Registered> unused = Tasks.bounded(register(this.nodes.znodes(), said, caller, answer, TRIES))
-			.whenComplete((registered, failure) -> {
-				if (failure != null) {
-					answer.completeExceptionally(failure);
-				}
-				else {
-					answer.complete(registered);
-				}
-			});
-		return answer;
-	}
-
-	/**
-	 * The mirrors first catch up with other replicas, because they show the predecessors.
-	 * @param answer what the client gets
-	 */
-	private CompletableFuture<Registered> register(Znodes znodes, ClientRegistration said, RegistrationOwner caller,
-			CompletableFuture<?> answer, int tries) {
-		return znodes.sync()
-			.thenApply(Reply::required)
-			.thenCompose((synced) -> this.nodes.caughtUp())
-			.thenCompose((done) -> create(znodes, said, caller, answer, tries));
-	}
-
-	private CompletableFuture<Registered> create(Znodes znodes, ClientRegistration said, RegistrationOwner caller,
-			CompletableFuture<?> answer, int tries) {
-		String id = RegistrationKey.newRegistrationId();
-		String recordPath = RegistrationRecord.path(id);
-		Registration none = Registration.of(this.nodes, null, recordPath, null, List.of());
-		Predecessors predecessors = Predecessors.find(this.nodes, recordPath, said, caller);
-		ClientRegistration next = said.withChecks(predecessors.continuing(said.checks()));
-		List<Op> ops = register(none, next, predecessors, caller, tries == 1);
-		if (!said.checks().isEmpty() && !predecessors.replacesInstance()) {
-			endIfUnconfirmed(recordPath, answer);
-		}
-		long sent = this.ticker.getAsLong();
-		return this.limits.write(caller.name(), recordPath, none, ops, () -> this.nodes.commit(znodes, ops))
-			.thenCompose((reply) -> {
-				if (!reply.isDone() && tries > 1) {
-					// A predecessor has changed, or another instance has the random
-					// number.
-					return register(znodes, said, caller, answer, tries - 1);
-				}
-				String path = reply.node().path();
-				this.heartbeats.wrote(recordPath, sent);
-				return znodes.read(path)
-					.thenApply((read) -> read.isDone() ? read.node()
-							: new Node(path, Node.UNKNOWN, null,
-									((CreateRequest) ops.get(0).toRequestRecord()).getData()))
-					.thenCompose((instance) -> this.nodes.caughtUp()
-						.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), sent)));
-			});
+		return this.ownApi.register(said, caller);
 	}
 
 	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {
