@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 import io.roster.registry.appconfig.ConfigTree;
+import io.roster.registry.appconfig.OldVersions;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,7 @@ class ConfigTests extends ServerTest {
 		assertThat(this.nodes.read("/config/writes/ride.price", new Stat())).isEqualTo("2.50");
 		JsonNode application = this.api.json("/api/v1/config/writes");
 		assertThat(application.propertyNames()).containsExactly("revision", "stale", "ageMs", "application",
-				"properties");
+				"properties", "deleted", "instances");
 		assertThat(application.get("revision").isString()).isTrue();
 		JsonNode price = application.get("properties").get("ride.price");
 		assertThat(price.get("value").asString()).isEqualTo("2.50");
@@ -102,6 +103,24 @@ class ConfigTests extends ServerTest {
 		assertThat(after).noneMatch((each) -> each.get("current").asBoolean());
 		Problems.assertProblem(delete("many", "x"), 404, "no-such-property");
 		Problems.assertProblem(this.api.get("/api/v1/config/many/none/versions"), 404, "no-such-property");
+	}
+
+	@Test
+	void theVersionsOfADeletedPropertyGoAfterThirtyDays(@Autowired OldVersions versions) throws Exception {
+		for (String key : List.of("stays", "deleted", "foreign")) {
+			put("swept", key, "1");
+		}
+		delete("swept", "deleted");
+		this.nodes.delete("/config/swept/foreign");
+		versions.sweep(Instant.now().plus(Duration.ofDays(29))).get();
+		await().atMost(Duration.ofSeconds(30))
+			.until(() -> this.api.json("/api/v1/config/swept/foreign/versions").at("/versions/0/value").isNull());
+		assertThat(this.api.json("/api/v1/config/swept/deleted/versions").get("versions")).hasSize(2);
+		versions.sweep(Instant.now().plus(Duration.ofDays(31))).get();
+		await().atMost(Duration.ofSeconds(30))
+			.until(() -> !this.nodes.exists("/roster/config/swept/deleted")
+					&& !this.nodes.exists("/roster/config/swept/foreign"));
+		assertThat(this.api.json("/api/v1/config/swept/stays/versions").at("/versions/0/by").isNull()).isFalse();
 	}
 
 	@Test

@@ -78,10 +78,12 @@ final class Nodes implements AutoCloseable {
 
 	private void inTransactions(int count, IntFunction<Op> change) throws Exception {
 		for (int from = 0; from < count; from += 500) {
-			this.client.getZookeeperClient()
-				.getZooKeeper()
-				.multi(IntStream.range(from, Math.min(count, from + 500)).mapToObj(change).toList());
+			commit(IntStream.range(from, Math.min(count, from + 500)).mapToObj(change).toList());
 		}
+	}
+
+	void commit(List<Op> changes) throws Exception {
+		this.client.getZookeeperClient().getZooKeeper().multi(changes);
 	}
 
 	boolean exists(String path) throws Exception {

@@ -15,7 +15,7 @@ record ApplicationsView(
 		@Schema(description = "Whether it may be behind, because the ensemble is away") boolean stale,
 		@Schema(description = "How long ago the ensemble was last heard of, in milliseconds",
 				example = "12") long ageMs,
-		@Schema(description = "Those with properties, by name") List<Application> applications,
+		@Schema(description = "Those with properties, by name") List<Application> applications, RefusalsView refused,
 		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected) {
 
 	/**

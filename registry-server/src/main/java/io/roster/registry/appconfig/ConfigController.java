@@ -1,6 +1,7 @@
 package io.roster.registry.appconfig;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -49,35 +50,32 @@ class ConfigController {
 
 	private final ValueRules rules;
 
-	private final ConfigProperties properties;
+	private final ConfigViews views;
 
 	private final WriterThreads threads;
 
-	@Operation(summary = "List the applications that have a configuration",
-			description = "The name application stands for the configuration of all applications. A name with a "
-					+ "comma is an application with a profile, for example bikesvc,dev.")
+	@Operation(summary = "List the configured applications, and what instances refuse")
 	@GetMapping
 	CompletableFuture<ResponseEntity<ApplicationsView>> applications(
 			@Parameter(description = "Also return the properties of this application.",
 					example = "bikesvc") @RequestParam(required = false) @Nullable String selected) {
 		String valid = (selected != null) ? PropertyKey.validApplication(selected) : null;
-		return caughtUp((isBehind) -> this.tree.applications(valid, isBehind));
+		return caughtUp((isBehind) -> this.views.applications(valid, isBehind));
 	}
 
 	@Operation(summary = "Get the configuration of an application",
-			description = "A value that running instances refuse has the field refused. These instances continue with "
-					+ "the last good value.")
+			description = "The field usage says which instances use a value, and why others do not.")
 	@GetMapping("/{application}")
 	CompletableFuture<ResponseEntity<ApplicationView>> application(
 			@Parameter(example = "bikesvc") @PathVariable String application) {
 		String valid = PropertyKey.validApplication(application);
-		return caughtUp((isBehind) -> this.tree.application(valid, isBehind));
+		return caughtUp((isBehind) -> this.views.application(valid, isBehind));
 	}
 
 	@Operation(summary = "List the versions of a property",
-			description = "The latest version comes first. roster.config.versions versions are kept. To roll "
-					+ "back, write an old value again.")
-	@ApiResponse(responseCode = "404", description = "The property does not exist and never existed.")
+			description = "The latest comes first. roster.config.versions versions are kept, until 30 days after a "
+					+ "deletion. To roll back, write an old value again.")
+	@ApiResponse(responseCode = "404", description = "The property has no versions.")
 	@GetMapping("/{application}/{key}/versions")
 	CompletableFuture<ResponseEntity<VersionsView>> versions(
 			@Parameter(example = "bikesvc") @PathVariable String application,
@@ -87,10 +85,8 @@ class ConfigController {
 	}
 
 	@Operation(summary = "Write a property",
-			description = "Running applications receive the value immediately. With If-Match, the call succeeds "
-					+ "only if that version is current. With If-None-Match: *, the call succeeds only if the "
-					+ "property does not exist. Rejected are whole YAML or properties files, encrypted values "
-					+ "that cannot be decrypted, and placeholders that refer to the property itself.")
+			description = "Rejected are whole files, encrypted values that cannot be decrypted, and placeholders "
+					+ "that refer to the property itself.")
 	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
 	@PutMapping("/{application}/{key}")
 	CompletableFuture<ResponseEntity<PropertyView>> write(
@@ -101,17 +97,19 @@ class ConfigController {
 			HttpServletRequest request) {
 		PropertyKey valid = PropertyKey.valid(application, key);
 		Precondition condition = Precondition.of(ifMatch, ifNoneMatch);
-		String value = body.checked(this.properties.maxValueSize().toBytes());
-		this.rules.require(valid, value);
-		return this.writer.write(valid, value, condition, Author.of(request, body.reason()))
+		String value = body.required();
+		List<Edit> edits = List.of(new Edit(valid, value, condition));
+		this.rules.require(edits);
+		this.rules.requireNoFile(valid, value);
+		Author author = Author.of(request, body.reason());
+		return this.writer.write(edits, author)
 			.thenApply((written) -> ResponseEntity.ok()
 				.eTag("\"" + written.version() + "\"")
-				.body(PropertyView.of(value, written, null)));
+				.body(new PropertyView(value, written.version(), author.by(), author.reason(), written.at(), null,
+						null)));
 	}
 
-	@Operation(summary = "Delete a property",
-			description = "Running applications return to the value of their own configuration. With If-Match, "
-					+ "the call succeeds only if that version is current. Old versions are kept.")
+	@Operation(summary = "Delete a property", description = "Running applications return to their own value.")
 	@ApiResponse(responseCode = "404", description = "The property does not exist.")
 	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
@@ -121,9 +119,8 @@ class ConfigController {
 			@Parameter(example = "ride.price") @PathVariable String key,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
-		return this.writer
-			.write(PropertyKey.valid(application, key), null, Precondition.of(ifMatch, null),
-					Author.of(request, reason))
+		Edit deletion = new Edit(PropertyKey.valid(application, key), null, Precondition.of(ifMatch, null));
+		return this.writer.write(List.of(deletion), Author.of(request, reason))
 			.thenApply((written) -> ResponseEntity.noContent().build());
 	}
 

@@ -1,7 +1,12 @@
 package io.roster.registry.appconfig;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Znodes;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What is kept of a version, in a znode that is created by the transaction that writes
@@ -17,4 +22,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ConfigRecord(@Nullable String by, @Nullable String reason, @Nullable String value, @Nullable String version,
 		@Nullable Long at) {
+
+	/** The operation that creates this record as the latest one of a property. */
+	Op creation(PropertyKey key, Znodes znodes) {
+		return znodes.creation(ConfigTree.recordsOf(key) + "/v", JsonMapper.shared().writeValueAsBytes(this),
+				ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL);
+	}
+
 }

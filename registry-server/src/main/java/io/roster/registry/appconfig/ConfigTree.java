@@ -1,29 +1,26 @@
 package io.roster.registry.appconfig;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
-import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Znodes;
@@ -40,10 +37,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * The configuration as it stands in the ensemble: the values, and the records of their
- * versions. In the layout of spring-cloud-zookeeper-config a property is a znode below
- * its application's, whose path below it is the property's name with slashes for dots or
- * without; a znode that has children and no data is none (its
- * {@code ZookeeperPropertySource}).
+ * versions.
  */
 @Slf4j
 @Component
@@ -57,44 +51,34 @@ public class ConfigTree {
 
 	private final Mirror records;
 
-	private final Refusals refusals;
-
-	ConfigTree(Coordination coordination, ZnodeRoots roots, Refusals refusals, JsonMapper json) {
+	ConfigTree(Coordination coordination, ZnodeRoots roots, JsonMapper json) {
 		this.json = json;
 		this.values = coordination.mirror(roots.config(), MirrorOptions.withData());
 		this.records = coordination.mirror(RECORDS, MirrorOptions.withData());
-		this.refusals = refusals;
 	}
 
 	/**
-	 * Follows changes of the configuration, whoever makes them, and what applications
-	 * refuse of it.
-	 * @param listener told the name of an application some property of which has changed,
-	 * or is refused by more or fewer instances, on ZooKeeper's event thread, which it
-	 * must not block
+	 * Follows changes of the configuration, whoever makes them.
+	 * @param listener gets the name of an application whose properties have changed, once
+	 * for a transaction. It runs on ZooKeeper's event thread, which it must not block
 	 * @return ends it
 	 */
 	public Subscription onChange(Consumer<String> listener) {
-		Subscription changed = follow(this.values, (change) -> Stream.of(change.node().path()), listener);
-		Subscription refused = follow(this.refusals.mirror(), this.refusals::contexts, listener);
-		return () -> {
-			changed.close();
-			refused.close();
-		};
-	}
-
-	/** Tells the applications to which the paths belong. */
-	private Subscription follow(Mirror mirror, Function<NodeChange, Stream<String>> paths, Consumer<String> listener) {
 		// What stands when somebody begins to follow is told first, and has not changed.
-		AtomicBoolean stands = new AtomicBoolean(mirror.snapshot().loaded());
-		return mirror.subscribe((event) -> {
+		AtomicBoolean stands = new AtomicBoolean(this.values.snapshot().loaded());
+		AtomicLong revision = new AtomicLong();
+		Set<String> told = ConcurrentHashMap.newKeySet();
+		return this.values.subscribe((event) -> {
+			if (revision.getAndSet(event.snapshot().revision()) != event.snapshot().revision()) {
+				told.clear();
+			}
 			if (!stands.getAndSet(false)) {
 				event.changes()
 					.stream()
-					.flatMap(paths)
+					.map((change) -> change.node().path())
 					.filter((path) -> path.startsWith(root() + "/"))
 					.map((path) -> path.substring(root().length() + 1).split("/", -1)[0])
-					.distinct()
+					.filter(told::add)
 					.forEach(listener);
 			}
 		});
@@ -116,32 +100,13 @@ public class ConfigTree {
 		});
 	}
 
-	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
-		Snapshot snapshot = loaded();
-		List<ApplicationsView.Application> applications = snapshot.children(root())
-			.stream()
-			.map((node) -> new ApplicationsView.Application(node.name(), nodes(snapshot, node.path()).size()))
-			.filter((application) -> application.properties() > 0)
-			.toList();
-		return new ApplicationsView(Long.toString(snapshot.revision()), isBehind || this.values.stale(), age(),
-				applications, (selected != null) ? application(selected, isBehind) : null);
-	}
-
-	ApplicationView application(String application, boolean isBehind) {
-		Snapshot snapshot = loaded();
-		Map<String, RefusalView> refused = this.refusals.of(root() + "/" + application);
-		SortedMap<String, PropertyView> properties = new TreeMap<>();
-		nodes(snapshot, root() + "/" + application).forEach((key, node) -> {
-			PropertyVersion version = found(node, recorded(new PropertyKey(application, key)));
-			properties.put(key, PropertyView.of(text(node), version, refused.get(key)));
-		});
-		return new ApplicationView(Long.toString(snapshot.revision()), isBehind || this.values.stale(), age(),
-				application, properties);
+	/** The properties of an application, by name. */
+	SortedMap<String, PropertyNodes> nodes(String application) {
+		return PropertyNodes.below(loaded(), pathOf(application));
 	}
 
 	VersionsView versions(PropertyKey key, boolean isBehind) {
-		List<PropertyVersion> versions = versions(key,
-				nodes(loaded(), root() + "/" + key.application()).get(key.key()));
+		List<PropertyVersion> versions = versions(key, nodes(key.application()).get(key.key()));
 		if (versions.isEmpty()) {
 			throw Problem.NO_SUCH_PROPERTY.exception(key + " is not there.");
 		}
@@ -149,10 +114,10 @@ public class ConfigTree {
 	}
 
 	/** The newest first. */
-	private List<PropertyVersion> versions(PropertyKey key, @Nullable Node node) {
+	private List<PropertyVersion> versions(PropertyKey key, @Nullable PropertyNodes nodes) {
 		List<PropertyVersion> versions = new ArrayList<>(recorded(key));
-		if (node != null) {
-			PropertyVersion current = found(node, versions);
+		if (nodes != null) {
+			PropertyVersion current = found(nodes, versions);
 			versions.removeIf((version) -> version.version().equals(current.version()));
 			versions.add(current);
 		}
@@ -168,14 +133,14 @@ public class ConfigTree {
 	 * @return the changes, in no order
 	 */
 	public List<ConfigChange> changesSince(Instant oldest) {
-		Map<PropertyKey, Node> all = new HashMap<>();
+		Map<PropertyKey, PropertyNodes> all = new HashMap<>();
 		Set<PropertyKey> changed = new HashSet<>();
 		Snapshot found = this.values.snapshot();
 		for (Node application : found.children(root())) {
-			nodes(found, application.path()).forEach((key, node) -> {
+			PropertyNodes.below(found, application.path()).forEach((key, nodes) -> {
 				PropertyKey property = new PropertyKey(application.name(), key);
-				all.put(property, node);
-				if (isAfter(oldest, node)) {
+				all.put(property, nodes);
+				if (isAfter(oldest, nodes.node())) {
 					changed.add(property);
 				}
 			});
@@ -210,62 +175,62 @@ public class ConfigTree {
 		return stat != null && stat.getMtime() > oldest.toEpochMilli();
 	}
 
-	/** Where a property stands, or is to stand. */
-	String pathOf(PropertyKey key) {
-		Node node = nodes(this.values.snapshot(), root() + "/" + key.application()).get(key.key());
-		return (node != null) ? node.path() : root() + "/" + key.application() + "/" + key.key();
+	/** The znode of an application. */
+	String pathOf(String application) {
+		return root() + "/" + application;
 	}
 
-	/** Whether Roster wrote the value that a znode has. */
-	boolean isRecorded(PropertyKey key, Stat stat) {
-		String version = Long.toString(stat.getMzxid());
+	/** Whether a version of a property has a record. */
+	boolean isRecorded(PropertyKey key, String version) {
 		return recorded(key).stream().anyMatch((each) -> each.version().equals(version));
 	}
 
-	private long age() {
+	/** The properties of an application that have records, also the deleted ones. */
+	Stream<PropertyKey> recordedKeys(String application) {
+		return records().children(RECORDS + "/" + application)
+			.stream()
+			.map((node) -> new PropertyKey(application, node.name()));
+	}
+
+	@Nullable PropertyVersion lastRecorded(PropertyKey key) {
+		List<PropertyVersion> versions = recorded(key);
+		return versions.isEmpty() ? null : versions.get(versions.size() - 1);
+	}
+
+	boolean stale() {
+		return this.values.stale();
+	}
+
+	long age() {
 		return this.values.age().toMillis();
 	}
 
-	private Snapshot loaded() {
-		Snapshot snapshot = this.values.snapshot();
-		Problem.requireLoaded(snapshot.loaded() && this.records.snapshot().loaded(), this.values::refusal);
+	Snapshot values() {
+		return this.values.snapshot();
+	}
+
+	Snapshot records() {
+		return this.records.snapshot();
+	}
+
+	/** The values. Fails if they have not been read yet. */
+	Snapshot loaded() {
+		Snapshot snapshot = values();
+		Problem.requireLoaded(snapshot.loaded() && records().loaded(), this.values::refusal);
 		return snapshot;
 	}
 
-	/** The properties below a context, by name. */
-	private static SortedMap<String, Node> nodes(Snapshot snapshot, String context) {
-		SortedMap<String, Node> nodes = new TreeMap<>();
-		collect(snapshot, context, context.length() + 1, nodes);
-		return nodes;
+	PropertyVersion current(PropertyKey key, PropertyNodes nodes) {
+		return found(nodes, recorded(key));
 	}
 
-	private static void collect(Snapshot snapshot, String path, int prefix, Map<String, Node> nodes) {
-		for (Node node : snapshot.children(path)) {
-			Collection<Node> children = snapshot.children(node.path());
-			byte[] data = node.data();
-			if (children.isEmpty() || (data != null && data.length > 0)) {
-				// A znode of the very name goes before one in folders.
-				nodes.merge(node.path().substring(prefix).replace('/', '.'), node,
-						(one, other) -> (one.path().indexOf('/', prefix) < 0) ? one : other);
-			}
-			collect(snapshot, node.path(), prefix, nodes);
-		}
-	}
-
-	private static PropertyVersion found(Node node, List<PropertyVersion> recorded) {
-		Stat stat = Objects.requireNonNullElseGet(node.stat(), Stat::new);
-		String version = Long.toString(stat.getMzxid());
+	private static PropertyVersion found(PropertyNodes nodes, List<PropertyVersion> recorded) {
 		PropertyVersion known = recorded.stream()
-			.filter((each) -> each.version().equals(version) && each.by() != null)
+			.filter((each) -> each.version().equals(nodes.version()) && each.by() != null)
 			.findFirst()
 			.orElse(null);
-		return new PropertyVersion(version, text(node), (known != null) ? known.by() : null,
-				(known != null) ? known.reason() : null, Instant.ofEpochMilli(stat.getMtime()), true);
-	}
-
-	private static String text(Node node) {
-		byte[] data = node.data();
-		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";
+		return new PropertyVersion(nodes.version(), nodes.value(), (known != null) ? known.by() : null,
+				(known != null) ? known.reason() : null, Instant.ofEpochMilli(nodes.written()), true);
 	}
 
 	/** What is recorded of a property, the oldest first. */

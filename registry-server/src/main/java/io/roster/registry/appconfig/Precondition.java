@@ -17,6 +17,17 @@ record Precondition(@Nullable String version) {
 	/** Nothing stands there. */
 	static final String NONE = "";
 
+	/** How a body says {@link #NONE}. No transaction has this zxid. */
+	static final String NO_VERSION = "0";
+
+	static Precondition ofVersion(String field, @Nullable String version) {
+		if (version != null && !version.matches("\\d{1,19}")) {
+			throw new InvalidRequestException(field,
+					field + " is a property's version, such as \"4294967311\", or \"0\" for a new property.");
+		}
+		return new Precondition(NO_VERSION.equals(version) ? NONE : version);
+	}
+
 	static Precondition of(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
 		if (ifNoneMatch != null) {
 			if (ifMatch != null || !ifNoneMatch.strip().equals(ANY)) {

@@ -3,6 +3,7 @@ package io.roster.registry.appconfig;
 import java.util.regex.Pattern;
 
 import io.roster.http.problem.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One property of one application.
@@ -40,6 +41,18 @@ record PropertyKey(String application, String key) {
 							+ "and ',', and not " + quoted(application) + ".");
 		}
 		return application;
+	}
+
+	static String withProfile(String application, @Nullable String profile) {
+		if (profile == null) {
+			return application;
+		}
+		if (application.contains(",") || profile.contains(",")) {
+			throw new InvalidRequestException("profile",
+					"Values for the profile " + quoted(profile) + " do not belong to " + application
+							+ ". Name the application without a profile, and one profile for a value.");
+		}
+		return validApplication(application + "," + profile);
 	}
 
 	private static String quoted(String text) {

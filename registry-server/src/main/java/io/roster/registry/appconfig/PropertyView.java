@@ -3,6 +3,8 @@ package io.roster.registry.appconfig;
 import java.time.Instant;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.appconfig.usage.RefusalView;
+import io.roster.registry.appconfig.usage.UsageView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,6 @@ record PropertyView(@Schema(description = "The value", example = "2.50") String 
 				example = "ann") @Nullable String by,
 		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
 		@Schema(description = "When, by the ensemble's clock") Instant at,
-		@Schema(description = "Missing if no running instance refuses the value") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RefusalView refused) {
-
-	static PropertyView of(String value, PropertyVersion version, @Nullable RefusalView refused) {
-		return new PropertyView(value, version.version(), version.by(), version.reason(), version.at(), refused);
-	}
-
+		@Schema(description = "Missing if no running instance refuses the value") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RefusalView refused,
+		@Schema(description = "Missing in the answer to a write") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UsageView usage) {
 }

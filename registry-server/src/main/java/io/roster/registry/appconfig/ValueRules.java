@@ -1,5 +1,8 @@
 package io.roster.registry.appconfig;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,25 +42,50 @@ class ValueRules {
 	/** Spring Cloud's, which has the key of {@code encrypt.key} or fails. */
 	private final ObjectProvider<TextEncryptor> encryptor;
 
+	private final ConfigProperties properties;
+
 	/**
-	 * Checks a value that is to be written.
-	 * @param key the property
-	 * @param value its value
-	 * @throws InvalidRequestException if applications could not bind it
+	 * Checks values that are to be written together.
+	 * @param edits the values, and the deletions beside them
+	 * @throws InvalidRequestException if applications could not bind a value
 	 */
-	void require(PropertyKey key, String value) {
-		if (value.startsWith(CIPHER) && !isReadable(value.substring(CIPHER.length()))) {
-			throw new InvalidRequestException("value",
-					"The value begins with {cipher}, and registry-server cannot decrypt it. An application that cannot "
-							+ "decrypt one value binds no change at all. Set encrypt.key to the key of your applications.");
+	void require(List<Edit> edits) {
+		Map<String, Map<String, String>> known = new HashMap<>();
+		for (Edit edit : edits) {
+			if (edit.value() != null) {
+				require(edit.key(), edit.value(),
+						known.computeIfAbsent(edit.key().application(), (application) -> known(application, edits)));
+			}
 		}
+	}
+
+	/**
+	 * Finds the mistake of sending a file as one value. Whoever sends a step has split
+	 * the file already, so there such a text is meant.
+	 */
+	void requireNoFile(PropertyKey key, String value) {
 		if (isFile(value)) {
 			throw new InvalidRequestException("value",
-					"The value is a whole YAML or properties file. Write each property by itself: its name in the path, "
-							+ "such as ride.price, and its value in the body. To write the text as one value all the same, "
-							+ "write the znode: PUT /api/v1/znodes?path=" + this.tree.pathOf(key) + "&force=true.");
+					"The value is a whole YAML or properties file. Use 'roster config import', or write each property "
+							+ "by itself, such as ride.price. To write the text as one value all the same, "
+							+ "use POST /api/v1/config/" + key.application() + ".");
 		}
-		if (reaches(key.key(), value, known(key.application()), new HashSet<>())) {
+	}
+
+	private void require(PropertyKey key, String value, Map<String, String> known) {
+		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
+		long most = this.properties.maxValueSize().toBytes();
+		if (bytes > most) {
+			throw new InvalidRequestException("value",
+					"The value of '%s' has %d bytes, and roster.config.max-value-size is %d.".formatted(key.key(),
+							bytes, most));
+		}
+		if (value.startsWith(CIPHER) && !isReadable(value.substring(CIPHER.length()))) {
+			throw new InvalidRequestException("value", "The value of '" + key.key()
+					+ "' begins with {cipher}, and registry-server cannot decrypt it. An application that cannot "
+					+ "decrypt one value binds no change at all. Set encrypt.key to the key of your applications.");
+		}
+		if (reaches(key.key(), value, known)) {
 			throw new InvalidRequestException("value",
 					"The placeholders of the value lead back to '" + key.key() + "' itself, and cannot be resolved.");
 		}
@@ -80,23 +108,31 @@ class ValueRules {
 				&& lines.stream().allMatch((line) -> ENTRY.matcher(line).matches() || BETWEEN.matcher(line).matches());
 	}
 
-	/** What an application finds in the ensemble, its own values before those for all. */
-	private Map<String, String> known(String application) {
-		Map<String, String> values = new HashMap<>();
+	/** What an application finds after the edits, its own values before those for all. */
+	private Map<String, String> known(String application, List<Edit> edits) {
+		Map<String, String> known = new HashMap<>();
 		for (String context : List.of("application", application.split(",", 2)[0], application)) {
-			this.tree.application(context, false)
-				.properties()
-				.forEach((name, property) -> values.put(name, property.value()));
+			Map<String, String> values = new HashMap<>();
+			this.tree.nodes(context).forEach((name, nodes) -> values.put(name, nodes.value()));
+			edits.stream()
+				.filter((edit) -> edit.key().application().equals(context))
+				.forEach((edit) -> values.compute(edit.key().key(), (name, before) -> edit.value()));
+			known.putAll(values);
 		}
-		return values;
+		return known;
 	}
 
-	private static boolean reaches(String key, String value, Map<String, String> known, Set<String> seen) {
-		return PLACEHOLDER.matcher(value)
-			.results()
-			.map((MatchResult placeholder) -> placeholder.group(1))
-			.anyMatch((name) -> name.equals(key)
-					|| (seen.add(name) && reaches(key, known.getOrDefault(name, ""), known, seen)));
+	private static boolean reaches(String key, String value, Map<String, String> known) {
+		Set<String> seen = new HashSet<>();
+		Deque<String> texts = new ArrayDeque<>(List.of(value));
+		while (!texts.isEmpty() && !seen.contains(key)) {
+			PLACEHOLDER.matcher(texts.remove())
+				.results()
+				.map((MatchResult placeholder) -> placeholder.group(1))
+				.filter(seen::add)
+				.forEach((name) -> texts.add(known.getOrDefault(name, "")));
+		}
+		return seen.contains(key);
 	}
 
 }

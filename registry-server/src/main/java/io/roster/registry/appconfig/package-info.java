@@ -7,11 +7,12 @@
  * <ol>
  * <li>{@code ConfigController} checks the name with {@code PropertyKey}, the condition
  * with {@code Precondition}, and the value with {@code ValueRules}.</li>
- * <li>{@code ConfigWriter} waits until {@code ConfigTree} has all earlier changes, and
- * reads the znode of the property.</li>
- * <li>One transaction writes the value, a {@code ConfigRecord} with the new version, and
- * a record of the {@code ChangeLog}. If somebody else has changed the property since the
- * second step, {@code ConfigWriter} reads the znode again.</li>
+ * <li>{@code ConfigWriter} waits until {@code ConfigTree} has all earlier changes.</li>
+ * <li>One {@code Transaction} writes the value, a {@code ConfigRecord} with the new
+ * version, and a record of the {@code ChangeLog}. If somebody else has changed the
+ * property since the second step, {@code ConfigWriter} begins again.</li>
+ * <li>Each instance reads the value, and reports what it does with it.
+ * {@code ConfigViews} shows these {@code Reports} beside the value.</li>
  * </ol>
  */
 @NullMarked

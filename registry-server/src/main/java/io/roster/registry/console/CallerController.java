@@ -17,8 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/caller")
 class CallerController {
 
-	@Operation(summary = "Get your own principal and role",
-			description = "Returns the principal and the role of the " + "credentials of this call.")
+	@Operation(summary = "Get your own principal and role")
 	@GetMapping
 	CallerView caller(HttpServletRequest request) {
 		return CallerView.of(Caller.of(request).orElseThrow());

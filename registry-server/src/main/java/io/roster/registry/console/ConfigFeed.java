@@ -1,32 +1,57 @@
 package io.roster.registry.console;
 
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
 import io.roster.registry.appconfig.ConfigTree;
+import io.roster.registry.appconfig.ConfigViews;
+import io.roster.registry.appconfig.usage.Reports;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code config}: whose configuration has changed.
+ * Tells {@code config}: whose configuration has changed, and {@code refusals}: what
+ * running instances refuse.
  */
 @Component
 @RequiredArgsConstructor
 class ConfigFeed implements ConsoleFeed {
 
+	/** If the reports about more applications change, one event stands for all. */
+	private static final int MOST_NAMED = 5;
+
 	private final ConfigTree tree;
+
+	private final Reports reports;
+
+	private final ConfigViews views;
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		return this.tree
-			.onChange((application) -> events.accept(new StreamEvent("config", null, () -> new Changed(application))));
+		StreamEvent refusals = new StreamEvent("refusals", null, this.views::refusals);
+		Subscription values = this.tree.onChange((application) -> events.accept(changed(application)));
+		Subscription usage = this.reports.onChange((applications) -> {
+			((applications.size() > MOST_NAMED) ? Set.of("application") : applications)
+				.forEach((application) -> events.accept(changed(application)));
+			events.accept(refusals);
+		});
+		events.accept(refusals);
+		return () -> {
+			values.close();
+			usage.close();
+		};
+	}
+
+	private static StreamEvent changed(String application) {
+		return new StreamEvent("config", null, () -> new Changed(application));
 	}
 
 	/**
-	 * A property of an application has changed, or who refuses it.
+	 * A property of an application has changed, or who uses it.
 	 *
 	 * @param application its name
 	 */

@@ -50,6 +50,8 @@ public final class EndpointDeeds {
 			entry("GET /api/v1/config/{application}", "configuration: look"),
 			entry("GET /api/v1/config/{application}/{key}/versions", "configuration: look"),
 			entry("PUT /api/v1/config/{application}/{key}", "configuration: write"),
+			entry("POST /api/v1/config/{application}", "configuration: write"),
+			entry("POST /api/v1/config/{application}/file/diff", "configuration: compare a file"),
 			entry("DELETE /api/v1/config/{application}/{key}", "configuration: delete"),
 			entry("GET /api/v1/ensemble", "ensemble and elections: look"),
 			entry("GET /api/v1/ensemble/elections", "ensemble and elections: look"),

@@ -1,4 +1,4 @@
-package io.roster.registry.appconfig;
+package io.roster.registry.appconfig.usage;
 
 import java.util.List;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 		description = "Which running instances refuse the value. They continue with the last "
 				+ "good value, or with the value of their own configuration.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record RefusalView(@Schema(description = "How many instances refuse it", example = "2") int instances,
+public record RefusalView(@Schema(description = "How many instances refuse it", example = "2") int instances,
 		@Schema(description = "How many instances the application has, if that is known",
 				example = "3") @Nullable Integer of,
 		@Schema(description = "Why", example = "[\"'3,20' is not a number\"]") List<String> reasons) {

@@ -1,0 +1,63 @@
+package io.roster.registry.appconfig;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.appconfig.file.ConfigFile;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a file would change.
+ */
+@Schema(name = "ConfigurationDiff", description = "What a file would change.")
+record DiffView(@Schema(description = "What differs") List<Line> changes,
+		@Schema(description = "What is stored as it is in the file") List<Line> unchanged) {
+
+	/**
+	 * A stored property that the file does not name stays, unless the file replaces it.
+	 */
+	static DiffView of(String application, ConfigFile file, ConfigTree tree) {
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>());
+		file.profiles().forEach((name, values) -> {
+			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
+			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
+			Set<String> keys = new TreeSet<>(values.keySet());
+			stored.keySet().stream().filter(ConfigFile.replacedBy(values.keySet())).forEach(keys::add);
+			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
+		});
+		return diff;
+	}
+
+	private void add(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
+		Line line = (stored != null) ? new Line(profile, key, stored.value(), value, stored.version())
+				: new Line(profile, key, null, value, Precondition.NO_VERSION);
+		(Objects.equals(line.before(), value) ? this.unchanged : this.changes).add(line);
+	}
+
+	/** The edits, without conditions. */
+	List<Edit> edits(String application) {
+		return this.changes.stream()
+			.map((line) -> new Edit(PropertyKey.valid(PropertyKey.withProfile(application, line.profile()), line.key()),
+					line.value(), new Precondition(null)))
+			.toList();
+	}
+
+	/**
+	 * One property.
+	 */
+	@Schema(name = "ConfigurationDiffLine", description = "A property, as it is stored and as the file has it.")
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Line(@Schema(description = "Missing without a profile", example = "dev") @Nullable String profile,
+			@Schema(example = "ride.price") String key,
+			@Schema(description = "Missing for a new property", example = "2.50") @Nullable String before,
+			@Schema(description = "Missing for a deletion", example = "2.75") @Nullable String value,
+			@Schema(description = "The current version, 0 for none", example = "4294967311") String version) {
+	}
+
+}

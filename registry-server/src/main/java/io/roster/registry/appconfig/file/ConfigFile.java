@@ -1,0 +1,148 @@
+package io.roster.registry.appconfig.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.roster.http.problem.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * The values of a configuration file, as Spring Boot reads them.
+ *
+ * @param profiles the values by profile. Those without a profile have the name
+ * {@link #NO_PROFILE}
+ */
+public record ConfigFile(Map<String, Map<String, String>> profiles) {
+
+	/** Stands for the documents that are always active. */
+	public static final String NO_PROFILE = "";
+
+	private static final String ACTIVATE = "spring.config.activate.";
+
+	private static final String ON_PROFILE = ACTIVATE + "onprofile";
+
+	private static final Pattern PROFILE = Pattern.compile("[\\p{L}\\p{N}._-]+");
+
+	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
+	/**
+	 * Reads a file.
+	 * @param text its text
+	 * @param format its format; {@code null} to recognize it by the text
+	 * @return its values
+	 * @throws InvalidRequestException if the text cannot be read, or Roster cannot store
+	 * what it means
+	 */
+	public static ConfigFile read(String text, @Nullable FileFormat format) {
+		if (text.indexOf('\0') >= 0) {
+			throw invalid("The file is no text, or has an unknown encoding. Save it as UTF-8.");
+		}
+		// Files that were joined have a byte order mark in the middle.
+		String plain = text.replaceAll("(?m)^\ufeff", "");
+		ConfigFile file = new ConfigFile(new TreeMap<>());
+		load(plain, (format != null) ? format : FileFormat.of(plain)).forEach((document) -> file.add(values(document)));
+		return file;
+	}
+
+	/**
+	 * Which properties are replaced by others from a source with priority. Spring Boot
+	 * takes a list from one source, and {@code maxWait} is the same as {@code max-wait}.
+	 * @param keys the names in the source with priority
+	 * @return tests the name of a property
+	 */
+	public static Predicate<String> replacedBy(Collection<String> keys) {
+		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toSet());
+		return (key) -> settings.contains(setting(key));
+	}
+
+	/** The name without its spelling, and without the element of a list. */
+	private static String setting(String key) {
+		String name = INDEX.split(key, 2)[0];
+		// The key of a map in brackets is taken literally.
+		int literal = name.contains("[") ? name.indexOf('[') : name.length();
+		return name.substring(0, literal).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "")
+				+ name.substring(literal);
+	}
+
+	private static List<PropertySource<?>> load(String text, FileFormat format) {
+		try {
+			return format.load(text);
+		}
+		catch (IOException | RuntimeException ex) {
+			// The loaders throw many kinds, and a message of SnakeYAML has several lines.
+			String why = String.valueOf(ex.getMessage()).replaceAll("in '\\w+', |\\^", "").replaceAll("\\s+", " ");
+			throw invalid("The file cannot be read as %s: %s.".formatted(format, why.strip()));
+		}
+	}
+
+	private static Map<String, String> values(PropertySource<?> document) {
+		Map<String, String> values = new LinkedHashMap<>();
+		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
+			Object value = document.getProperty(key);
+			if (!(value instanceof CharSequence || value instanceof Number || value instanceof Boolean)) {
+				throw invalid("The value of '%s' is no text. Write it in quotes, without a tag.".formatted(key));
+			}
+			values.put(key, value.toString());
+		}
+		return values;
+	}
+
+	/** A later document has priority, also over an earlier one for a profile. */
+	private void add(Map<String, String> document) {
+		List<String> active = takeProfiles(document);
+		Predicate<String> replaced = replacedBy(document.keySet());
+		this.profiles.forEach((profile, values) -> {
+			if (active.isEmpty() || active.contains(profile)) {
+				values.keySet().removeIf(replaced);
+			}
+		});
+		for (String profile : active.isEmpty() ? List.of(NO_PROFILE) : active) {
+			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
+		}
+	}
+
+	private static List<String> takeProfiles(Map<String, String> document) {
+		List<String> profiles = new ArrayList<>();
+		for (String key : List.copyOf(document.keySet())) {
+			String setting = setting(key);
+			if (setting.equals(ON_PROFILE)) {
+				Stream.of(String.valueOf(document.remove(key)).split("[,|]", -1))
+					.map(String::strip)
+					.filter((profile) -> !profile.isEmpty())
+					.forEach((profile) -> profiles.add(requireName(profile)));
+			}
+			else if (setting.startsWith(ACTIVATE) || setting.equals("spring.profiles")) {
+				throw invalid("Roster cannot store the condition '%s'. Use spring.config.activate.on-profile."
+					.formatted(key));
+			}
+		}
+		return profiles;
+	}
+
+	private static String requireName(String profile) {
+		if (!PROFILE.matcher(profile).matches()) {
+			throw invalid("Roster stores values for the name of a profile, such as dev, and not for '%s'."
+				.formatted(profile));
+		}
+		return profile;
+	}
+
+	private static InvalidRequestException invalid(String fact) {
+		return new InvalidRequestException("text", fact);
+	}
+
+}

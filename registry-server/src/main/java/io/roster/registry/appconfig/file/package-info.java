@@ -1,0 +1,8 @@
+/**
+ * Reads YAML and properties files with the loaders of Spring Boot. Nothing here knows
+ * ZooKeeper.
+ */
+@NullMarked
+package io.roster.registry.appconfig.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package io.roster.registry.appconfig.usage;
+
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the name that somebody has probably mistyped.
+ */
+final class NearestName {
+
+	private NearestName() {
+	}
+
+	/** Returns {@code null} if more than a third of the name would have to change. */
+	static @Nullable String of(String name, Collection<String> candidates) {
+		int best = Math.min(Math.max(2, name.length() / 3), name.length() - 1) + 1;
+		String nearest = null;
+		for (String candidate : candidates) {
+			if (!candidate.equals(name) && Math.abs(candidate.length() - name.length()) < best) {
+				int distance = distance(name.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+				if (distance < best) {
+					best = distance;
+					nearest = candidate;
+				}
+			}
+		}
+		return nearest;
+	}
+
+	/** Levenshtein's. */
+	private static int distance(String one, String other) {
+		int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+		for (int i = 1; i <= one.length(); i++) {
+			int diagonal = row[0];
+			row[0] = i;
+			for (int j = 1; j <= other.length(); j++) {
+				int replaced = diagonal + ((one.charAt(i - 1) == other.charAt(j - 1)) ? 0 : 1);
+				diagonal = row[j];
+				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+			}
+		}
+		return row[other.length()];
+	}
+
+}

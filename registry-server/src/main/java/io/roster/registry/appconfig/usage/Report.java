@@ -1,0 +1,130 @@
+package io.roster.registry.appconfig.usage;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What one instance has written into its znode. Any application may have written
+ * anything, so all texts and lists are bounded.
+ *
+ * @param application the name of the application; {@code null} for the versions up to
+ * 0.1.0-preview.2, which report only refusals
+ * @param instance the name of the instance, for people
+ * @param revision the instance has read all values up to this version
+ * @param contexts the paths of the configuration that the instance imports
+ * @param entries the values that the instance does not simply use, each one once
+ * @param complete whether the instance uses all other values that it has read
+ */
+record Report(@Nullable String application, @Nullable String instance, long revision, Set<String> contexts,
+		List<Entry> entries, boolean complete) {
+
+	static final int MOST_ENTRIES = 100;
+
+	static final int LONGEST_TEXT = 500;
+
+	private static final Report NONE = new Report(null, null, 0, Set.of(), List.of(), false);
+
+	/**
+	 * Reads the data of a znode.
+	 * @param written the mzxid of the znode. A report without a revision cannot be about
+	 * a later value
+	 */
+	static Report parse(byte[] data, long written) {
+		try {
+			return of(JsonMapper.shared().readTree(data), written);
+		}
+		catch (JacksonException ex) {
+			return NONE;
+		}
+	}
+
+	private static Report of(JsonNode json, long written) {
+		Map<List<String>, Entry> entries = new LinkedHashMap<>();
+		boolean hasAllRefusals = read(json.path("refused"), (entry) -> UseState.REFUSED, entries);
+		boolean hasAllNotes = read(json.path("notes"), Report::stateOfNote, entries);
+		Set<String> contexts = new HashSet<>();
+		json.path("contexts")
+			.valueStream()
+			.limit(MOST_ENTRIES)
+			.map(Report::text)
+			.forEach((context) -> contexts.add(String.valueOf(context)));
+		String revision = text(json.path("revision"));
+		long read = (revision != null) ? number(revision) : -1;
+		boolean complete = read >= 0 && hasAllRefusals && hasAllNotes && !json.path("truncated").asBoolean(false);
+		return new Report(text(json.path("application")), text(json.path("instance")), (read >= 0) ? read : written,
+				contexts, new ArrayList<>(entries.values()), complete);
+	}
+
+	/** Returns whether the whole list was understood. */
+	private static boolean read(JsonNode list, Function<JsonNode, UseState> state, Map<List<String>, Entry> entries) {
+		if (!list.isArray()) {
+			return list.isMissingNode() || list.isNull();
+		}
+		boolean isWhole = list.size() <= MOST_ENTRIES;
+		for (JsonNode each : list.valueStream().limit(MOST_ENTRIES).toList()) {
+			String context = text(each.path("context"));
+			String property = text(each.path("property"));
+			if (context == null || property == null) {
+				isWhole = false;
+				continue;
+			}
+			entries.merge(List.of(context, property),
+					new Entry(context, property, state.apply(each), text(each.path("reason"))),
+					(one, other) -> (one.state().compareTo(other.state()) <= 0) ? one : other);
+		}
+		return isWhole;
+	}
+
+	private static UseState stateOfNote(JsonNode note) {
+		return switch (String.valueOf(text(note.path("kind")))) {
+			case "restart" -> UseState.RESTART;
+			case "overridden" -> UseState.OVERRIDDEN;
+			case "unread" -> UseState.UNREAD;
+			default -> UseState.UNKNOWN;
+		};
+	}
+
+	private static long number(String text) {
+		try {
+			return Long.parseLong(text);
+		}
+		catch (NumberFormatException ex) {
+			return -1;
+		}
+	}
+
+	private static @Nullable String text(JsonNode node) {
+		if (!node.isString()) {
+			return null;
+		}
+		// Half of a surrogate pair cannot be written as UTF-8.
+		StringBuilder text = new StringBuilder();
+		node.asString()
+			.codePoints()
+			.limit(LONGEST_TEXT)
+			.forEach((each) -> text.appendCodePoint((Character.getType(each) != Character.SURROGATE) ? each : '?'));
+		return text.toString();
+	}
+
+	/**
+	 * A value that the instance does not simply use.
+	 *
+	 * @param context the znode below which the property stands
+	 * @param property the name of the property
+	 * @param state what the instance does with the value
+	 * @param reason why
+	 */
+	record Entry(String context, String property, UseState state, @Nullable String reason) {
+	}
+
+}

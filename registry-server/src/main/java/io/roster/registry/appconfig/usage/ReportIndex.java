@@ -1,0 +1,82 @@
+package io.roster.registry.appconfig.usage;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import io.roster.registry.appconfig.usage.ContextReports.Mention;
+
+/**
+ * All reports at one moment, by context and by application. Immutable.
+ */
+final class ReportIndex {
+
+	private final String prefix;
+
+	private final SortedMap<String, ContextReports> contexts = new TreeMap<>();
+
+	private final Map<String, List<Report>> applications = new HashMap<>();
+
+	private final List<RefusedValue> refused = new ArrayList<>();
+
+	/**
+	 * Sorts the reports.
+	 * @param root the root of the configuration. Contexts elsewhere are ignored
+	 */
+	ReportIndex(String root, Collection<Report> reports) {
+		this.prefix = root + "/";
+		reports.stream().sorted(Comparator.comparingLong(Report::revision)).forEach(this::add);
+		this.contexts.forEach((name, context) -> context.mentions().forEach((key, mentions) -> {
+			List<Mention> refusals = mentions.stream().filter(Mention::isRefusal).toList();
+			if (!refusals.isEmpty()) {
+				this.refused.add(new RefusedValue(name, key, refusals.size(), refusals.get(0).entry().reason()));
+			}
+		}));
+	}
+
+	private void add(Report report) {
+		if (report.application() != null) {
+			this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);
+		}
+		for (String path : report.contexts()) {
+			at(path)
+				.ifPresent((context) -> (report.complete() ? context.complete() : context.incomplete()).add(report));
+		}
+		for (Report.Entry entry : report.entries()) {
+			at(entry.context()).ifPresent((context) -> context.mentions()
+				.computeIfAbsent(entry.property(), (key) -> new ArrayList<>())
+				.add(new Mention(report, entry)));
+		}
+	}
+
+	private Optional<ContextReports> at(String path) {
+		boolean isContext = path.startsWith(this.prefix) && path.indexOf('/', this.prefix.length()) < 0;
+		return isContext ? Optional
+			.of(this.contexts.computeIfAbsent(path.substring(this.prefix.length()), (name) -> new ContextReports()))
+				: Optional.empty();
+	}
+
+	Set<String> contexts() {
+		return this.contexts.keySet();
+	}
+
+	ContextReports context(String name) {
+		return this.contexts.getOrDefault(name, new ContextReports());
+	}
+
+	List<Report> ofApplication(String name) {
+		return this.applications.getOrDefault(name, List.of());
+	}
+
+	List<RefusedValue> refused() {
+		return this.refused;
+	}
+
+}
