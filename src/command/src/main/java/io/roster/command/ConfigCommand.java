@@ -5,100 +5,110 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 import com.grack.nanojson.JsonObject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
  * Reads and changes the configuration of applications.
  */
-@Command(name = "config", synopsisSubcommandLabel = "COMMAND",
+@Command(name = "config", synopsisSubcommandLabel = "COMMAND", subcommands = { ConfigImport.class, ConfigExport.class },
 		description = "Show and change the configuration of applications. 'application' stands for all of them.")
 final class ConfigCommand {
 
-	private static final String APPLICATION = "The name of the application. With a profile: bikesvc,dev.";
+	static final String APPLICATION = "The name of the application. With a profile: bikesvc,dev.";
 
 	private static final String KEY = "The name of the property.";
 
-	private static final String WHY = "The reason, for the console and the change log.";
+	/** What curl and others read as a file. The macros of cron are values. */
+	private static final Pattern LIKE_A_FILE = Pattern
+		.compile("-|@(?!(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$).+");
 
 	private static final int NOT_FOUND = 404;
 
-	private final Roster roster;
+	final Roster roster;
 
 	ConfigCommand(Roster roster) {
 		this.roster = roster;
 	}
 
-	@Command(description = "Show the applications, the properties of one, or the value of one property.")
+	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them.")
 	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
 			description = APPLICATION) @Nullable String application,
 			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
 		Api.Answer answer = api().read((application != null) ? Api.path("/config/%s", application) : "/config");
 		JsonObject found = answer.require();
 		if (application != null && key != null) {
-			JsonObject property = found.getObject("properties").getObject(key);
-			if (property == null) {
-				answer.requireCurrent();
-				throw new Failure(Failure.REFUSED, "%s has no property %s in Roster".formatted(application, key));
-			}
-			print(property, property.getString("value"));
-			return this.roster.exitCodeAfter(found, false);
+			return get(answer, application, key);
 		}
 		if (this.roster.json) {
 			this.roster.terminal.printJson(found);
 		}
-		else if (application != null && found.getObject("properties").isEmpty()) {
-			answer.requireCurrent();
-			throw new Failure(Failure.REFUSED, application + " has no properties in Roster. See: roster config get");
+		else if (application == null) {
+			ConfigTables.printApplications(found, this.roster.terminal);
+		}
+		else if (found.getObject("properties").isEmpty() && ConfigTables.kept(found).isEmpty()) {
+			throw noProperties(application, answer.requireCurrent());
 		}
 		else {
-			List<List<String>> rows = new ArrayList<>();
-			if (application != null) {
-				rows.add(List.of("PROPERTY", "VALUE", "SINCE", "BY"));
-				new TreeMap<>(found.getObject("properties"))
-					.forEach((name, value) -> rows.add(row(name, (JsonObject) value)));
-			}
-			else {
-				rows.add(List.of("APPLICATION", "PROPERTIES"));
-				found.getArray("applications")
-					.stream()
-					.map(JsonObject.class::cast)
-					.forEach((one) -> rows
-						.add(List.of(one.getString("name"), String.valueOf(one.getInt("properties")))));
-			}
-			this.roster.terminal.printTable(rows);
+			ConfigTables.printProperties(found, this.roster.terminal);
+			hintAtName(found);
 		}
 		return this.roster.exitCodeAfter(found, this.roster.json);
 	}
 
-	private static List<String> row(String name, JsonObject value) {
-		String refused = value.has("refused") ? " (refused by the application)" : "";
-		return List.of(name, value.getString("value") + refused, Terminal.time(value.getString("at")),
-				value.getString("by", ""));
+	/** The standard output has only the value, for scripts. */
+	private int get(Api.Answer answer, String application, String key) {
+		JsonObject found = answer.require();
+		JsonObject property = found.getObject("properties").getObject(key);
+		if (property == null) {
+			answer.requireCurrent();
+			if (ConfigTables.kept(found).contains(key)) {
+				new ValueUsage(found.getObject("deleted").getObject(key)).details(false)
+					.forEach((line) -> this.roster.terminal.printError("the deletion: " + line));
+			}
+			throw new Failure(Failure.REFUSED, "%s has no property %s in Roster".formatted(application, key));
+		}
+		print(property, property.getString("value"));
+		ValueUsage usage = new ValueUsage(property.getObject("usage", new JsonObject()));
+		if (!this.roster.json && (this.roster.terminal.isTerminal || usage.has(ValueUsage.REFUSED))) {
+			usage.details(true).forEach(this.roster.terminal::printError);
+		}
+		return this.roster.exitCodeAfter(found, false);
 	}
 
-	@Command(description = "Write a property. Running applications get the value at once.")
+	static Failure noProperties(String application, JsonObject found) {
+		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + (found.has("nearest")
+				? "Did you mean " + found.getString("nearest") + "?" : "See: roster config get"));
+	}
+
+	void hintAtName(JsonObject application) {
+		if (application.getInt("instances", -1) == 0) {
+			this.roster.terminal.printError(ValueUsage.hint(application));
+		}
+	}
+
+	@Command(description = "Write a property, and say which running instances use it.")
 	int set(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key,
 			@Parameters(paramLabel = "VALUE",
 					description = "The new value. If it begins with -, put -- before the application.") String value,
-			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why,
-			@Option(names = "--dry-run", description = "Only show the change.") boolean dryRun) {
-		return write(api(), application, key, value, why, dryRun);
+			@Mixin WriteOptions options) {
+		if (LIKE_A_FILE.matcher(value).matches()) {
+			this.roster.terminal.printError("the value is the text '" + value + "' itself. For the content of a file, "
+					+ "write \"$(cat FILE)\". For a file of properties, see: roster config import");
+		}
+		return write(api(), application, key, value, options);
 	}
 
 	@Command(description = "Delete a property. Applications return to the value of their own configuration.")
 	int unset(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
-			@Parameters(paramLabel = "KEY", description = KEY) String key,
-			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why,
-			@Option(names = "--dry-run", description = "Only show the change.") boolean dryRun) {
-		return write(api(), application, key, null, why, dryRun);
+			@Parameters(paramLabel = "KEY", description = KEY) String key, @Mixin WriteOptions options) {
+		return write(api(), application, key, null, options);
 	}
 
 	@Command(description = "Show the old values of a property, the latest first.")
@@ -125,8 +135,7 @@ final class ConfigCommand {
 			@Parameters(paramLabel = "KEY", description = KEY) String key,
 			@Parameters(arity = "0..1", paramLabel = "VERSION",
 					description = "The version, as 'roster config history' shows it. By default the one before.") @Nullable String version,
-			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why,
-			@Option(names = "--dry-run", description = "Only show the change.") boolean dryRun) {
+			@Mixin WriteOptions options) {
 		Api api = api();
 		List<JsonObject> versions = versions(api, application, key).requireCurrent()
 			.getArray("versions")
@@ -139,8 +148,10 @@ final class ConfigCommand {
 			.findFirst()
 			.orElseThrow(() -> new Failure(Failure.REFUSED,
 					"there is no such version. See: roster config history %s %s".formatted(application, key)));
-		return write(api, application, key, wanted.getString("value"),
-				(why != null) ? why : "back to version " + wanted.getString("version"), dryRun);
+		if (options.why == null) {
+			options.why = "back to version " + wanted.getString("version");
+		}
+		return write(api, application, key, wanted.getString("value"), options);
 	}
 
 	private Api api() {
@@ -158,29 +169,49 @@ final class ConfigCommand {
 	}
 
 	/** Shows the change, and writes only if nobody else has written since. */
-	private int write(Api api, String application, String key, @Nullable String value, @Nullable String why,
-			boolean dryRun) {
-		JsonObject now = api.get(Api.path("/config/%s", application)).getObject("properties").getObject(key);
-		String before = (now != null) ? now.getString("value") : null;
-		if (Objects.equals(before, value)) {
-			print(new JsonObject(), "%s of %s %s already.".formatted(key, application,
+	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
+		JsonObject found = api.get(Api.path("/config/%s", application));
+		JsonObject now = found.getObject("properties").getObject(key);
+		ConfigEdit edit = new ConfigEdit(application, key, (now != null) ? now.getString("value") : null, value);
+		boolean isChange = !Objects.equals(edit.before(), value);
+		JsonObject result = new JsonObject();
+		if (!isChange) {
+			say("%s of %s %s already.".formatted(key, application,
 					(value != null) ? "has this value" : "does not exist"));
-			return 0;
 		}
-		if (!this.roster.json) {
-			diff("- ", key, before);
-			diff("+ ", key, value);
+		else if (!this.roster.json) {
+			edit.printDiff(this.roster.terminal);
 		}
-		if (dryRun) {
-			if (this.roster.json) {
-				JsonObject change = new JsonObject();
-				change.put("before", before);
-				change.put("after", value);
-				this.roster.terminal.printJson(change);
+		if (options.dryRun) {
+			hintAtName(found);
+			if (isChange) {
+				result.put("before", edit.before());
+				result.put("after", value);
 			}
+			sayInJson(result);
 			return 0;
 		}
-		String path = Api.path("/config/%s/%s", application, key);
+		if (isChange) {
+			result.putAll(send(api, edit, now, options.why));
+			say("Written.");
+		}
+		return awaitUse(new UsageWait(this.roster.terminal, api, options),
+				UsageWait.isSupported(found) ? List.of(edit) : List.of(), result);
+	}
+
+	private int awaitUse(UsageWait wait, List<ConfigEdit> edits, JsonObject result) {
+		wait.await(edits);
+		edits.forEach((edit) -> result.put("usage", wait.json(edit)));
+		sayInJson(result);
+		if (!this.roster.json) {
+			wait.print();
+		}
+		return wait.end(edits);
+	}
+
+	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject now, @Nullable String why) {
+		String value = edit.value();
+		String path = Api.path("/config/%s/%s", edit.application(), edit.key());
 		Map<String, String> onlyIf = (now != null) ? Map.of("If-Match", "\"" + now.getString("version") + "\"")
 				: Map.of("If-None-Match", "*");
 		Map<String, String> body = new HashMap<>();
@@ -192,16 +223,18 @@ final class ConfigCommand {
 		}
 		Api.Answer answer = (value != null) ? api.call("PUT", path, body, onlyIf)
 				: api.call("DELETE", path + ((why != null) ? Api.path("?reason=%s", why) : ""), null, onlyIf);
-		print(answer.require(), "Written.");
-		return 0;
+		return answer.require();
 	}
 
-	private void diff(String sign, String key, @Nullable String value) {
-		if (value != null) {
-			Stream.of(value.split("\\R", -1))
-				.map((line) -> sign + key + "=" + Terminal.shown(line))
-				.forEach((line) -> this.roster.terminal
-					.print(sign.startsWith("-") ? this.roster.terminal.bad(line) : this.roster.terminal.good(line)));
+	private void say(String text) {
+		if (!this.roster.json) {
+			this.roster.terminal.printValue(text);
+		}
+	}
+
+	private void sayInJson(JsonObject json) {
+		if (this.roster.json) {
+			this.roster.terminal.printJson(json);
 		}
 	}
 

@@ -33,14 +33,19 @@ final class InputFile {
 			return this.piped;
 		}
 		try (InputStream in = Files.newInputStream(file)) {
-			byte[] bytes = in.readNBytes(MOST_BYTES);
-			if (in.read() >= 0) {
-				throw new IOException("it has more than 4 MB");
-			}
-			byte[] content = decoded(bytes);
+			byte[] content = read(in);
 			this.piped = Files.isRegularFile(file) ? null : content;
 			return content;
 		}
+	}
+
+	/** Reads a stream to its end, as {@link #read(Path)} reads a file. */
+	static byte[] read(InputStream in) throws IOException {
+		byte[] bytes = in.readNBytes(MOST_BYTES);
+		if (in.read() >= 0) {
+			throw new IOException("it has more than 4 MB");
+		}
+		return decoded(bytes);
 	}
 
 	private static byte[] decoded(byte[] bytes) {

@@ -84,6 +84,7 @@ final class StatusCommand implements Callable<Integer> {
 		lines.add(List.of("Services", ofServices(api, services.getArray("services"))));
 		findLosses(api, services.getArray("services"), answer.now());
 		lines.add(List.of("Locks", ofLocks(api)));
+		findRefusals(api);
 		return lines;
 	}
 
@@ -158,7 +159,8 @@ final class StatusCommand implements Callable<Integer> {
 				takenOut(api, name);
 			}
 		}
-		return "%d services, %d instances, %d up".formatted(services.size(), instances, up);
+		return "%s, %s, %d up".formatted(Terminal.counted(services.size(), "service"),
+				Terminal.counted(instances, "instance"), up);
 	}
 
 	private void takenOut(Api api, String service) {
@@ -194,6 +196,30 @@ final class StatusCommand implements Callable<Integer> {
 		}
 		foundSome(CRITICAL, losses.ofServices(present), "services have lost all instances. See: roster events");
 		foundSome(WARNING, losses.ofInstances(now), "instances come and go. See: roster events");
+	}
+
+	private void findRefusals(Api api) {
+		JsonObject refused;
+		try {
+			// An earlier server does not have the field.
+			refused = api.read("/config").require().getObject("refused", new JsonObject());
+		}
+		catch (Failure ex) {
+			this.roster.terminal.printError("refused configuration is not shown: " + ex.getMessage());
+			return;
+		}
+		ValueUsage.objects(refused, "properties")
+			.stream()
+			.limit(MOST)
+			.forEach((one) -> found(WARNING,
+					"%s: %s%s is refused by %s: %s".formatted(one.getString("application"),
+							one.getBoolean("deleted") ? "the deletion of " : "", one.getString("key"),
+							Terminal.counted(one.getInt("instances"), "instance"),
+							one.getString("reason", "no reason given"))));
+		if (refused.getInt("count") > MOST) {
+			found(WARNING, "Instances refuse %d values in all. See: roster config get APPLICATION"
+				.formatted(refused.getInt("count")));
+		}
 	}
 
 	private void foundSome(int level, List<String> texts, String more) {

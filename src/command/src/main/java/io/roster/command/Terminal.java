@@ -28,7 +28,7 @@ final class Terminal {
 	final PrintStream err;
 
 	/** The start script knows whether the output goes to a terminal. Java does not. */
-	private final boolean isTerminal = Boolean.getBoolean("roster.terminal");
+	final boolean isTerminal = Boolean.getBoolean("roster.terminal");
 
 	private final boolean hasColors = this.isTerminal && System.getenv("NO_COLOR") == null;
 
@@ -132,6 +132,11 @@ final class Terminal {
 
 	private String paint(String color, String text) {
 		return this.hasColors ? "\u001b[" + color + "m" + text + "\u001b[0m" : text;
+	}
+
+	/** A number with its noun, such as {@code 1 instance} and {@code 2 instances}. */
+	static String counted(int count, String noun) {
+		return count + " " + noun + ((count == 1) ? "" : "s");
 	}
 
 	/** When something was: of today, the time is enough. */

@@ -64,6 +64,51 @@ class ConfigCommandTest {
 		assertThat(this.server.lastRequest().json()).containsEntry("value", value);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "@prices.yml, true", "-, true", "@daily, false", "a@b, false" })
+	void aValueThatLooksLikeAFileGetsAHint(String value, boolean hasHint) {
+		Run run = this.server.run("config", "set", "bikesvc", "price", value);
+		assertThat(run.lines()).contains("+ price=" + value, "Written.");
+		assertThat(run.err().contains("roster config import")).isEqualTo(hasHint);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "IN_USE, 0, In use by 1 of 1", "UNREAD, 0, read by no known bean in a: why",
+			"REFUSED, 1, refused by a: why", "RESTART, 75, taken only at a restart by a: why",
+			"OVERRIDDEN, 75, overridden in a: why", "PENDING, 75, no answer from 1 of 1",
+			"UNKNOWN, 75, unknown for 1 of 1", "NOVEL, 75, unknown for 1 of 1" })
+	void theExitCodeSaysWhetherAValueIsInUseOnlyIfItIsAskedTo(String state, int code, String text) {
+		this.server.answer("GET /config/bikesvc", """
+				{'instances':1,'properties':{'price':{'value':'3','usage':{'instances':1,
+				'states':[{'state':'%s','count':1,'examples':[{'instance':'a','reason':'why'}]}]}}}}"""
+			.formatted(state));
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "3", "--wait", "0s").code()).isZero();
+		Run run = this.server.run("config", "set", "bikesvc", "price", "3", "--wait", "0s", "--require-use");
+		assertThat(run.out()).contains(text);
+		assertThat(run.code()).isEqualTo(code);
+	}
+
+	@Test
+	void theUseOfAnotherValueIsNoSuccess() {
+		this.server.answer("GET /config/bikesvc", "{'instances':1,'properties':{'price':{'value':'3','version':'7',"
+				+ "'usage':{'instances':1,'states':[{'state':'IN_USE','count':1}]}}}}");
+		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "somebody else");
+	}
+
+	@Test
+	void anEarlierServerCannotConfirmTheUse() {
+		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "not known");
+	}
+
+	@Test
+	void aRefusedDeletionIsShown() {
+		this.server.answer("GET /config/bikesvc", "{'properties':{},'deleted':{'price':{'instances':1,"
+				+ "'states':[{'state':'REFUSED','count':1,'examples':[{'instance':'a','reason':'is needed'}]}]}}}");
+		assertThat(this.server.run("config", "get", "bikesvc").out()).contains("(deleted)",
+				"deletion refused by 1 of 1", "! price: refused by a: is needed");
+		this.server.run("config", "get", "bikesvc", "price").assertFailed(1, "is needed");
+	}
+
 	@Test
 	void aDryRunWritesNothing() throws Exception {
 		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--dry-run", "--json").json())

@@ -28,22 +28,25 @@ class StatusCommandTest {
 		this.server.answer("GET /events?limit=1000&after=0", "{'events':[]}");
 		this.server.answer("GET /lock-service/locks", "{'locks':[{'name':'a','holders':1,'waiters':3}]}");
 		this.server.answer("GET /lock-service/deadlocks", "{'deadlocks':[]}");
+		this.server.answer("GET /config", "{'applications':[]}");
 	}
 
 	@Test
 	void aHealthyInstallationExitsWith0() {
 		assertThat(this.server.run("status").lines()).containsExactly("ZooKeeper  1 of 1 members answer, zk1 leads",
-				"Services   1 services, 2 instances, 2 up", "Locks      1 held, 3 waiting", "All is well.");
+				"Services   1 service, 2 instances, 2 up", "Locks      1 held, 3 waiting", "All is well.");
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk2','role':'unreachable'}]}
-			2 | no quorum | /ensemble | {'quorum':false,'members':[]}
-			2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
-			1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
-			2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk2','role':'unreachable'}]}
+					2 | no quorum | /ensemble | {'quorum':false,'members':[]}
+					2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
+					1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
+					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
+					2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
+					""")
 	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
 		this.server.answer("GET " + path, answer);
 		Run text = this.server.run("status");

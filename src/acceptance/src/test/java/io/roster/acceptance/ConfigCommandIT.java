@@ -1,0 +1,155 @@
+package io.roster.acceptance;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.acceptance.InstalledCommand.Answer;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * {@code roster config} against a {@code roster.jar}. The test writes the reports of
+ * instances.
+ */
+@Tag("faults")
+@Tag("core")
+@TestInstance(Lifecycle.PER_CLASS)
+class ConfigCommandIT {
+
+	private static final Duration BOUND = Duration.ofMinutes(1);
+
+	private Path folder;
+
+	private RunningApplication server;
+
+	private InstalledCommand roster;
+
+	private CuratorFramework client;
+
+	@BeforeAll
+	void start(@TempDir Path temporary) throws IOException, InterruptedException {
+		int zooKeeperPort = FreePorts.next();
+		this.folder = temporary;
+		this.server = RunningApplication
+			.launch("src/server", FreePorts.next(), temporary, "roster.embedded.client-port=" + zooKeeperPort,
+					"roster.embedded.data-dir=" + temporary.resolve("data"))
+			.awaitReady();
+		this.roster = new InstalledCommand(temporary, this.server.uri(""));
+		this.client = CuratorFrameworkFactory.newClient("127.0.0.1:" + zooKeeperPort, new RetryOneTime(100));
+		this.client.start();
+	}
+
+	@AfterAll
+	void stop() {
+		this.client.close();
+		this.server.close();
+	}
+
+	@Test
+	void theCommandSaysWhoUsesAValueAndWhoRefusesIt() throws Exception {
+		report("a", "0", "");
+		report("b", "0", "");
+		Answer early = set("bikes", "--wait", "0s");
+		assertThat(early.output()).contains("Written.", "no answer from 2 of 2", "no answer from a, b");
+		assertThat(early.code()).isEqualTo(75);
+
+		String version = Long.toString(this.client.checkExists().forPath("/config/bikes/price").getMzxid());
+		report("a", version, "");
+		report("b", version, "{'context':'/config/bikes','property':'price','reason':'no \\u001b[2Jnumber'}");
+		Answer refused = set("bikes", "--wait", "1m");
+		assertThat(refused.output()).contains("refused by 1 of 2, in use by 1 of 2", "refused by b: no \\u001b[2Jnumber");
+		assertThat(refused.code()).isEqualTo(1);
+		assertThat(this.roster.run("status").output()).contains("! bikes: price is refused by 1 instance: no \\u001b");
+		assertThat(this.roster.output("config", "get", "bikes")).contains("! price: refused by b: no \\u001b");
+
+		report("b", version, "");
+		await().atMost(BOUND).untilAsserted(() -> assertThat(set("bikes")).isEqualTo(
+				new Answer(0, "price of bikes has this value already.\nIn use by 2 of 2.\n")));
+		assertThat(this.roster.output("config", "unset", "bikes", "price", "--wait", "0s"))
+			.contains("The deletion of price: no answer from 2 of 2");
+
+		Answer mistyped = set("bikse");
+		assertThat(mistyped.output()).contains("No instance runs.", "Did you mean bikes?");
+		assertThat(mistyped.code()).isEqualTo(75);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UTF-8, true, yml", "UTF-16LE, true, properties", "UTF-16BE, false, yaml",
+			"ISO-8859-1, false, properties", "UTF-8, false, txt" })
+	void aFileIsReadAsItWasSaved(String charset, boolean hasMark, String extension) throws Exception {
+		String application = charset + "-" + extension;
+		String text = "# Tarif\r\nride.sign" + (extension.startsWith("y") ? ": " : "=") + "Müller\r\n";
+		Path file = Files.writeString(this.folder.resolve("saved." + extension), (hasMark ? "\ufeff" : "") + text,
+				Charset.forName(charset));
+		assertThat(this.roster.output("config", "import", application, file.toString()))
+			.contains("+ ride.sign=Müller\nWritten.\n");
+	}
+
+	@Test
+	void aShorterListLeavesNoElementsAndADryRunWritesNothing() throws Exception {
+		this.roster.answering("stops: [a, b]\n---\nspring.config.activate.on-profile: dev\nstops: [c]")
+			.output("config", "import", "lists", "-");
+		InstalledCommand shorter = this.roster.answering("stops: [b]");
+		String diff = "- stops[0]=a\n+ stops[0]=b\n- stops[1]=b\n";
+		assertThat(shorter.output("config", "import", "lists", "-", "--dry-run")).startsWith(diff);
+		assertThat(shorter.output("config", "import", "lists", "-", "--why", "closed")).startsWith(diff + "Written.");
+		assertThat(this.roster.output("config", "export", "lists"))
+			.isEqualTo("\"stops[0]\": \"b\"\n---\nspring.config.activate.on-profile: \"dev\"\n\"stops[0]\": \"c\"\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "yaml", "properties" })
+	void anImportOfAnExportChangesNothing(String format) throws Exception {
+		List<String> values = List.of("2.50", "010", "", " a ", "\tb\r\nc: d\n", "\\u0041 \\", "\"'#!=:", "单车 🚲 é",
+				"\u0085\u2028\ufeff\u0000", "${a:b}", "#---\n---");
+		List<String> keys = List.of("no", "1", "a.b[0]", "a.b[1].c", "m.n[x.y]", "a b", "x:y=z", "#", "max-wait", "maxWait", "单");
+		for (int i = 0; i < values.size(); i++) {
+			for (String context : List.of(format, format + ",dev")) {
+				this.client.create()
+					.creatingParentsIfNeeded()
+					.forPath("/config/" + context + "/" + keys.get(i), values.get(i).getBytes(StandardCharsets.UTF_8));
+			}
+		}
+		String file = this.roster.output("config", "export", format, "--format", format);
+		assertThat(this.roster.answering(file).output("config", "import", format, "-"))
+			.startsWith(format + " has these values already.");
+	}
+
+	private Answer set(String application, String... more) throws Exception {
+		return this.roster.run(Stream
+			.concat(Stream.of("config", "set", application, "price", "3", "--require-use"), Stream.of(more))
+			.toArray(String[]::new));
+	}
+
+	private void report(String instance, String revision, String refused) throws Exception {
+		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/refusals") != null);
+		String json = "{'application':'bikes','instance':'%s','revision':'%s','contexts':['/config/bikes'],'refused':[%s]}"
+			.formatted(instance, revision, refused);
+		this.client.create()
+			.orSetData()
+			.withMode(CreateMode.EPHEMERAL)
+			.forPath("/roster/refusals/" + instance, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+	}
+
+}
