@@ -24,11 +24,11 @@ export function choose(other) {
 	document.documentElement.lang = (other === 'zh') ? 'zh-Hans' : 'en';
 }
 
-/** The text of a key; one with '{count}' may have a singular, 'key.one'. */
+/** The text of a key; one with '{count}' may have a singular, 'key.one'. '{n|is|are}' is the word that fits the number n. */
 export function t(key, values = {}) {
 	const all = messages[language];
 	const text = ((values.count === 1 && all[key + '.one']) || all[key]) ?? messages.en[key] ?? key;
-	return text.replace(/\{(\w+)\}/g, (whole, name) => (name in values) ? values[name] : whole);
+	return text.replace(/\{(\w+)(?:\|([^|}]*)\|([^|}]*))?\}/g, (whole, name, one, many) => !(name in values) ? whole : (one === undefined) ? values[name] : (values[name] === 1) ? one : many);
 }
 
 const formats = new Map();

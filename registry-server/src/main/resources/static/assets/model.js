@@ -25,6 +25,8 @@ export const known = {
 	deadlocks: [],
 	/** What operators changed, the latest first. */
 	changes: [],
+	/** The values and deletions that running instances refuse. */
+	refusals: { count: 0, properties: [] },
 };
 
 /** When instances came, by id, as far as it was seen. */
@@ -50,6 +52,9 @@ const handlers = {
 			known.services = new Map(all.services.map((service) => [service.name, new Map(service.instances.map((one) => [one.id, one]))]));
 		}
 		handlers.state(all);
+	},
+	refusals(all) {
+		known.refusals = all;
 	},
 	state({ stale, ageMs }) {
 		known.freshness = { stale, ageMs, at: Date.now() };
@@ -110,7 +115,7 @@ const handlers = {
 		sortLines();
 	},
 	changes({ changes }) {
-		const all = new Map([...changes, ...known.changes].map((one) => [one.revision, one]));
+		const all = new Map([...changes, ...known.changes].map((one) => [one.revision + one.path, one]));
 		known.changes = [...all.values()];
 	},
 };

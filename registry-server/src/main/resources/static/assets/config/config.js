@@ -9,6 +9,7 @@ import { may } from '../session.js';
 import { refusal } from '../dialog.js';
 import { askAdd, askEdit, askRemove, writer } from './changes.js';
 import { history } from './history.js';
+import { kept, nobody, refused, usage } from './usage.js';
 import { withoutNames } from '../shared/author.js';
 import './messages.js';
 
@@ -78,19 +79,15 @@ function meaning(name) {
 function list(selected) {
 	return html`<section class="card"><div class="title"><h2>${t('config.applications')}</h2>${may('operator') ? html`<button class="quiet small" @click=${() => askAdd(selected, load)}>${t('config.add')}</button>` : nothing}</div>
 		${applications.applications.length ? html`<ul class="found">${applications.applications.map(({ name, properties }) => html`<li><a href=${link('config', [name])} aria-current=${name === selected ? 'true' : nothing}>${name}</a>
-			<small>${t('config.count', { count: properties })}${meaning(name) ? ' · ' + meaning(name) : ''}</small></li>`)}</ul>` : html`<p class="soft">${t('config.none')}</p>`}</section>`;
+			<small>${t('config.count', { count: properties })}${meaning(name) ? ' · ' + meaning(name) : ''}</small>${applications.refused?.properties.some((one) => one.application === name) ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}</li>`)}</ul>` : html`<p class="soft">${t('config.none')}</p>`}</section>`;
 }
 
 /** Who wrote a value, and why. */
 export const by = (one) => html`${writer(one)}${one.by === null ? nothing : html` <small>· ${one.reason ?? t('author.noreason')}</small>`}`;
 
-function refused({ instances, of, reasons }) {
-	const who = of ? t('config.refused', { by: instances, count: of }) : t('config.refused.some', { count: instances });
-	return html`<p class="note warn">${who}: ${reasons.join('; ')}</p>`;
-}
-
 function row(application, [key, one]) {
 	return html`<tr><th scope="row"><a href=${link('config', [application, key])}><code>${key}</code></a></th><td data-label=${t('config.value')}><code class="value">${one.value}</code>${one.refused ? refused(one.refused) : nothing}</td>
+		<td data-label=${t('config.use')}>${usage(one.usage)}</td>
 		<td data-label=${t('config.by')}>${by(one)}</td><td data-label=${t('config.at')}>${time(one.at)}</td><td data-label=${t('config.version')}><code>${one.version}</code></td>
 		<td class="acts"><a class="button quiet small" href=${link('config', [application, key])} aria-label=${t('config.history') + ': ' + key}>${t('config.history')}</a>
 			${may('operator') ? html`<button class="quiet small" aria-label=${t('config.edit') + ': ' + key} @click=${() => askEdit(application, key, one, load)}>${t('config.edit')}</button>
@@ -100,7 +97,8 @@ function row(application, [key, one]) {
 function properties() {
 	const { application, properties: all } = shown;
 	return html`<section class="card"><h2>${application} <small>${meaning(application)}</small></h2>
-		${Object.keys(all).length ? html`<div class="scroll" tabindex="0" role="region" aria-label=${application}><table class="properties stack"><thead><tr>${['key', 'value', 'by', 'at', 'version'].map((one) => html`<th scope="col">${t('config.' + one)}</th>`)}<th scope="col"><span class="unseen">${t('config.actions')}</span></th></tr></thead>
+		${nobody(shown)}${kept(shown)}
+		${Object.keys(all).length ? html`<div class="scroll" tabindex="0" role="region" aria-label=${application}><table class="properties stack"><thead><tr>${['key', 'value', 'use', 'by', 'at', 'version'].map((one) => html`<th scope="col">${t('config.' + one)}</th>`)}<th scope="col"><span class="unseen">${t('config.actions')}</span></th></tr></thead>
 		<tbody aria-live="polite">${repeat(Object.entries(all), ([key, one]) => key + one.version, (entry) => row(application, entry))}</tbody></table></div>` : html`<p class="soft">${t('config.empty', { application })}</p>`}</section>`;
 }
 

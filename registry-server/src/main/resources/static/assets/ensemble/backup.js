@@ -13,7 +13,7 @@ add({
 		'backup.text': 'A backup has the configuration, and all secrets that applications keep in ZooKeeper.',
 		'backup.which': 'Which backup?', 'backup.first': 'First you see what would change.', 'backup.file': 'File', 'backup.look': 'Compare',
 		'backup.sure': 'Restore this backup?', 'backup.stays': 'What was created since stays, and so do instances and held locks.',
-		'backup.newest': 'The newest of its {znodes} znodes was written at {at}.', 'backup.tokens': 'The fencing tokens are raised.',
+		'backup.newest': 'The newest of its {znodes} {znodes|znode|znodes} was written at {at}.', 'backup.tokens': 'The fencing tokens are raised.',
 		'backup.created': 'Missing, and created: {count}', 'backup.changed': 'Changed. What was written since is lost: {count}', 'backup.refused': 'Cannot be restored: {count}',
 		'backup.partial': 'Save without them', 'backup.same': 'No znode needs to be written.', 'backup.done': 'The backup was restored.',
 	},

@@ -8,8 +8,8 @@ import { zxid } from '../shared/zxid.js';
 add({
 	en: {
 		'election.member': 'Member', 'election.epoch': 'Epoch', 'election.zxid': 'Last zxid', 'election.id': 'Id',
-		'election.quorum': '{stood} of {members} members take part. A strict majority is {majority}: there is a quorum.',
-		'election.noquorum': '{stood} of {members} members take part. A strict majority is {majority}: nobody is elected, and nothing can be written.',
+		'election.quorum': '{stood} of {members} {members|member|members} {stood|takes|take} part. A strict majority is {majority}: there is a quorum.',
+		'election.noquorum': '{stood} of {members} {members|member|members} {stood|takes|take} part. A strict majority is {majority}: nobody is elected, and nothing can be written.',
 		'election.byepoch': 'The greatest epoch counts first. It is {best}: {left}.', 'election.byzxid': 'Then the greatest zxid counts. It is {best}: {left}.', 'election.byid': 'Then the greatest id counts. It is {best}: {left}.',
 		'election.byepoch.all': 'The greatest epoch counts first. All candidates have {best}.', 'election.byzxid.all': 'Then the greatest zxid counts. All remaining candidates have {best}.',
 		'election.m': 'member {id}', 'election.alone': 'There is no other candidate.', 'election.wins': 'Member {id} leads.', 'election.winsin': 'Member {id} leads in epoch {epoch}.',

@@ -4,12 +4,12 @@ import { add } from '../i18n.js';
 
 add({
 	en: {
-		'locks.search': 'Search by lock or owner', 'locks.found': '{found} of {count} locks', 'locks.count': '{count} locks in use, the longest wait first', 'locks.count.one': '1 lock in use', 'locks.part': 'This list has the {shown} with the longest waits. Search for the name of a lock or of an owner to see others.',
+		'locks.search': 'Search by lock or owner', 'locks.found': '{found} of {count} {count|lock|locks}', 'locks.count': '{count} locks in use, the longest wait first', 'locks.count.one': '1 lock in use', 'locks.part': 'This list has the {shown} with the longest waits. Search for the name of a lock or of an owner to see others.',
 		'locks.none': 'No lock is in use.', 'locks.nothing': 'No lock and no owner has such a name.', 'locks.more': 'Show more', 'locks.back': 'All locks', 'locks.loading': 'Asking the lock service …',
 		'locks.name': 'Lock', 'locks.kind': 'Kind', 'locks.holder': 'Holder', 'locks.held': 'Held for', 'locks.waiting': 'Waiting', 'locks.oldest': 'Longest wait', 'locks.free': 'nobody', 'locks.others': 'and {count} more', 'locks.holds': '{owner}: holds the lock', 'locks.waits': '{owner}: waits, number {place} in the queue',
 		'locks.trouble.none': 'The console shows no locks, because the property roster.console.lock-service is empty.', 'locks.trouble.unreachable': 'The lock service does not answer. The console asks again every second.',
 		'locks.trouble.refused': 'The lock service does not accept your credentials.', 'locks.trouble.failed': 'The lock service answers with an error. The console asks again every second.',
-		'kind.MUTEX': 'mutex', 'kind.READ_WRITE': 'read-write', 'kind.SEMAPHORE': 'semaphore', 'kind.permits': '{used} of {all} permits taken', 'mode.EXCLUSIVE': 'exclusive', 'mode.SHARED': 'shared',
+		'kind.MUTEX': 'mutex', 'kind.READ_WRITE': 'read-write', 'kind.SEMAPHORE': 'semaphore', 'kind.permits': '{used} of {all} {all|permit|permits} taken', 'mode.EXCLUSIVE': 'exclusive', 'mode.SHARED': 'shared',
 		'queue.holders': 'Holders', 'queue.waiters': 'Waiters, in order', 'queue.free': 'Nobody holds this lock.', 'queue.nobody': 'Nobody waits.', 'queue.gone': 'Nobody holds {name} or waits for it.', 'queue.more': '{count} more', 'queue.reading': 'Reading the queue …',
 		'place.held': 'held for {span}', 'place.waits': 'waiting for {span}', 'place.token': 'fencing token', 'place.left': 'lease: {left} of {ttl} left', 'place.session': 'until its ZooKeeper session ends', 'place.unknown': 'unknown',
 		'place.revoked': 'renewal stopped: {reason}', 'client.rest': 'REST', 'client.curator': 'Curator', 'client.foreign': 'other client', 'place.principal': 'principal {principal}',

@@ -12,10 +12,10 @@ import { voters } from '../shared/members.js';
 add({
 	en: {
 		'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known state.',
-		'attention.noquorum': 'The ensemble has no quorum: {there} of {all} members answer, {needed} are needed. Nothing can be written.',
+		'attention.noquorum': 'The ensemble has no quorum: {there} of {all} {all|member|members} {there|answers|answer}, {needed} {needed|is|are} needed. Nothing can be written.',
 		'attention.member': 'Member {name} of the ensemble does not answer.', 'attention.member.many': '{count} members of the ensemble do not answer:',
 		'attention.outage': 'The ensemble had no quorum from {from} to {to}.', 'attention.even': '{count} members tolerate no more failures than {fewer}: use an odd number.',
-		'attention.down': '{name}: 0 of {all} instances up.', 'attention.down.many': '{count} services have instances, but 0 up:',
+		'attention.down': '{name}: 0 of {all} {all|instance|instances} up.', 'attention.down.many': '{count} services have instances, but 0 up:',
 		'attention.deserted': '{name}: 0 up since {at} ({why}).', 'attention.deserted.many': '{count} services have lost all instances:',
 		'attention.last': '{name}: only 1 up, of {before} in the last hour.', 'attention.last.many': '{count} services have only 1 instance up:',
 		'attention.suspects': '{name}: {suspects} instances may be gone. Their znodes disappeared at the same time, so Roster still lists them.', 'attention.suspects.many': '{count} services have instances that may be gone:',
@@ -23,6 +23,7 @@ add({
 		'attention.out': '{name}: {status} since {at}, by {by} ({why}).', 'attention.out.many': 'Operators took {count} instances out:',
 		'attention.nolocks': 'The lock service does not answer: {reason}', 'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.', 'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.', 'attention.wait.many': '{count} more owners hold locks that others wait for:', 'attention.locks': '{count} locks',
 		'attention.deadlock': 'Deadlock: {name} wait for each other.', 'attention.deadlock.many': '{count} deadlocks:', 'attention.more': 'and {count} more',
+		'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: {reason}', 'attention.refused.many': 'Instances refuse {count} changes of the configuration:', 'attention.value': '{application}: {key}', 'attention.deletion': '{application}: the deletion of {key}',
 		'attention.open': 'Open access: {detail} {action}',
 	},
 	zh: {
@@ -38,6 +39,7 @@ add({
 		'attention.out': '{name}：自 {at} 起{status}，操作员：{by}（{why}）。', 'attention.out.many': '{count} 个实例已由操作员摘除：',
 		'attention.nolocks': '锁服务无响应：{reason}', 'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。', 'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。', 'attention.wait.many': '另有 {count} 个持有者让他人等待：', 'attention.locks': '{count} 把锁',
 		'attention.deadlock': '死锁：{name} 互相等待。', 'attention.deadlock.many': '{count} 个死锁：', 'attention.more': '另有 {count} 个',
+		'attention.refused': '{name} 被 {instances} 个实例拒绝：{reason}', 'attention.refused.many': '实例拒绝了 {count} 项配置变更：', 'attention.value': '{application}：{key}', 'attention.deletion': '{application}：{key} 的删除',
 		'attention.open': '访问未受保护：{detail} {action}',
 	},
 });
@@ -70,8 +72,15 @@ function line(tone, sort, things, all) {
 
 /** All of it, the worst first: {sort, tone, text, href}, or {sort, tone, text, things, all} where all leads to the rest. */
 export function attention() {
-	const found = [...ofEnsemble(), ...ofServices(), ...ofLocks(), ...ofAccess()];
+	const found = [...ofEnsemble(), ...ofServices(), ...ofLocks(), ...ofConfiguration(), ...ofAccess()];
 	return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
+}
+
+/** The server names only the first of many refused values. */
+function ofConfiguration() {
+	const { count, properties } = known.refusals;
+	const things = properties.map((one) => ({ name: t(one.deleted ? 'attention.deletion' : 'attention.value', one), instances: one.instances, reason: one.reason ?? t('author.noreason'), href: link('config', [one.application]) }));
+	return line('warn', 'refused', things, link('config')).map((one) => one.things ? { ...one, count, text: t('attention.refused.many', { count }) } : one);
 }
 
 function ofAccess() {

@@ -16,9 +16,9 @@ import '../shared/service-messages.js';
 add({
 	en: {
 		'overview.attention': 'What needs attention', 'overview.well': 'Nothing needs attention.', 'overview.happened': 'What happened', 'overview.all': 'All', 'overview.filter': 'Show only', 'overview.find': 'Search by name, address or principal', 'overview.more': 'Show more', 'overview.unknown': 'not known yet',
-		'overview.services': 'services', 'overview.instances': 'instances', 'overview.up': 'of them up', 'overview.lost': 'of them with 0 up',
-		'overview.nomatch': 'No event matches {q}.', 'overview.inlocks': 'Search the locks for {q}', 'overview.members': '{there} of {all}', 'overview.quorum': 'members, a quorum', 'overview.noquorum': 'members, no quorum',
-		'overview.leads': '{leader} leads, epoch {epoch}', 'overview.alone': 'a single member', 'overview.held': 'held', 'overview.waiting': 'waiting', 'overview.locks': 'locks in use', 'overview.nolocks': 'The lock service does not answer.',
+		'overview.services': '{count|service|services}', 'overview.instances': '{count|instance|instances}', 'overview.up': 'of them up', 'overview.lost': 'of them with 0 up',
+		'overview.nomatch': 'No event matches {q}.', 'overview.inlocks': 'Search the locks for {q}', 'overview.members': '{there} of {all}', 'overview.quorum': '{all|member|members}, a quorum', 'overview.noquorum': '{all|member|members}, no quorum',
+		'overview.leads': '{leader} leads, epoch {epoch}', 'overview.alone': 'a single member', 'overview.held': 'held', 'overview.waiting': 'waiting', 'overview.locks': '{count|lock|locks} in use', 'overview.nolocks': 'The lock service does not answer.',
 	},
 	zh: {
 		'overview.attention': '需要关注', 'overview.well': '一切正常。', 'overview.happened': '事件', 'overview.all': '全部', 'overview.filter': '只显示', 'overview.find': '按名称、地址或操作员搜索', 'overview.more': '显示更多', 'overview.unknown': '尚未获知',
@@ -63,7 +63,7 @@ function services() {
 	const lost = [...model.deserted().values()].filter(({ cause }) => cause !== 'CLOSED').length;
 	const down = lost + all.filter((some) => !some.some((one) => one.up)).length;
 	return !known.loaded ? html`<p class="soft">${t('overview.unknown')}</p>` : html`<div class="figures">
-		${figure(all.length + lost, t('overview.services'))} ${down > 0 ? figure(down, t('overview.lost'), 'bad') : nothing} ${figure(instances.length, t('overview.instances'))} ${figure(up, t('overview.up'), (up < instances.length) ? 'warn' : '')}</div>`;
+		${figure(all.length + lost, t('overview.services', { count: all.length + lost }))} ${down > 0 ? figure(down, t('overview.lost'), 'bad') : nothing} ${figure(instances.length, t('overview.instances', { count: instances.length }))} ${figure(up, t('overview.up'), (up < instances.length) ? 'warn' : '')}</div>`;
 }
 
 function ensemble() {
@@ -73,7 +73,7 @@ function ensemble() {
 	const { members, quorum } = known.ensemble;
 	const { all, there } = voters(members);
 	const leader = members.find((one) => one.role === 'leader');
-	return html`<div class="figures">${figure(t('overview.members', { there, all }), t(quorum ? 'overview.quorum' : 'overview.noquorum'), !quorum ? 'bad' : (there < all) ? 'warn' : '')}</div>
+	return html`<div class="figures">${figure(t('overview.members', { there, all }), t(quorum ? 'overview.quorum' : 'overview.noquorum', { all }), !quorum ? 'bad' : (there < all) ? 'warn' : '')}</div>
 		<p class="soft">${leader ? t('overview.leads', { leader: label(leader), epoch: leader.epoch }) : (members.some((one) => one.role === 'standalone')) ? t('overview.alone') : nothing}</p>`;
 }
 
@@ -83,16 +83,16 @@ function locks() {
 	}
 	const { available, reason, counts } = known.locks;
 	return !available ? html`<p class="soft">${t('overview.nolocks')}</p><p class="soft">${reason}</p>` : html`<div class="figures">
-		${figure(counts.locks, t('overview.locks'))} ${figure(counts.holders, t('overview.held'))} ${figure(counts.waiters, t('overview.waiting'))}</div>`;
+		${figure(counts.locks, t('overview.locks', { count: counts.locks }))} ${figure(counts.holders, t('overview.held'))} ${figure(counts.waiters, t('overview.waiting'))}</div>`;
 }
 
-function problem({ tone, text, href, things, all }) {
+function problem({ tone, text, href, things, all, count = things?.length }) {
 	if (href === undefined && things === undefined) {
 		return html`<li class="note ${tone}">${text}</li>`;
 	}
 	return (things === undefined) ? html`<li><a class="note ${tone}" href=${href}>${text}</a></li>` : html`<li class="note ${tone}">${text}
 		${things.slice(0, 3).map((one) => html`<a href=${one.href}>${one.name}${one.note ? ` (${one.note})` : ''}</a> `)}
-		${things.length > 3 ? html`<a href=${all}>${t('attention.more', { count: things.length - 3 })}</a>` : nothing}</li>`;
+		${count > 3 ? html`<a href=${all}>${t('attention.more', { count: count - 3 })}</a>` : nothing}</li>`;
 }
 
 function happened(query) {

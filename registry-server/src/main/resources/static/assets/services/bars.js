@@ -9,7 +9,7 @@ import { legend } from '../shared/activity.js';
 import { COLUMN, timeline } from './timeline.js';
 
 add({
-	en: { 'bars.label': '{place}: registered {count} times in the last hour', 'bars.label.one': '{place}: registered once in the last hour', 'bars.steady': '{place}: registered for the whole hour', 'bars.more': 'and {count} more addresses', 'bars.lost': 'lost: {range}', 'bars.out': 'registered, but not up: {range}', 'bars.unknown': 'stopped, or not known',
+	en: { 'bars.label': '{place}: registered {count} times in the last hour', 'bars.label.one': '{place}: registered once in the last hour', 'bars.steady': '{place}: registered for the whole hour', 'bars.more': 'and {count} more {count|address|addresses}', 'bars.lost': 'lost: {range}', 'bars.out': 'registered, but not up: {range}', 'bars.unknown': 'stopped, or not known',
 		'bars.good': 'joined, or up', 'bars.warn': 'changed, or not up', 'bars.bad': 'lost', 'bars.closed': 'stopped normally', 'bars.none': 'not registered, or not known' },
 	zh: { 'bars.label': '{place}：最近一小时注册 {count} 次', 'bars.steady': '{place}：整个小时都已注册', 'bars.more': '另有 {count} 个地址', 'bars.lost': '掉线：{range}', 'bars.out': '已注册，但不可用：{range}', 'bars.unknown': '已停止，或未知',
 		'bars.good': '上线或可用', 'bars.warn': '变更或不可用', 'bars.bad': '掉线', 'bars.closed': '正常停止', 'bars.none': '未注册，或未知' },

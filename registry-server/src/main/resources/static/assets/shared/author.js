@@ -6,12 +6,12 @@ import { known } from '../model.js';
 import { state } from '../store.js';
 
 add({
-	en: { 'author.unknown': 'unknown', 'author.open': 'This server has no credentials. So changes made here have no name. A name comes from another server, which asks for credentials.', 'author.by': 'by {by}', 'author.noreason': 'no reason given' },
-	zh: { 'author.unknown': '未知', 'author.open': '此服务器未启用登录，在这里操作的人显示为“未知”。', 'author.by': '操作员：{by}', 'author.noreason': '未说明原因' },
+	en: { 'author.unknown': 'unknown', 'author.anonymous': 'anonymous', 'author.open': 'This server has no credentials. So changes made here are anonymous. A name comes from another server, which asks for credentials.', 'author.by': 'by {by}', 'author.noreason': 'no reason given' },
+	zh: { 'author.unknown': '未知', 'author.anonymous': '匿名', 'author.open': '此服务器未启用登录，在这里操作的人显示为“匿名”。', 'author.by': '操作员：{by}', 'author.noreason': '未说明原因' },
 });
 
-/** The name of a principal; without credentials there is none. */
-export const nameOf = (by) => (by && by !== 'anonymous') ? by : t('author.unknown');
+/** The name of a principal. Without credentials it is anonymous, as in the command and the API. */
+export const nameOf = (by) => (by === 'anonymous') ? t('author.anonymous') : by || t('author.unknown');
 
 /** Both in one line, beside the change. */
 export function author({ by, reason }) {

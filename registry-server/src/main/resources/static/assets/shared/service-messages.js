@@ -4,7 +4,7 @@ import { add } from '../i18n.js';
 
 add({
 	en: {
-		'services.search': 'Search by service', 'services.count': '{count} services', 'services.count.one': '1 service', 'services.found': '{found} of {count} services',
+		'services.search': 'Search by service', 'services.count': '{count} services', 'services.count.one': '1 service', 'services.found': '{found} of {count} {count|service|services}',
 		'services.before': ', {count} more stopped normally in the last hour',
 		'services.none': 'No service is registered.', 'services.nothing': 'No service has such a name.', 'services.loading': 'Reading the services …', 'services.more': 'Show more',
 		'services.name': 'Service', 'services.instances': 'Instances', 'services.state': 'State', 'services.last': 'Last change', 'services.back': 'All services',

@@ -306,6 +306,9 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 
 			Http.put(server("/api/v1/config/bikesvc/bikesvc.max-wait"), "{\"value\":\"soon\"}");
 			assertThat(console.row("bikesvc.max-wait")).containsText("'soon' is not a duration such as 30s");
+			console.go("overview");
+			assertThat(console.text("bikesvc: bikesvc.max-wait is refused by")).isVisible();
+			console.go("config/bikesvc");
 			Http.delete(server("/api/v1/config/bikesvc/bikesvc.max-wait"));
 
 			URI sign = server("/api/v1/config/bikesvc/sign");
@@ -320,7 +323,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.agree("Roll back");
 			awaitPrice("3.25");
 			assertThat(console.row("ride.price").first()).containsText("3.25");
-			assertThat(console.page().getByLabel("From")).containsText("unknown");
+			assertThat(console.page().getByLabel("From")).containsText("anonymous");
 			console.page().setViewportSize(PHONE, 900);
 			assertThat(console.text("until the last bike").first().boundingBox().x).as("beside its label")
 				.isGreaterThan(100);

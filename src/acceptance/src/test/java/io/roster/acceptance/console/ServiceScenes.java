@@ -51,12 +51,12 @@ interface ServiceScenes {
 			console.dialog().getByLabel("Reason").fill("new disk");
 			console.agree("Drain");
 			assertThat(row).containsText("draining");
-			assertThat(row).containsText("by unknown · new disk");
+			assertThat(row).containsText("by anonymous · new disk");
 			assertThat(console.text("1 of 2 up")).isVisible();
 			assertThat(Http.get(bikesvc()).body()).contains("\"DRAINING\"");
 			try (ConsolePage overview = open("overview")) {
 				assertThat(overview.main().locator("ul.attention")).containsText(
-						Pattern.compile("bikesvc 127.0.0.1:\\d+: draining since .+, by unknown \\(new disk\\)"));
+						Pattern.compile("bikesvc 127.0.0.1:\\d+: draining since .+, by anonymous \\(new disk\\)"));
 			}
 
 			console.press(console.main().locator("tbody tr").filter(new Locator.FilterOptions().setHasNotText(id)),
@@ -71,7 +71,7 @@ interface ServiceScenes {
 			console.press(row, "Take out of service");
 			console.dialog().getByLabel("Reason").fill("disk full");
 			patch(id, "{\"status\":\"OUT_OF_SERVICE\",\"reason\":\"somebody else was first\"}");
-			assertThat(console.dialog()).containsText("by unknown (somebody else was first)");
+			assertThat(console.dialog()).containsText("by anonymous (somebody else was first)");
 			console.press(console.dialog(), "Take out of service");
 			assertThat(console.dialog()).containsText("is out of service already");
 			console.press(console.dialog(), "Change nothing");
@@ -82,11 +82,11 @@ interface ServiceScenes {
 
 			drainWithoutTheApi("/servers/" + id);
 			assertThat(row).containsText("draining");
-			assertThat(row).not().containsText("by unknown");
+			assertThat(row).not().containsText("by anonymous");
 			console.press(row, "Drain");
 			console.dialog().getByLabel("Reason").fill("it must not come back by itself");
 			console.agree("Drain");
-			assertThat(row).containsText("by unknown · it must not come back by itself");
+			assertThat(row).containsText("by anonymous · it must not come back by itself");
 			console.press(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(console.text("2 of 2 up")).isVisible();
@@ -128,7 +128,7 @@ interface ServiceScenes {
 		try (ConsolePage console = open("services/bikesvc/" + place)) {
 			Locator row = console.main().locator("tbody tr");
 			assertThat(row).not().containsText(instance.path("id").asString());
-			assertThat(row).containsText("by unknown · a new disk");
+			assertThat(row).containsText("by anonymous · a new disk");
 			console.press(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(row).not().containsText("draining");
