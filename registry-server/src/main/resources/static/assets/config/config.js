@@ -86,8 +86,7 @@ function list(selected) {
 export const by = (one) => html`${writer(one)}${one.by === null ? nothing : html` <small>· ${one.reason ?? t('author.noreason')}</small>`}`;
 
 function row(application, [key, one]) {
-	return html`<tr><th scope="row"><a href=${link('config', [application, key])}><code>${key}</code></a></th><td data-label=${t('config.value')}><code class="value">${one.value}</code>${one.refused ? refused(one.refused) : nothing}</td>
-		<td data-label=${t('config.use')}>${usage(one.usage)}</td>
+	return html`<tr><th scope="row"><a href=${link('config', [application, key])}><code>${key}</code></a></th><td data-label=${t('config.value')}><code class="value">${one.value}</code>${one.refused ? refused(one.refused) : nothing}${usage(one.usage)}</td>
 		<td data-label=${t('config.by')}>${by(one)}</td><td data-label=${t('config.at')}>${time(one.at)}</td><td data-label=${t('config.version')}><code>${one.version}</code></td>
 		<td class="acts"><a class="button quiet small" href=${link('config', [application, key])} aria-label=${t('config.history') + ': ' + key}>${t('config.history')}</a>
 			${may('operator') ? html`<button class="quiet small" aria-label=${t('config.edit') + ': ' + key} @click=${() => askEdit(application, key, one, load)}>${t('config.edit')}</button>
@@ -98,7 +97,7 @@ function properties() {
 	const { application, properties: all } = shown;
 	return html`<section class="card"><h2>${application} <small>${meaning(application)}</small></h2>
 		${nobody(shown)}${kept(shown)}
-		${Object.keys(all).length ? html`<div class="scroll" tabindex="0" role="region" aria-label=${application}><table class="properties stack"><thead><tr>${['key', 'value', 'use', 'by', 'at', 'version'].map((one) => html`<th scope="col">${t('config.' + one)}</th>`)}<th scope="col"><span class="unseen">${t('config.actions')}</span></th></tr></thead>
+		${Object.keys(all).length ? html`<div class="scroll" tabindex="0" role="region" aria-label=${application}><table class="properties stack"><thead><tr>${['key', 'value', 'by', 'at', 'version'].map((one) => html`<th scope="col">${t('config.' + one)}</th>`)}<th scope="col"><span class="unseen">${t('config.actions')}</span></th></tr></thead>
 		<tbody aria-live="polite">${repeat(Object.entries(all), ([key, one]) => key + one.version, (entry) => row(application, entry))}</tbody></table></div>` : html`<p class="soft">${t('config.empty', { application })}</p>`}</section>`;
 }
 

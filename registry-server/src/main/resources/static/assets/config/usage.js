@@ -17,7 +17,7 @@ function names(group, all) {
 
 /** The numbers, which open to the names and the reasons. */
 export function usage({ instances, states } = { states: [] }) {
-	return (states.length === 0) ? html`<span class="soft">${t('config.use.none')}</span>`
+	return (states.length === 0) ? nothing
 		: html`<details class="usage"><summary>${states.map((group) => html`<span class="pill ${TONE[group.state] ?? ''}">${counted(group, instances)}</span> `)}</summary>
 			<ul>${states.map((group) => names(group, instances))}</ul></details>`;
 }
