@@ -78,14 +78,16 @@ class ConfigCommandIT {
 		report("a", version, "");
 		report("b", version, "{'context':'/config/bikes','property':'price','reason':'no \\u001b[2Jnumber'}");
 		Answer refused = set("bikes", "--wait", "1m");
-		assertThat(refused.output()).contains("refused by 1 of 2, in use by 1 of 2", "refused by b: no \\u001b[2Jnumber");
+		assertThat(refused.output()).contains("refused by 1 of 2, in use by 1 of 2",
+				"refused by b: no \\u001b[2Jnumber");
 		assertThat(refused.code()).isEqualTo(1);
 		assertThat(this.roster.run("status").output()).contains("! bikes: price is refused by 1 instance: no \\u001b");
 		assertThat(this.roster.output("config", "get", "bikes")).contains("! price: refused by b: no \\u001b");
 
 		report("b", version, "");
-		await().atMost(BOUND).untilAsserted(() -> assertThat(set("bikes")).isEqualTo(
-				new Answer(0, "price of bikes has this value already.\nIn use by 2 of 2.\n")));
+		await().atMost(BOUND)
+			.untilAsserted(() -> assertThat(set("bikes"))
+				.isEqualTo(new Answer(0, "price of bikes has this value already.\nIn use by 2 of 2.\n")));
 		assertThat(this.roster.output("config", "unset", "bikes", "price", "--wait", "0s"))
 			.contains("The deletion of price: no answer from 2 of 2");
 
@@ -123,7 +125,8 @@ class ConfigCommandIT {
 	void anImportOfAnExportChangesNothing(String format) throws Exception {
 		List<String> values = List.of("2.50", "010", "", " a ", "\tb\r\nc: d\n", "\\u0041 \\", "\"'#!=:", "单车 🚲 é",
 				"\u0085\u2028\ufeff\u0000", "${a:b}", "#---\n---");
-		List<String> keys = List.of("no", "1", "a.b[0]", "a.b[1].c", "m.n[x.y]", "a b", "x:y=z", "#", "max-wait", "maxWait", "单");
+		List<String> keys = List.of("no", "1", "a.b[0]", "a.b[1].c", "m.n[x.y]", "a b", "x:y=z", "#", "max-wait",
+				"maxWait", "单");
 		for (int i = 0; i < values.size(); i++) {
 			for (String context : List.of(format, format + ",dev")) {
 				this.client.create()
@@ -137,9 +140,9 @@ class ConfigCommandIT {
 	}
 
 	private Answer set(String application, String... more) throws Exception {
-		return this.roster.run(Stream
-			.concat(Stream.of("config", "set", application, "price", "3", "--require-use"), Stream.of(more))
-			.toArray(String[]::new));
+		return this.roster
+			.run(Stream.concat(Stream.of("config", "set", application, "price", "3", "--require-use"), Stream.of(more))
+				.toArray(String[]::new));
 	}
 
 	private void report(String instance, String revision, String refused) throws Exception {
