@@ -49,6 +49,12 @@ class ConfigBeans {
 	}
 
 	@Bean
+	@RefreshScope
+	Client doubled(@Qualifier("scoped") Plain scoped) {
+		return new Client(2 * scoped.getNumber());
+	}
+
+	@Bean
 	Injected injected() {
 		return new Injected();
 	}

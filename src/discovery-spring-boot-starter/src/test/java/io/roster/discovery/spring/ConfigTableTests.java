@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -27,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -263,10 +267,48 @@ class ConfigTableTests {
 		for (String bad : List.of(encryptor.encrypt("top secret"), "00ff")) {
 			operator.push("mutable.number={cipher}" + bad);
 			assertThat(all(running)).containsEntry("mutable.number", "9");
-			assertThat(operator.shown("mutable.number")).contains("refused", "decrypted").doesNotContain("top secret");
+			assertThat(operator.shown("mutable.number")).startsWith("refused").doesNotContain("top secret");
 		}
 		assertThat(output).doesNotContain("top secret");
 		operator.push("mutable.number");
+	}
+
+	@Test
+	void aPlaceholderShowsNoSecretOfTheApplication(CapturedOutput output) throws Exception {
+		for (String key : List.of("mutable.number", "injected.number", "report.cron")) {
+			for (String value : List.of("${encrypt.key}", "${encrypt.key}${missing}")) {
+				operator.push(key + "=" + value);
+				assertThat(operator.shown(key)).startsWith("refused").doesNotContain("key of the test");
+			}
+			operator.push(key);
+		}
+		assertThat(output).doesNotContain("key of the test");
+	}
+
+	@Test
+	void aLazyApplicationWithUnusualBeansUsesWhatItReports() throws Exception {
+		ConfigOperator lazy = new ConfigOperator(ensemble, client, "lazy");
+		try (ConfigurableApplicationContext started = lazy.run(Unusual.class, "spring.main.lazy-initialization=true")) {
+			Gateway gateway = started.getBean(Gateway.class);
+			gateway.getLabels().put("by-code", "x");
+			lazy.push("gateway.timeout=7", "gateway.labels.a.b=1");
+			assertThat(gateway).hasToString("7000 http://h/v1 {a.b=1, by-code=x}");
+			lazy.push("gateway.url=http://other");
+			lazy.push("gateway.timeout", "gateway.url", "gateway.labels.a.b");
+			assertThat(gateway).hasToString("2000 http://h/v1 {by-code=x}");
+
+			assertThat(started.getBean("needy", Needy.class).getNumber()).isEqualTo(7);
+			lazy.push("needy.number=1");
+			assertThat(lazy.shown("needy.number")).startsWith("restart");
+		}
+	}
+
+	@Test
+	void aBeanOfTheRefreshScopeMayRefuseWhatAnotherOneReads() throws Exception {
+		operator.push("scoped.number=60");
+		assertThat(operator.shown("scoped.number")).isEqualTo("refused: over 100");
+		assertThat(running.getBean("doubled", ConfigBeans.Client.class).number()).isEqualTo(14);
+		operator.push("scoped.number");
 	}
 
 	@Test
@@ -326,6 +368,78 @@ class ConfigTableTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableConfigurationProperties(ConfigBeans.Mutable.class)
 	static class Few {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties(Gateway.class)
+	static class Unusual {
+
+		@Bean
+		@ConfigurationProperties("needy")
+		Needy needy() {
+			return new Needy(7);
+		}
+
+	}
+
+	static class Needy extends ConfigBeans.Plain {
+
+		Needy(int number) {
+			setNumber(number);
+		}
+
+	}
+
+	/**
+	 * Converts a value, appends to one, and exists only once at a time, as with a port.
+	 */
+	@ConfigurationProperties("gateway")
+	static class Gateway {
+
+		private static final AtomicBoolean open = new AtomicBoolean();
+
+		private int timeout = 2000;
+
+		private String url = "http://h";
+
+		private Map<String, String> labels = new TreeMap<>();
+
+		public int getTimeout() {
+			return this.timeout;
+		}
+
+		public void setTimeout(int seconds) {
+			this.timeout = seconds * 1000;
+		}
+
+		public void setUrl(String url) {
+			this.url = url;
+		}
+
+		public Map<String, String> getLabels() {
+			return this.labels;
+		}
+
+		public void setLabels(Map<String, String> labels) {
+			this.labels = labels;
+		}
+
+		@PostConstruct
+		void open() {
+			assertThat(open.getAndSet(true)).withFailMessage("in use").isFalse();
+			this.url += "/v1";
+		}
+
+		@PreDestroy
+		void close() {
+			open.set(false);
+		}
+
+		@Override
+		public String toString() {
+			return this.timeout + " " + this.url + " " + this.labels;
+		}
 
 	}
 

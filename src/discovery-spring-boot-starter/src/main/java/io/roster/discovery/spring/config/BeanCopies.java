@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -54,6 +55,13 @@ final class BeanCopies {
 				.cloneBeanDefinition();
 			definition.setScope(BeanDefinition.SCOPE_SINGLETON);
 			copies.registerBeanDefinition(each, definition);
+			if (ScopedProxyUtils.isScopedTarget(each)) {
+				// The copy takes the place of the proxy.
+				String proxy = ScopedProxyUtils.getOriginalBeanName(each);
+				definition.setAutowireCandidate(beans.getBeanDefinition(proxy).isAutowireCandidate());
+				definition.setPrimary(beans.getBeanDefinition(proxy).isPrimary());
+				copies.registerAlias(each, proxy);
+			}
 		});
 		try {
 			return copies.getBean(copies.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name);

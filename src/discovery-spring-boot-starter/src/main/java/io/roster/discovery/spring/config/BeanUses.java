@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -109,12 +112,14 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		if (isRefreshed(definition)) {
 			uses.add(new Use(user, uses.stream().map(Use::reads).reduce(below, Predicate::or),
 					definition.isLazyInit() ? Use.Kind.LIVE : Use.Kind.REFRESHED,
-					(changes) -> BeanCopies.make(this.beans, name, changed(changes))));
+					(changes) -> BeanCopies.make(this.beans, name, madeAnewOrChanged(changes))));
 		}
 		else if (prefix != null) {
 			boolean mutable = factory != null
 					|| BindConstructorProvider.DEFAULT.getBindConstructor(type, false) == null;
-			if (definition.isSingleton() && mutable && isRefreshable(name, type)) {
+			// The class that a method returns may decide otherwise than the declared one.
+			this.rebound.remove(name);
+			if (definition.isSingleton() && mutable && isRefreshable(name, type) && isBoundAgain(type, prefix)) {
 				this.rebound.put(name, prefix);
 				// Spring Boot has built its server, pools and clients from such a bean.
 				kind = type.getName().startsWith("org.springframework.boot.") ? Use.Kind.RESTART : Use.Kind.LIVE;
@@ -131,11 +136,29 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return "refresh".equals(definition.getScope());
 	}
 
+	/**
+	 * Spring Boot remembers that it has found no property for a class that it cannot
+	 * make.
+	 */
+	private boolean isBoundAgain(Class<?> type, ConfigurationPropertyName prefix) {
+		return Stream.of(type.getDeclaredConstructors()).anyMatch((constructor) -> constructor.getParameterCount() == 0)
+				|| StreamSupport.stream(ConfigurationPropertySources.get(this.config.environment).spliterator(), false)
+					.anyMatch((source) -> source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT);
+	}
+
 	/** Spring Cloud's setting, with its default. */
 	private boolean isRefreshable(String name, Class<?> type) {
 		Set<String> never = StringUtils.commaDelimitedListToSet(this.config.environment
 			.getProperty("spring.cloud.refresh.never-refreshable", "com.zaxxer.hikari.HikariDataSource"));
 		return !never.contains(name) && !never.contains(type.getName());
+	}
+
+	private List<String> madeAnewOrChanged(List<Change> changes) {
+		Stream<String> refreshed = this.known.entrySet()
+			.stream()
+			.filter((bean) -> bean.getValue().uses().stream().anyMatch((use) -> use.kind() == Use.Kind.REFRESHED))
+			.map(Map.Entry::getKey);
+		return Stream.concat(refreshed, changed(changes).stream()).toList();
 	}
 
 	private List<String> changed(List<Change> changes) {

@@ -14,7 +14,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param after what stands there if it is taken; {@code null} for a deletion
  * @param step the same for all changes that are taken or refused together
  * @param names the key's property, and all properties whose placeholders lead to it
+ * @param literal whether the value is the stored text, which every viewer may read
  */
 record Change(Key key, @Nullable String before, @Nullable String after, Object step,
-		Set<ConfigurationPropertyName> names) {
+		Set<ConfigurationPropertyName> names, boolean literal) {
 }

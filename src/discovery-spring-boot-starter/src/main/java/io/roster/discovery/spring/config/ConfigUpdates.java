@@ -62,7 +62,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		this.config = config;
 		this.client = client;
 		this.uses = new BeanUses(beans, config, this::checkFirst);
-		this.rebinder = new Rebinder(beans, config.asked);
+		this.rebinder = new Rebinder(beans, config);
 		this.node = new ReportNode(client);
 		config.beginToLog();
 		this.thread.allowCoreThreadTimeOut(true);
@@ -88,7 +88,6 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof ConfigWatcher watcher) {
 			watcher.setApplicationEventPublisher((event) -> schedule());
-			this.watches = true;
 		}
 		return bean;
 	}
@@ -96,7 +95,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
-			this.watches &= this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
+			// With lazy initialization, nobody else asks for the watcher.
+			this.watches = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()
+					&& this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
 			attempt(this.uses::learnOtherScopes);
 			this.ready = true;
 			schedule();

@@ -165,9 +165,15 @@ final class ImportedConfig {
 		}
 		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), after);
 		return keys.stream()
-			.map((key) -> new Change(key, before.get(key), after.get(key), step.apply(key),
-					placeholders.leadingTo(key)))
+			.map((key) -> new Change(key, before.get(key), after.get(key), step.apply(key), placeholders.leadingTo(key),
+					isLiteral(key, after.get(key))))
 			.toList();
+	}
+
+	/** {@code ENC(…)} is the mark of jasypt. */
+	private boolean isLiteral(Key key, @Nullable String value) {
+		StoredValues.Stored stored = this.stored.values().get(key);
+		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 
 	private Set<Key> differences() {
@@ -198,11 +204,7 @@ final class ImportedConfig {
 	}
 
 	private void refuse(Change change, String reason) {
-		StoredValues.Stored value = this.stored.values().get(change.key());
-		String text = (value != null) ? value.text() : "";
-		boolean secret = text.contains("ENC(") || (text.startsWith(CIPHER) && !text.equals(change.after()));
-		String shown = secret ? "the decrypted value, or one that goes with it, is not valid" : reason;
-		Refusal refusal = new Refusal(change, shown);
+		Refusal refusal = new Refusal(change, reason);
 		if (this.logs && !wasRefused(change)) {
 			refusal.log();
 		}

@@ -104,7 +104,7 @@ final class Injections {
 
 	private static void requirePositive(String text) {
 		if (duration(text).compareTo(Duration.ZERO) <= 0) {
-			throw new IllegalArgumentException(Reasons.quoted(text) + " is no time between two runs");
+			throw new IllegalArgumentException("'" + text + "' is no time between two runs");
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.config;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,7 +27,8 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
 /**
- * Says in words why a value cannot be bound.
+ * Says in words why a value cannot be bound. Every viewer reads this, so it shows no
+ * value but a stored one: a placeholder may lead to a password.
  */
 final class Reasons {
 
@@ -34,10 +36,13 @@ final class Reasons {
 
 	private static final Set<Class<?>> DECIMALS = Set.of(BigDecimal.class, Double.class, Float.class);
 
-	private Reasons() {
+	private final List<Change> suspects;
+
+	Reasons(List<Change> suspects) {
+		this.suspects = suspects;
 	}
 
-	static String of(Throwable failure) {
+	String of(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof PlaceholderResolutionException unresolved) {
 				return "the placeholder ${" + unresolved.getPlaceholder() + "} has no value";
@@ -54,7 +59,7 @@ final class Reasons {
 				return shortened(invalid.getValidationErrors()
 					.getAllErrors()
 					.stream()
-					.map(Reasons::of)
+					.map(this::of)
 					.sorted()
 					.collect(Collectors.joining("; ")));
 			}
@@ -65,12 +70,16 @@ final class Reasons {
 				return isNot(mismatch.getValue(), mismatch.getRequiredType());
 			}
 		}
-		return shortened(String
-			.valueOf(Objects.requireNonNullElse(NestedExceptionUtils.getRootCause(failure), failure).getMessage()));
+		Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
+		boolean plain = this.suspects.stream()
+			.allMatch((change) -> change.literal() && change.names().size() == 1
+					&& !String.valueOf(change.after()).contains("${"));
+		return plain ? shortened(String.valueOf(root.getMessage()))
+				: root.getClass().getSimpleName() + ", whose message may have a secret";
 	}
 
-	private static String of(ObjectError error) {
-		return ((error instanceof FieldError field) ? field.getField() + " " + quoted(field.getRejectedValue()) + " "
+	private String of(ObjectError error) {
+		return ((error instanceof FieldError field) ? field.getField() + ": " + quoted(field.getRejectedValue()) + " "
 				: "") + error.getDefaultMessage();
 	}
 
@@ -99,15 +108,17 @@ final class Reasons {
 		return named.collect(Collectors.toSet());
 	}
 
-	private static String isNot(@Nullable Object value, Class<?> type) {
+	private String isNot(@Nullable Object value, Class<?> type) {
 		if (value instanceof String text && text.contains("${")) {
 			return "a placeholder in " + quoted(text) + " has no value";
 		}
 		return quoted(value) + " is not " + expected(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 
-	static String quoted(@Nullable Object value) {
-		return "'" + shortened(String.valueOf(value)) + "'";
+	private String quoted(@Nullable Object value) {
+		String text = Objects.toString(value, "");
+		boolean stored = this.suspects.stream().anyMatch((change) -> change.literal() && text.equals(change.after()));
+		return (stored || value == null) ? "'" + shortened(text) + "'" : "its value";
 	}
 
 	private static String expected(Class<?> type) {

@@ -1,32 +1,22 @@
 package io.roster.discovery.spring.config;
 
-import java.beans.PropertyDescriptor;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.BeanUtils;
-import org.springframework.beans.PropertyAccessor;
-import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
-import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.core.env.Environment;
 
 /**
  * Changes the properties of a living {@code @ConfigurationProperties} bean that a change
@@ -44,8 +34,11 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private final Set<ConfigurationPropertyName> asked;
 
-	Rebinder(DefaultListableBeanFactory beans, Set<ConfigurationPropertyName> asked) {
-		this.asked = asked;
+	private final Environment environment;
+
+	Rebinder(DefaultListableBeanFactory beans, ImportedConfig config) {
+		this.asked = config.asked;
+		this.environment = config.environment;
 		this.beans = beans;
 	}
 
@@ -60,16 +53,23 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		}
 		try {
 			this.beans.destroyBean(bean);
+			// A bean that holds a port has a copy only now.
+			Object fresh = (copy != null) ? copy : lateCopy(name);
+			Map<String, @Nullable Object> before = CopiedProperties.simpleOnes(bean);
 			Set<ConfigurationPropertyName> toBind = new HashSet<>();
 			changes.forEach((change) -> change.names().stream().filter(prefix::isAncestorOf).forEach((property) -> {
-				ConfigurationPropertyName rest = (copy != null)
-						? take(bean, copy, property, prefix.getNumberOfElements(), change.after() == null) : prefix;
+				boolean gone = change.after() == null && !this.environment.containsProperty(property.toString());
+				ConfigurationPropertyName rest = (fresh != null)
+						? CopiedProperties.take(bean, fresh, property, prefix.getNumberOfElements(), gone) : prefix;
 				if (rest != null) {
 					toBind.add(rest);
 				}
 			}));
 			ONLY.set(toBind);
 			this.beans.initializeBean(bean, name);
+			if (fresh != null) {
+				CopiedProperties.correct(bean, fresh, before);
+			}
 		}
 		catch (RuntimeException ex) {
 			log.error("Bean '{}' failed when it took a change of its properties", name, ex);
@@ -79,77 +79,14 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		}
 	}
 
-	/**
-	 * Takes from the copy what a binding does badly. It leaves a deleted value as it is,
-	 * and fills a collection anew while others read it.
-	 * @return what is left to bind
-	 */
-	private static @Nullable ConfigurationPropertyName take(Object bean, Object copy, ConfigurationPropertyName name,
-			int index, boolean deleted) {
-		if (replaceContent(bean, copy)) {
+	private @Nullable Object lateCopy(String name) {
+		try {
+			return BeanCopies.make(this.beans, name, List.of());
+		}
+		catch (RuntimeException ex) {
+			log.warn("Bean '{}' has no copy: its change is not checked, and a deleted value stays", name, ex);
 			return null;
 		}
-		String property = property(bean.getClass(), name.getElement(index, Form.UNIFORM));
-		PropertyAccessor methods = PropertyAccessorFactory.forBeanPropertyAccess(bean);
-		PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(bean);
-		if (property == null || !(methods.isReadableProperty(property) || fields.isReadableProperty(property))) {
-			return name.chop(index + 1);
-		}
-		Object old = read(bean, property);
-		Object now = read(copy, property);
-		boolean last = index + 1 == name.getNumberOfElements();
-		if (!last && old != null && now != null && isMutableBean(old)) {
-			return take(old, now, name, index + 1, deleted);
-		}
-		if (last && !deleted && !(old instanceof Collection)) {
-			return name;
-		}
-		if (methods.isWritableProperty(property)) {
-			methods.setPropertyValue(property, now);
-		}
-		else if (!replaceContent(old, now)) {
-			fields.setPropertyValue(property, now);
-		}
-		return null;
-	}
-
-	private static boolean isMutableBean(Object value) {
-		return !(value instanceof Map || value instanceof Collection || value.getClass().isArray()
-				|| BeanUtils.isSimpleValueType(value.getClass()))
-				&& BindConstructorProvider.DEFAULT.getBindConstructor(value.getClass(), true) == null;
-	}
-
-	private static @Nullable String property(Class<?> type, String uniform) {
-		List<String> names = new ArrayList<>(
-				Stream.of(BeanUtils.getPropertyDescriptors(type)).map(PropertyDescriptor::getName).toList());
-		ReflectionUtils.doWithFields(type, (field) -> names.add(field.getName()),
-				(field) -> !Modifier.isStatic(field.getModifiers()));
-		return names.stream()
-			.filter((name) -> name.replace("_", "").equalsIgnoreCase(uniform))
-			.findFirst()
-			.orElse(null);
-	}
-
-	private static @Nullable Object read(Object bean, String property) {
-		PropertyAccessor methods = PropertyAccessorFactory.forBeanPropertyAccess(bean);
-		return (methods.isReadableProperty(property) ? methods : PropertyAccessorFactory.forDirectFieldAccess(bean))
-			.getPropertyValue(property);
-	}
-
-	@SuppressWarnings("unchecked")
-	private static boolean replaceContent(@Nullable Object old, @Nullable Object now) {
-		if (old instanceof Map<?, ?> map && now instanceof Map<?, ?> entries) {
-			((Map<Object, Object>) map).putAll(entries);
-			map.keySet().retainAll(entries.keySet());
-			return true;
-		}
-		if (old instanceof Collection<?> collection && now instanceof Collection<?> elements) {
-			List<?> all = new ArrayList<>(elements);
-			collection.clear();
-			((Collection<Object>) collection).addAll(all);
-			return true;
-		}
-		return false;
 	}
 
 	@Override

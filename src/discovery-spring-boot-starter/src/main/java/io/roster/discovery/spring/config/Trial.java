@@ -67,10 +67,10 @@ final class Trial {
 			Set<ConfigurationPropertyName> named = Reasons.namedBy(failure);
 			List<Change> culprits = suspects.stream().filter((change) -> isNamed(change, named)).toList();
 			if (culprits.isEmpty()) {
-				blame(use, suspects, Reasons.of(failure));
+				blame(use, suspects, failure);
 				return;
 			}
-			refuse(List.of(culprits.get(0)), Reasons.of(failure));
+			refuse(List.of(culprits.get(0)), new Reasons(suspects).of(failure));
 		}
 	}
 
@@ -93,7 +93,7 @@ final class Trial {
 	/**
 	 * A use that also fails without all suspects refuses none: they are not the cause.
 	 */
-	private void blame(Use use, List<Change> suspects, String reason) {
+	private void blame(Use use, List<Change> suspects, RuntimeException failure) {
 		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.wasRefused).toList()));
 		suspects.stream()
 			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()))
@@ -106,7 +106,8 @@ final class Trial {
 			.distinct()
 			.filter((guess) -> !guess.isEmpty() && attempt(use, without(steps(guess))) == null)
 			.findFirst()
-			.ifPresent((guess) -> refuse(guess, (guess.size() == 1) ? reason : use.user() + " fails: " + reason));
+			.ifPresent((guess) -> refuse(guess,
+					((guess.size() == 1) ? "" : use.user() + " fails: ") + new Reasons(guess).of(failure)));
 	}
 
 	private void refuse(List<Change> culprits, String reason) {
