@@ -39,6 +39,8 @@ import io.roster.ensemble.TestCertificates;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -116,7 +118,9 @@ class SignInTests {
 		}
 	}
 
+	/** For a moment, no log reaches the console, where other tests wait for lines. */
 	@Test
+	@ResourceLock(Resources.SYSTEM_OUT)
 	void aSessionFollowsTheIssuerAndEndsAtEveryReplica(@TempDir Path folder) throws Exception {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);
