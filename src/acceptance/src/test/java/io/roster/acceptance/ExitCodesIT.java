@@ -172,7 +172,7 @@ class ExitCodesIT {
 			row("config revert shop <mode>",               " 0 69  0  1  1  1")
 				.after(() -> List.of("old", "new").forEach((value) -> set(MODE, value))).makes("/config/shop", "\"old\""),
 			row("config unset shop extra",                 " 0 69  0  1  -  1")
-				.after(() -> set("/config/shop/extra", "1")).ends("/config/shop", "extra"),
+				.after(() -> set("/config/shop/extra", "1")).ends("/config/shop", "\"extra\":{\"value\""),
 			row("drain <maps> 10.0.0.1",                   " 0 69  0  1  1  1")
 				.after(() -> setStatus("UP")).makes("/services/maps", "DRAINING"),
 			row("undrain maps <10.0.0.1>",                 " 0 69  0  1  1  1")
