@@ -56,6 +56,8 @@ copy('config-client', 'lock-client') { pom -> firstRelease(pom).replace('roster-
 if (otherVersions) {
     def settings = new File(basedir, 'target/lock-client/config-client/src/main/resources/application.yml')
     settings.text = settings.text.replace('enabled: true', 'enabled: false')
+    // TestConfig needs the starter. WrittenValueTests stays.
+    assert new File(basedir, 'target/lock-client/config-client/src/test/java/com/example/trips/RidePropertiesTests.java').delete()
 }
 
 // An application that has ZooKeeper without Roster, and only its tests use Roster. See postbuild.groovy.
