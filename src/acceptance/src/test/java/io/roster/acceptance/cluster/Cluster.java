@@ -83,6 +83,7 @@ final class Cluster implements AutoCloseable {
 			.resource(new NamespaceBuilder().withNewMetadata()
 				.withName(this.namespace)
 				.addToLabels(OWN, "true")
+				.addToLabels("pod-security.kubernetes.io/enforce", "restricted")
 				.endMetadata()
 				.build())
 			.create();
@@ -239,6 +240,21 @@ final class Cluster implements AutoCloseable {
 			.stream()
 			.collect(Collectors.toMap((secret) -> secret.getMetadata().getName(), Secret::getData, (one, other) -> one,
 					TreeMap::new));
+	}
+
+	/** Waits until the certificates in each pod are what the Secrets hold now. */
+	void awaitMountedCertificates() {
+		List<String> present = secrets().values().stream().flatMap((data) -> data.values().stream()).toList();
+		for (Pod pod : parts().stream().flatMap((part) -> pods(part).stream()).toList()) {
+			Awaitility.await("the certificates in " + pod.getMetadata().getName())
+				.atMost(this.timeout)
+				.pollInterval(Duration.ofSeconds(2))
+				.until(() -> exec(pod, "bash", "-c",
+						"shopt -s nullglob; for f in /{tls,https}/*.crt; do base64 -w0 $f; echo; done")
+					.output()
+					.lines()
+					.toList(), (files) -> !files.isEmpty() && present.containsAll(files));
+		}
 	}
 
 	boolean isNodeReady(String node) {

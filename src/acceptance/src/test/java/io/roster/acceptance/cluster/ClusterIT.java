@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.roster.acceptance.cluster.load.Summary;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -143,20 +142,11 @@ class ClusterIT {
 	@Test
 	@Order(5)
 	void rollsBackUnderLoad() throws Exception {
-		var helm = Settings.helm();
-		this.scene.step("rollback" + (helm.isPresent() ? "" : " by a second upgrade") + ", under load",
-				() -> Scene.gaps(this.scene.underLoad("rollback", "", true, () -> {
-					if (helm.isPresent()) {
-						this.release.rollback(helm.get(), this.release.revision() - 1);
-					}
-					else {
-						this.scene.report()
-							.missing("helm rollback", "Helm's library has none, and no program helm was on the path");
-						this.release.upgrade(this.scene.values());
-					}
-					this.cluster.awaitReady();
-					return "";
-				})));
+		this.scene.step("rollback, under load", () -> Scene.gaps(this.scene.underLoad("rollback", "", true, () -> {
+			this.release.rollback();
+			this.cluster.awaitReady();
+			return "";
+		})));
 	}
 
 	@Test

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
 import io.fabric8.kubernetes.api.model.VolumeProjectionBuilder;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -111,6 +112,10 @@ final class LoadPod implements AutoCloseable {
 			.withSecurityContext(member.getContainers().get(0).getSecurityContext())
 			.withCommand("bash", "-c", START)
 			.withEnv(targets)
+			// Without a request, it gets no CPU while other pods start.
+			.withNewResources()
+			.addToRequests("cpu", new Quantity("500m"))
+			.endResources()
 			.withNewReadinessProbe()
 			.withNewExec()
 			.withCommand("test", "-f", "/tmp/warm")

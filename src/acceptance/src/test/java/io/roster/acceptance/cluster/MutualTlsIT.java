@@ -57,8 +57,8 @@ class MutualTlsIT {
 		Optional<Settings> found = Settings.read();
 		Assumptions.assumeTrue(found.isPresent(), "KUBECONFIG names no file");
 		this.settings = found.orElseThrow();
-		this.release = new Release(this.settings);
 		this.cluster = new Cluster(this.settings);
+		this.release = new Release(this.settings, this.cluster);
 		this.cluster.createNamespace();
 	}
 

@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.roster.acceptance.Repository;
 
@@ -47,26 +45,15 @@ final class Operator {
 		}
 	}
 
-	/** Whether this machine has the programs that the pages use. */
-	static boolean canWork() {
-		return Stream.of("bash", "kubectl", "helm", "openssl")
-			.allMatch((program) -> Stream.of(System.getenv("PATH").split(":"))
-				.anyMatch((folder) -> Files.isExecutable(Path.of(folder, program))));
-	}
-
 	/**
 	 * Runs commands.
 	 * @param commands the commands, as on the page
 	 * @return what they said; the end of the last one decides whether they have failed
 	 */
 	String run(String... commands) {
-		String values = this.settings.values()
-			.stream()
-			.map((file) -> " -f " + file.toAbsolutePath())
-			.collect(Collectors.joining());
 		String script = (UP + String.join("\n", commands)).replace("-n roster", "-n " + this.settings.namespace())
 			.replaceAll(" \\\\\\R *--set \\w+\\.image\\.repository=\\S+", "")
-			.replace(" --create-namespace", values);
+			.replace(" --create-namespace", this.settings.valueOptions());
 		String whole = this.preparation + "cd " + Repository.root() + "\n" + script;
 		return OutsideCommand.run(List.of("bash", "-c", whole),
 				Map.of("KUBECONFIG", this.settings.kubeConfig().toString()));

@@ -65,7 +65,6 @@ class PagesIT {
 	void findTheCluster() {
 		Optional<Settings> settings = Settings.read();
 		Assumptions.assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
-		Assumptions.assumeTrue(Operator.canWork(), "bash, kubectl, helm and openssl are not all on the path");
 		this.keep = settings.orElseThrow().keep();
 		this.cluster = new Cluster(settings.orElseThrow());
 		this.operator = new Operator(settings.orElseThrow(), this.cluster.version());

@@ -34,11 +34,9 @@ class RecoveryIT {
 	void makeTheNamespace() {
 		Optional<Settings> settings = Settings.read();
 		assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
-		assumeTrue(Operator.canWork(), "bash, kubectl, helm and openssl are not all on the path");
 		this.cluster = new Cluster(settings.orElseThrow());
 		this.operator = new Operator(settings.orElseThrow(), this.cluster.version());
 		this.cluster.createNamespace();
-		run("kubectl label namespace " + this.cluster.namespace() + " pod-security.kubernetes.io/enforce=restricted");
 	}
 
 	@AfterEach

@@ -1,90 +1,70 @@
 package io.roster.acceptance.cluster;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-
-import com.marcnuri.helm.Helm;
-import com.marcnuri.helm.InstallCommand;
-import com.marcnuri.helm.UpgradeCommand;
-import io.roster.acceptance.Repository;
+import java.util.stream.Collectors;
 
 /**
- * The chart's release in the namespace of the run. All calls block until it is ready, or
- * until the timeout has passed.
+ * The chart's release in the namespace of the run, by the program {@code helm}. All calls
+ * block until it is ready, or until the timeout has passed.
  */
 final class Release {
 
 	/** Names of Services are those of the contract in a release of this name. */
 	static final String NAME = "roster";
 
-	private static final Path CHART = Repository.root().resolve("helm/roster");
+	private static final String CHART = "helm/roster";
+
+	private final Operator operator;
 
 	private final Settings settings;
 
-	Release(Settings settings) {
+	Release(Settings settings, Cluster cluster) {
+		this.operator = new Operator(settings, cluster.version());
 		this.settings = settings;
 	}
 
 	void install(Map<String, Object> values) {
-		InstallCommand command = new Helm(CHART).install()
-			.withName(NAME)
-			.withNamespace(this.settings.namespace())
-			.withKubeConfig(this.settings.kubeConfig())
-			.waitReady()
-			.withTimeout(timeout());
-		this.settings.values().forEach(command::withValuesFile);
-		values.forEach(command::set);
-		command.call();
+		install(CHART, values);
 	}
 
+	void install(String chart, Map<String, Object> values) {
+		helm("install", chart + " --wait" + this.settings.valueOptions() + options(values));
+	}
+
+	/** Upgrades to these values, and the defaults of the chart. */
 	void upgrade(Map<String, Object> values) {
-		UpgradeCommand command = new Helm(CHART).upgrade()
-			.withName(NAME)
-			.withNamespace(this.settings.namespace())
-			.withKubeConfig(this.settings.kubeConfig())
-			.waitReady()
-			.withTimeout(timeout());
-		this.settings.values().forEach(command::withValuesFile);
-		values.forEach(command::set);
-		command.call();
+		helm("upgrade", CHART + " --wait" + this.settings.valueOptions() + options(values));
 	}
 
-	/** Helm as a library cannot do this. */
-	void rollback(Path helm, int revision) {
-		OutsideCommand.run(
-				List.of(helm.toString(), "rollback", NAME, Integer.toString(revision), "--namespace",
-						this.settings.namespace(), "--wait", "--timeout", timeout() + "s"),
-				Map.of("KUBECONFIG", this.settings.kubeConfig().toString()));
+	/** Upgrades as the page says: the other values stay. */
+	void up(Map<String, Object> values) {
+		this.operator.run("up" + options(values));
 	}
 
-	/** The number of the newest revision. */
-	int revision() {
-		return Helm.history(NAME)
-			.withNamespace(this.settings.namespace())
-			.withKubeConfig(this.settings.kubeConfig())
-			.call()
-			.stream()
-			.mapToInt((each) -> each.getRevision())
-			.max()
-			.orElseThrow();
+	/** Goes back to the revision before. */
+	void rollback() {
+		helm("rollback", "--wait");
 	}
 
-	String test() {
-		return Helm.test(NAME)
-			.withNamespace(this.settings.namespace())
-			.withKubeConfig(this.settings.kubeConfig())
-			.withTimeout(timeout())
-			.call()
-			.getOutput();
+	void test() {
+		helm("test", "");
 	}
 
 	void uninstall() {
-		Helm.uninstall(NAME).withNamespace(this.settings.namespace()).withKubeConfig(this.settings.kubeConfig()).call();
+		helm("uninstall", "");
 	}
 
-	private int timeout() {
-		return Math.toIntExact(this.settings.timeout().toSeconds());
+	String helmVersion() {
+		return this.operator.run("helm version --short").strip();
+	}
+
+	private void helm(String command, String arguments) {
+		this.operator.run("helm %s %s %s -n roster --timeout %ds".formatted(command, NAME, arguments,
+				this.settings.timeout().toSeconds()));
+	}
+
+	private static String options(Map<String, Object> values) {
+		return values.entrySet().stream().map(" --set '%s'"::formatted).collect(Collectors.joining());
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -21,8 +22,9 @@ final class Scene implements AutoCloseable {
 
 	private static final String CONSUMER = "demo-consumer";
 
-	/** Where an application may write that is not one of Roster's own. */
-	private static final String ROOT = "/cluster-test";
+	/** Lets the load write, which is not one of Roster's own applications. */
+	static final Map<String, Object> SHARED_ROOT = Map.of("registryServer.env.ROSTER_ZOOKEEPER_SHAREDROOTS",
+			"/cluster-test");
 
 	private static final String COUNTER = "/cluster-test/counter";
 
@@ -33,6 +35,8 @@ final class Scene implements AutoCloseable {
 	private final Release release;
 
 	private final Report report;
+
+	private final int user = ThreadLocalRandom.current().nextInt(1_000_000_000, 2_000_000_000);
 
 	private int pieces;
 
@@ -52,7 +56,7 @@ final class Scene implements AutoCloseable {
 		this.report = new Report(report);
 		this.settings = settings;
 		this.cluster = new Cluster(settings);
-		this.release = new Release(settings);
+		this.release = new Release(settings, this.cluster);
 	}
 
 	Cluster cluster() {
@@ -69,6 +73,7 @@ final class Scene implements AutoCloseable {
 
 	void begin() {
 		this.report.cluster("Kubernetes", this.cluster.version());
+		this.report.cluster("Helm", this.release.helmVersion());
 		this.report.cluster("nodes", Integer.toString(this.cluster.nodes().size()));
 		if (!this.settings.demos()) {
 			this.report.missing("a consumer of services", "-Dcluster.demos=false");
@@ -124,9 +129,9 @@ final class Scene implements AutoCloseable {
 		return summary;
 	}
 
-	/** All further loads use TLS, with the certificates of the chart. */
-	void callByTls() {
-		this.tls = true;
+	/** Whether further loads use TLS, with the certificates of the chart. */
+	void callByTls(boolean tls) {
+		this.tls = tls;
 	}
 
 	private List<EnvVar> targets(boolean withRides) {
@@ -159,7 +164,10 @@ final class Scene implements AutoCloseable {
 	/** What the run adds to the chart's values. */
 	Map<String, Object> values() {
 		Map<String, Object> values = new HashMap<>();
-		values.put("registryServer.env.ROSTER_ZOOKEEPER_SHAREDROOTS", ROOT);
+		values.putAll(SHARED_ROOT);
+		// As OpenShift chooses a user.
+		values.putAll(Map.of("podSecurityContext.runAsUser", this.user, "podSecurityContext.fsGroup", this.user,
+				"podSecurityContext.runAsNonRoot", true, "podSecurityContext.seccompProfile.type", "RuntimeDefault"));
 		if (this.settings.demos()) {
 			values.put("demos.enabled", true);
 			values.put("demos.consumer.replicas", 2);

@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * What the run is told by system properties.
@@ -54,16 +53,17 @@ record Settings(Path kubeConfig, String namespace, List<Path> values, Duration t
 		return property(name).map(OutsideCommand::new);
 	}
 
+	/** The files of values, as options of Helm. */
+	String valueOptions() {
+		return this.values.stream().map((file) -> " -f " + file.toAbsolutePath()).collect(Collectors.joining());
+	}
+
 	/**
-	 * The program {@code helm}, which the library in this JVM cannot replace in all it
-	 * does: {@code cluster.helm}, or the first one on the path.
-	 * @return nothing where there is none
+	 * Whether the cluster has the images of each release, with its name as their tag:
+	 * {@code cluster.releases}.
 	 */
-	static Optional<Path> helm() {
-		Stream<Path> path = Arrays
-			.stream(Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator))
-			.map((folder) -> Path.of(folder, "helm"));
-		return property("helm").map(Path::of).or(() -> path.filter(Files::isExecutable).findFirst());
+	static boolean hasReleases() {
+		return property("releases").isPresent();
 	}
 
 	private static Optional<String> property(String name) {

@@ -14,14 +14,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * A running release goes through all steps of {@code tls.mode}. No call fails, and no
- * lease is lost. The callers change to TLS between the second and the third step.
+ * A running release goes up all steps of {@code tls.mode}, renews its certificates, and
+ * goes down again. No call fails, and no lease is lost. The callers change at
+ * {@code preferred}.
  */
 @Tag("cluster")
 class TlsStepsIT {
 
 	@Test
-	void aRunningReleaseIsEncryptedUnderLoad() throws Exception {
+	void aRunningReleaseChangesItsEncryptionUnderLoad() throws Exception {
 		Optional<Settings> settings = Settings.read();
 		Assumptions.assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
 		try (Scene scene = new Scene(settings.orElseThrow(), Path.of("target/cluster-tls-report.md"))) {
@@ -32,7 +33,7 @@ class TlsStepsIT {
 				.hasMessageContaining("tls.mode cannot change from \"none\" to \"preferred\"");
 
 			upgradeUnderLoad(scene, List.of("offered", "preferred"));
-			scene.callByTls();
+			scene.callByTls(true);
 			upgradeUnderLoad(scene, List.of("required", "mutual"));
 
 			assertThatThrownBy(() -> scene.release().upgrade(values(scene, "preferred")))
@@ -43,7 +44,23 @@ class TlsStepsIT {
 							.exec(scene.cluster().pods(part).get(0), "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/" + port)
 							.output()).contains("Connection refused"));
 			scene.release().test();
+			for (String step : List.of("prepare", "switch", "")) {
+				renewUnderLoad(scene, step);
+			}
+			upgradeUnderLoad(scene, List.of("required", "preferred"));
+			scene.callByTls(false);
+			upgradeUnderLoad(scene, List.of("offered", "none"));
 		}
+	}
+
+	/** The load has the certificates of the step before. */
+	private static void renewUnderLoad(Scene scene, String step) throws Exception {
+		String what = "tls.renewal=" + step;
+		scene.step(what, () -> Scene.gaps(scene.underLoad(what, "", false, () -> {
+			scene.release().up(Map.of("tls.renewal", step));
+			scene.cluster().awaitMountedCertificates();
+			return "";
+		})));
 	}
 
 	private static void upgradeUnderLoad(Scene scene, List<String> modes) throws Exception {

@@ -84,7 +84,7 @@ class WireIT {
 
 	private Set<String> readable(boolean tls) {
 		try (Recording recording = Recording.start(this.folder)) {
-			Release release = new Release(this.settings);
+			Release release = new Release(this.settings, this.cluster);
 			release.install(
 					Map.of("tls.mode", tls ? "required" : "none", "registryServer.replicas", 1, "lockService.replicas",
 							1, "demos.enabled", true, "demos.bikesvc.replicas", 1, "demos.consumer.replicas", 0,

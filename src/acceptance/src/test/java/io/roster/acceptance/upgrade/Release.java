@@ -14,12 +14,12 @@ import io.roster.acceptance.Repository;
  * @param name the name of its folder in src/release
  * @param commit the full id of the commit
  */
-record Release(String name, String commit) {
+public record Release(String name, String commit) {
 
 	static final String LIST = "src/release/releases.txt";
 
 	/** All releases, oldest first. */
-	static List<Release> all() {
+	public static List<Release> all() {
 		try {
 			return parse(Files.readString(Repository.root().resolve(LIST)));
 		}

@@ -1,0 +1,60 @@
+package io.roster.acceptance.cluster;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.roster.acceptance.Repository;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * The chart and the images of each release are upgraded to those of this build, and
+ * rolled back. No call fails, and no lease is lost.
+ */
+@Tag("cluster")
+class ReleasedChartIT {
+
+	@ParameterizedTest
+	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	void aReleaseIsUpgradedUnderLoad(io.roster.acceptance.upgrade.Release old, @TempDir Path folder) throws Exception {
+		Optional<Settings> settings = Settings.read();
+		assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
+		assumeTrue(Settings.hasReleases(), "cluster.releases is not set");
+		OutsideCommand.run(List.of("sh", "-c", "git -C \"$0\" archive $1 helm/roster | tar -x -C \"$2\"",
+				Repository.root().toString(), old.commit(), folder.toString()), Map.of());
+		try (Scene scene = new Scene(settings.orElseThrow(), Path.of("target/cluster-" + old.name() + "-report.md"))) {
+			scene.begin();
+			scene.release().install(folder.resolve("helm/roster").toString(), images(old.name()));
+			scene.cluster().awaitReady();
+			Map<String, Map<String, String>> secrets = scene.cluster().secrets();
+			underLoad(scene, "upgrade from " + old.name(), () -> scene.release().up(images("")));
+			assertThat(scene.cluster().pods("lock-service"))
+				.noneMatch((pod) -> pod.getSpec().getContainers().get(0).getImage().endsWith(old.name()));
+			secrets.forEach((name, data) -> assertThat(scene.cluster().secrets().get(name)).containsAllEntriesOf(data));
+			underLoad(scene, "rollback to " + old.name(), scene.release()::rollback);
+		}
+	}
+
+	private static void underLoad(Scene scene, String what, Runnable change) throws Exception {
+		scene.step(what, () -> Scene.gaps(scene.underLoad(what, "", false, () -> {
+			change.run();
+			scene.cluster().awaitReady();
+			return "";
+		})));
+	}
+
+	private static Map<String, Object> images(String tag) {
+		Map<String, Object> values = new HashMap<>(Scene.SHARED_ROOT);
+		values.putAll(Map.of("registryServer.image.tag", tag, "lockService.image.tag", tag));
+		return values;
+	}
+
+}
