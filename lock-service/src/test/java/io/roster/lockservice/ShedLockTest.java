@@ -84,6 +84,13 @@ class ShedLockTest {
 	}
 
 	@Test
+	void aClientThatStandsByLeavesTheTaskToOthers() {
+		this.client.standBy();
+		assertThat(lock(this.here, LONG, Duration.ZERO)).isEmpty();
+		lock(this.there, LONG, Duration.ZERO).orElseThrow().unlock();
+	}
+
+	@Test
 	void locksOfTwoNamesDoNotMeet() {
 		SimpleLock lock = lock(this.here, LONG, Duration.ZERO).orElseThrow();
 		SimpleLock other = this.here.lock(configuration(this.name + "-other", LONG, Duration.ZERO)).orElseThrow();

@@ -78,14 +78,15 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Starts to take part in the election. Returns at once. Starting twice does nothing.
+	 * Starts to take part in the election. Returns at once. Starting twice does nothing,
+	 * and so does a start with a client that {@linkplain LockClient#standBy() stands by}.
 	 * @throws IllegalStateException if this election is closed
 	 */
 	public synchronized void start() {
 		if (this.closed) {
 			throw new IllegalStateException("the election of the leader of " + this.lock + " is closed");
 		}
-		if (!this.started) {
+		if (!this.started && !this.client.isStandingBy()) {
 			this.started = true;
 			this.thread.start();
 		}

@@ -77,6 +77,8 @@ public final class LockClient implements AutoCloseable {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
+	private volatile boolean standingBy;
+
 	LockClient(LockClientBuilder builder) {
 		if (builder.urls.isEmpty()) {
 			throw new IllegalArgumentException("no url of a lock service was given");
@@ -121,6 +123,22 @@ public final class LockClient implements AutoCloseable {
 	 */
 	public static LockClientBuilder builder() {
 		return new LockClientBuilder();
+	}
+
+	/**
+	 * Leaves leadership and scheduled tasks to other processes. Elections that start from
+	 * now on take no part, and locked tasks are skipped. All other locks work.
+	 */
+	public void standBy() {
+		this.standingBy = true;
+	}
+
+	/**
+	 * Whether this client {@linkplain #standBy() stands by}.
+	 * @return {@code true} if it never leads
+	 */
+	public boolean isStandingBy() {
+		return this.standingBy;
 	}
 
 	/**

@@ -47,13 +47,17 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	 * patience} of the client.
 	 * @param configuration the name of the lock, {@code lockAtMostFor} and
 	 * {@code lockAtLeastFor}
-	 * @return the lock, or empty if it is not free
+	 * @return the lock, or empty if it is not free, or if the client
+	 * {@linkplain LockClient#standBy() stands by}
 	 * @throws io.roster.locks.client.LockException if the lock service rejects the
 	 * request or cannot be reached. ShedLock then does not run the task
 	 * @throws LockException if the thread is interrupted. The interrupt flag stays set
 	 */
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
+		if (this.client.isStandingBy()) {
+			return Optional.empty();
+		}
 		try {
 			Optional<HeldLock> held = this.client.tryAcquire(configuration.getName(),
 					this.options.withTtl(configuration.getLockAtMostFor()));

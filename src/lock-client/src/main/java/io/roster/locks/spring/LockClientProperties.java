@@ -32,6 +32,7 @@ import org.springframework.boot.context.properties.bind.Name;
  * @param connectTimeout the maximum time to connect to a replica
  * @param answerTimeout the maximum time for the answer of a replica, in addition to the
  * requested wait
+ * @param leadInLane whether an instance with roster.lane leads, and runs locked tasks
  * @param patience how long an acquire is repeated while no replica answers, if its own
  * wait is shorter
  */
@@ -40,7 +41,7 @@ record LockClientProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue("http://127.0.0.1:8770") List<URI> urls, @Nullable String owner, @Nullable String token,
 		@DefaultValue Ssl ssl, @DefaultValue("30s") Duration ttl, @Name("wait") @DefaultValue("10s") Duration maxWait,
 		@DefaultValue("wait") OnDeadlock onDeadlock, @DefaultValue("true") boolean renewed,
-		@DefaultValue("2s") Duration connectTimeout, @DefaultValue("5s") Duration answerTimeout,
+		@DefaultValue("2s") Duration connectTimeout, @DefaultValue("5s") Duration answerTimeout, boolean leadInLane,
 		@DefaultValue("10s") Duration patience) {
 
 	/**

@@ -92,8 +92,8 @@ final class LockedCall {
 	 */
 	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
 			Function<String, @Nullable Turns> ofTransactions) {
-		if (this.ended.isDone()) {
-			// The subscriber has cancelled already.
+		// A subscriber may have cancelled already.
+		if (this.ended.isDone() || (this.method.isScheduled() && this.running.client.isStandingBy())) {
 			return this.granted;
 		}
 		this.outer = caller;

@@ -53,6 +53,8 @@ final class LockedMethod {
 
 	private final List<NameTemplate> templates;
 
+	private final boolean isScheduled;
+
 	private final boolean skips;
 
 	private final @Nullable Duration maxWait;
@@ -71,10 +73,11 @@ final class LockedMethod {
 		Set<Scheduled> scheduled = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
 		scheduled.forEach((schedule) -> addCron(environment.resolvePlaceholders(schedule.cron()),
 				environment.resolvePlaceholders(schedule.zone())));
+		this.isScheduled = !scheduled.isEmpty();
 		this.skips = annotation.ifBusy() == WithLock.IfBusy.SKIP
-				|| (annotation.ifBusy() == WithLock.IfBusy.DEFAULT && !scheduled.isEmpty());
+				|| (annotation.ifBusy() == WithLock.IfBusy.DEFAULT && this.isScheduled);
 		Duration configured = duration("maxWait", annotation.maxWait(), environment);
-		this.maxWait = (configured == null && !scheduled.isEmpty()) ? Duration.ZERO : configured;
+		this.maxWait = (configured == null && this.isScheduled) ? Duration.ZERO : configured;
 		this.keepAtLeast = duration("keepAtLeast", annotation.keepAtLeast(), environment);
 		check();
 	}
@@ -207,6 +210,10 @@ final class LockedMethod {
 
 	Mode mode() {
 		return this.annotation.mode();
+	}
+
+	boolean isScheduled() {
+		return this.isScheduled;
 	}
 
 	boolean skips() {

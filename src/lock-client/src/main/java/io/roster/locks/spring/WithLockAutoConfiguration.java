@@ -41,6 +41,12 @@ public final class WithLockAutoConfiguration {
 		return new WithLockPostProcessor(environment);
 	}
 
+	/** Here, because it is also for a client that the application has made. */
+	@Bean
+	static LaneStandby rosterLaneStandby(Environment environment) {
+		return new LaneStandby(environment);
+	}
+
 	@Bean
 	@Lazy
 	RunningCalls withLockCalls(LockClient client) {
