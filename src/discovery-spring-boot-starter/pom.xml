@@ -93,6 +93,12 @@
       <artifactId>spring-web</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Carries the lane to other threads, in applications that have it. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>context-propagation</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- The Tomcat that runs a WAR. -->
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>

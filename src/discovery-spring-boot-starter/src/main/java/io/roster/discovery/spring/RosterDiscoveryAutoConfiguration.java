@@ -10,6 +10,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Layout;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.DirectoryOptions;
+import io.roster.discovery.spring.lane.LaneConfiguration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the {@link Directory}, which has the
@@ -57,6 +59,7 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnProperty(name = "roster.discovery.enabled", matchIfMissing = true)
 @ConditionalOnBean(Coordination.class)
 @EnableConfigurationProperties(RosterDiscoveryProperties.class)
+@Import(LaneConfiguration.class)
 public final class RosterDiscoveryAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(RosterDiscoveryAutoConfiguration.class);

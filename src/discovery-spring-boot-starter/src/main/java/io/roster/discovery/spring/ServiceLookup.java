@@ -16,6 +16,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
+import io.roster.discovery.lane.Lanes;
 import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.framework.CuratorFramework;
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,16 @@ public final class ServiceLookup {
 	}
 
 	/**
+	 * The name under which the instances of a service register in a lane.
+	 * @param asked the name that the caller uses; the service need not exist
+	 * @param lane the name of a lane, which need not exist either
+	 * @return a name for the other methods
+	 */
+	public String inLane(String asked, String lane) {
+		return Lanes.registeredName(this.names.find(asked), lane);
+	}
+
+	/**
 	 * Returns all instances of a service, of any status.
 	 * @param asked the name that the caller uses; the service need not exist
 	 * @return the list, empty if the service does not exist
@@ -239,12 +250,18 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Returns the names of all services that have instances, of any status.
+	 * Returns the names of all services that have instances, of any status. Lanes are
+	 * left out.
 	 * @return the names
 	 */
 	public List<String> services() {
 		await(this.firstNames);
-		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name).toList();
+		return this.directory.services()
+			.services()
+			.stream()
+			.map(ServiceCatalog.Entry::name)
+			.filter((name) -> Lanes.laneOf(name) == null)
+			.toList();
 	}
 
 	/**

@@ -128,6 +128,10 @@ final class InstanceGroups<T> {
 			}
 		}
 
+		boolean isUsable() {
+			return this.standing != Standing.PAUSED;
+		}
+
 		/** Counts the request at the best instance, and returns this instance. */
 		@Nullable T take() {
 			if (this.best == null) {

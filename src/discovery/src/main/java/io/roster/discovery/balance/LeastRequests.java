@@ -125,6 +125,20 @@ public final class LeastRequests<T> {
 	 * @return one of the instances; empty only when there are none
 	 */
 	public Optional<T> choose(List<T> instances, List<T> preferred, int route) {
+		return choose(instances, preferred, route, true);
+	}
+
+	/**
+	 * Chooses the instance for a request that can also go elsewhere.
+	 * @param instances as for {@link #choose(List)}
+	 * @param route a hash of the method and the path, or 0 if they are unknown
+	 * @return one of the instances; empty if all are ejected, and no probe is due
+	 */
+	public Optional<T> chooseUsable(List<T> instances, int route) {
+		return choose(instances, instances, route, false);
+	}
+
+	private Optional<T> choose(List<T> instances, List<T> preferred, int route, boolean lastResort) {
 		T chosen;
 		List<Runnable> news;
 		synchronized (this) {
@@ -134,7 +148,9 @@ public final class LeastRequests<T> {
 				this.ejector.listed(this.groups.entries(), now);
 			}
 			forgetTheGone(now);
-			Choice<T> choice = new Choice<>(now, this.untilProbe == 0, this.routes.onlyTriedAt(route));
+			// A request that probes all of these has an attempt left to go elsewhere.
+			boolean probes = this.untilProbe == 0 || (!lastResort && instances.size() <= BETWEEN_PROBES);
+			Choice<T> choice = new Choice<>(now, probes, this.routes.onlyTriedAt(route));
 			this.untilProbe = Math.max(this.untilProbe - 1, 0);
 			boolean trial = this.totals.takeTrial();
 			// A single preferred instance has a session, which no trial may leave.
@@ -142,7 +158,7 @@ public final class LeastRequests<T> {
 				known(preferred).offerTo(choice, false);
 			}
 			this.groups.offerTo(choice, trial);
-			chosen = choice.take();
+			chosen = (lastResort || choice.isUsable()) ? choice.take() : null;
 			news = this.ejector.takeNews();
 		}
 		tell(news);

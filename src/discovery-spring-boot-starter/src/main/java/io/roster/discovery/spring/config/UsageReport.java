@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import io.roster.discovery.lane.Lanes;
+
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -45,7 +47,9 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.forEach((key) -> notes.putIfAbsent(key,
 					entry(key, "unread", "no bean is known to read it" + nearest(key))));
 		Map<String, Object> report = new LinkedHashMap<>();
-		report.put("application", this.config.environment.getProperty("spring.application.name", "application"));
+		report.put("application",
+				Lanes.registeredName(this.config.environment.getProperty("spring.application.name", "application"),
+						Lanes.parse(this.config.environment.getProperty("roster.lane", ""))));
 		report.put("instance", instance(this.config.environment));
 		report.put("revision", Long.toString(this.config.stored().revision()));
 		report.put("contexts", this.config.values.contexts());

@@ -15,13 +15,14 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.roster.discovery.balance.Call;
+import io.roster.discovery.lane.Lanes;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 
 /**
  * One request to one instance: counted as in flight and observed, until the first of its
@@ -105,8 +106,8 @@ public final class Attempt implements AutoCloseable {
 
 	/** What the client says about its request; not every client does. */
 	static Map<String, Object> attributes(Request<?> request) {
-		return (request.getContext() instanceof RequestDataContext context && context.getClientRequest() != null)
-				? context.getClientRequest().getAttributes() : Map.of();
+		RequestData data = ServiceBalancers.data(request);
+		return (data != null) ? data.getAttributes() : Map.of();
 	}
 
 	/**
@@ -163,7 +164,9 @@ public final class Attempt implements AutoCloseable {
 		this.call = begun;
 		this.observation = Observation.createNotStarted(OBSERVATION, registry)
 			.contextualName("attempt " + chosen.getServiceId())
-			.lowCardinalityKeyValue("service", chosen.getServiceId())
+			.lowCardinalityKeyValue("service", Lanes.serviceOf(chosen.getServiceId()))
+			.lowCardinalityKeyValue("lane", Objects.requireNonNullElse(Lanes.laneOf(chosen.getServiceId()), ""))
+			.lowCardinalityKeyValue("status", "")
 			.highCardinalityKeyValue("instance", Objects.requireNonNullElse(chosen.getInstanceId(), chosen.getHost()));
 		if (this.parent != null) {
 			this.observation.parentObservation(this.parent);
@@ -287,8 +290,15 @@ public final class Attempt implements AutoCloseable {
 	/** The head of the instance's own answer is there. */
 	void answered(int status) {
 		exchanged(ConnectionFailure.OTHER);
+		observe(status);
 		end("answered", null, (status >= FIRST_SERVER_ERROR) ? Call::failed
 				: (status >= FIRST_CLIENT_ERROR) ? Call::rejected : Call::answered);
+	}
+
+	private synchronized void observe(int status) {
+		if (!this.ended && status > 0) {
+			this.observation.lowCardinalityKeyValue("status", status / 100 + "xx");
+		}
 	}
 
 	/**

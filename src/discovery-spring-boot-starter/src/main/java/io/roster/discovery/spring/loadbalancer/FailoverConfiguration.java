@@ -6,6 +6,7 @@ import java.util.List;
 
 import feign.Client;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
+import io.roster.discovery.spring.lane.CurrentLane;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -56,8 +57,8 @@ class FailoverConfiguration {
 		@Bean
 		@Primary
 		FailoverInterceptor rosterFailoverInterceptor(LoadBalancerClient client,
-				LoadBalancerRequestFactory requestFactory, FailoverPolicy policy) {
-			return new FailoverInterceptor(client, requestFactory, policy);
+				LoadBalancerRequestFactory requestFactory, FailoverPolicy policy, CurrentLane lane) {
+			return new FailoverInterceptor(client, requestFactory, policy, lane);
 		}
 
 		@Bean
@@ -132,9 +133,10 @@ class FailoverConfiguration {
 		@Bean
 		@Primary
 		FailoverExchangeFilter rosterFailoverExchangeFilter(ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-				ObjectProvider<List<LoadBalancerClientRequestTransformer>> transformers, FailoverPolicy policy) {
+				ObjectProvider<List<LoadBalancerClientRequestTransformer>> transformers, FailoverPolicy policy,
+				CurrentLane lane) {
 			return new FailoverExchangeFilter(loadBalancers, transformers.getIfAvailable(Collections::emptyList),
-					policy);
+					policy, lane);
 		}
 
 	}

@@ -2,6 +2,9 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.util.List;
 
+import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.lane.CurrentLane;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -21,15 +24,26 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 
 	private final FailoverPolicy policy;
 
+	private final CurrentLane lane;
+
 	FailoverExchangeFilter(ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-			List<LoadBalancerClientRequestTransformer> transformers, FailoverPolicy policy) {
+			List<LoadBalancerClientRequestTransformer> transformers, FailoverPolicy policy, CurrentLane lane) {
 		super(loadBalancers, transformers);
 		this.policy = policy;
+		this.lane = lane;
 	}
 
 	@Override
 	public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-		return attempt(request, next, 1);
+		return Mono.deferContextual((context) -> attempt(inLane(request, this.lane.get(context)), next, 1));
+	}
+
+	private static ClientRequest inLane(ClientRequest request, @Nullable String lane) {
+		return (lane == null) ? request
+				: ClientRequest.from(request)
+					.headers((headers) -> headers.set(Baggage.HEADER,
+							Baggage.withDefaultLane(headers.getOrEmpty(Baggage.HEADER), lane)))
+					.build();
 	}
 
 	private Mono<ClientResponse> attempt(ClientRequest request, ExchangeFunction next, int number) {

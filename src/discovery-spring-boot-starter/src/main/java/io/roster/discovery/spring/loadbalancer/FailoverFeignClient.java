@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 import feign.Client;
 import feign.Request;
 import feign.Response;
+import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -37,13 +40,16 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 
 	private final FailoverPolicy policy;
 
+	private final CurrentLane lane;
+
 	private final @Nullable FeignClientProperties properties;
 
 	FailoverFeignClient(Client client, LoadBalancerClient loadBalancer, LoadBalancerClientFactory loadBalancers,
-			List<LoadBalancerFeignRequestTransformer> transformers, FailoverPolicy policy,
+			List<LoadBalancerFeignRequestTransformer> transformers, FailoverPolicy policy, CurrentLane lane,
 			@Nullable FeignClientProperties properties) {
 		super((request, options) -> exchange(client, request, options), loadBalancer, loadBalancers, transformers);
 		this.policy = policy;
+		this.lane = lane;
 		this.properties = properties;
 	}
 
@@ -55,7 +61,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		for (int number = 1;; number++) {
 			Attempt attempt = new Attempt(null);
 			try (attempt) {
-				return attempt.onThisThread(() -> super.execute(request, balanced));
+				return attempt.onThisThread(() -> super.execute(inLane(request), balanced));
 			}
 			catch (IOException ex) {
 				if (!this.policy.allowsAnother(number, HttpMethod.valueOf(request.httpMethod().name()),
@@ -64,6 +70,19 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				}
 			}
 		}
+	}
+
+	private Request inLane(Request request) {
+		String current = this.lane.get();
+		if (current == null) {
+			return request;
+		}
+		Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		headers.putAll(request.headers());
+		headers.put(Baggage.HEADER,
+				List.of(Baggage.withDefaultLane(headers.getOrDefault(Baggage.HEADER, List.of()), current)));
+		return Request.create(request.httpMethod(), request.url(), headers, request.body(), request.charset(),
+				request.requestTemplate());
 	}
 
 	/**
@@ -151,7 +170,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			return new FailoverFeignClient(client, this.beans.getBean(LoadBalancerClient.class),
 					this.beans.getBean(LoadBalancerClientFactory.class),
 					this.beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList(),
-					this.beans.getBean(FailoverPolicy.class),
+					this.beans.getBean(FailoverPolicy.class), this.beans.getBean(CurrentLane.class),
 					this.beans.getBeanProvider(FeignClientProperties.class).getIfUnique());
 		}
 

@@ -2,6 +2,10 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
 
+import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.lane.CurrentLane;
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestFactory;
@@ -21,9 +25,13 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 	private final FailoverPolicy policy;
 
-	FailoverInterceptor(LoadBalancerClient client, LoadBalancerRequestFactory requestFactory, FailoverPolicy policy) {
+	private final CurrentLane lane;
+
+	FailoverInterceptor(LoadBalancerClient client, LoadBalancerRequestFactory requestFactory, FailoverPolicy policy,
+			CurrentLane lane) {
 		super(client, requestFactory);
 		this.policy = policy;
+		this.lane = lane;
 	}
 
 	@Override
@@ -32,7 +40,7 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		for (int number = 1;; number++) {
 			Attempt attempt = new Attempt(null);
 			try (attempt) {
-				return attempt.onThisThread(() -> super.intercept(new OwnHeaders(request), body,
+				return attempt.onThisThread(() -> super.intercept(new OwnHeaders(request, this.lane.get()), body,
 						(one, content) -> send(attempt, execution, one, content)));
 			}
 			catch (IOException | RuntimeException ex) {
@@ -69,9 +77,13 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 		private final HttpHeaders headers;
 
-		OwnHeaders(HttpRequest request) {
+		OwnHeaders(HttpRequest request, @Nullable String lane) {
 			super(request);
 			this.headers = HttpHeaders.copyOf(request.getHeaders());
+			if (lane != null) {
+				this.headers.set(Baggage.HEADER,
+						Baggage.withDefaultLane(this.headers.getOrEmpty(Baggage.HEADER), lane));
+			}
 		}
 
 		@Override

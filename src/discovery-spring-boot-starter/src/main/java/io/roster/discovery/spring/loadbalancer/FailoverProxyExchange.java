@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.roster.discovery.lane.Lanes;
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -63,7 +64,8 @@ final class FailoverProxyExchange implements ProxyExchange {
 		Request observed = hasBody(served) ? observed(request, served) : request;
 		for (int number = 1;; number++) {
 			try {
-				return attempt.onThisThread(sending(observed, attempt, number, instance.getServiceId()));
+				return attempt
+					.onThisThread(sending(observed, attempt, number, Lanes.serviceOf(instance.getServiceId())));
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException(ex);

@@ -2,9 +2,11 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import io.roster.discovery.balance.LeastRequests;
+import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.ServiceLookup;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -14,6 +16,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
@@ -30,7 +33,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Chooses one instance of one service by {@link LeastRequests}. The instances come from a
- * {@link DirectoryInstanceListSupplier}, unless the application has another supplier.
+ * {@link DirectoryInstanceListSupplier}, unless the application has another supplier. A
+ * request in a lane goes to the lane, if that has a usable instance.
  */
 final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
@@ -40,24 +44,46 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private final ServiceBalancers balancers;
 
-	private final Supplier<String> explanation;
+	private final String service;
+
+	private final ServiceLookup lookup;
 
 	private final AtomicBoolean missing = new AtomicBoolean();
 
-	/**
-	 * Makes the load balancer of one service.
-	 * @param explanation says why there is no instance, when there is none
-	 */
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
-			Supplier<String> explanation) {
+			String service, ServiceLookup lookup) {
 		this.instances = SingletonSupplier.of(() -> instances.getIfAvailable(NoopServiceInstanceListSupplier::new));
 		this.balancers = balancers;
-		this.explanation = explanation;
+		this.service = service;
+		this.lookup = lookup;
 	}
 
 	@Override
 	@SuppressWarnings("rawtypes") // the interface has it so
 	public Mono<Response<ServiceInstance>> choose(Request request) {
+		String lane = lane(request);
+		return (lane != null) ? chooseInLane(lane, request).switchIfEmpty(Mono.defer(() -> chooseNormal(request)))
+				: chooseNormal(request);
+	}
+
+	private static @Nullable String lane(Request<?> request) {
+		RequestData data = ServiceBalancers.data(request);
+		return (data != null && data.getHeaders() != null) ? Baggage.lane(data.getHeaders().getOrEmpty(Baggage.HEADER))
+				: null;
+	}
+
+	/** Nothing is read or kept for a lane without instances: anybody can invent one. */
+	private Mono<Response<ServiceInstance>> chooseInLane(String lane, Request<?> request) {
+		String name = this.lookup.inLane(this.service, lane);
+		return this.lookup.ready(name)
+			.then(Mono.fromSupplier(() -> this.lookup.routable(name)))
+			.filter((instances) -> !instances.isEmpty())
+			.flatMap((instances) -> Mono.justOrEmpty(this.balancers.of(instances.get(0).getServiceId())
+				.chooseUsable(instances, ServiceBalancers.route(request))))
+			.map(DefaultResponse::new);
+	}
+
+	private Mono<Response<ServiceInstance>> chooseNormal(Request<?> request) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
 		ServiceInstanceListSupplier whole = withoutPreferences(supplier);
 		int route = ServiceBalancers.route(request);
@@ -92,7 +118,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		boolean before = this.missing.getAndSet(instances.isEmpty());
 		if (instances.isEmpty()) {
 			if (!before) {
-				logger.warn(this.explanation.get());
+				logger.warn(this.lookup.explainMissing(this.service));
 			}
 			return new EmptyResponse();
 		}

@@ -36,8 +36,8 @@ public class RosterLoadBalancerClientConfiguration {
 	@ConditionalOnMissingBean
 	ReactorLoadBalancer<ServiceInstance> rosterLoadBalancer(Environment environment, ServiceLookup lookup,
 			ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers) {
-		String service = LoadBalancerClientFactory.getName(environment);
-		return new LeastRequestsLoadBalancer(instances, balancers, () -> lookup.explainMissing(service));
+		return new LeastRequestsLoadBalancer(instances, balancers, LoadBalancerClientFactory.getName(environment),
+				lookup);
 	}
 
 	/**

@@ -116,10 +116,14 @@ public final class ServiceBalancers {
 		return ejections;
 	}
 
+	/** What the client says about its request; not every client does. */
+	static @Nullable RequestData data(Request<?> request) {
+		return (request.getContext() instanceof RequestDataContext context) ? context.getClientRequest() : null;
+	}
+
 	/** The hash of the method and the path of a request; 0 if the client does not say. */
 	static int route(Request<?> request) {
-		RequestData data = (request.getContext() instanceof RequestDataContext context) ? context.getClientRequest()
-				: null;
+		RequestData data = data(request);
 		return (data != null && data.getUrl() != null)
 				? 31 * Objects.hashCode(data.getUrl().getRawPath()) + Objects.hashCode(data.getHttpMethod()) : 0;
 	}

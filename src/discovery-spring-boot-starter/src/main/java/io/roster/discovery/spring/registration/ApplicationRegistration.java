@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
 import io.roster.discovery.registration.RegistrationOptions;
@@ -52,6 +53,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 
 	private final OwnInstanceData ownData;
 
+	private final @Nullable String lane;
+
 	/** By the id that Spring Cloud gave them. */
 	private final Map<String, AddedInstance> instances = new LinkedHashMap<>();
 
@@ -77,7 +80,9 @@ final class ApplicationRegistration implements RegisteredInstance {
 
 	private boolean stopped;
 
-	ApplicationRegistration(ConfigurableApplicationContext firstContext, Registrar registrar, OwnInstanceData ownData) {
+	ApplicationRegistration(ConfigurableApplicationContext firstContext, Registrar registrar, OwnInstanceData ownData,
+			@Nullable String lane) {
+		this.lane = lane;
 		this.firstContext = firstContext;
 		this.servingContext = firstContext;
 		this.registrar = registrar;
@@ -92,8 +97,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 		RegistrationOptions options = options(instance);
 		AddedInstance added = this.instances.getOrDefault(instance.getId(),
 				new AddedInstance(instance, options, this.localPort));
-		this.registrar.requireValid(instance.getName(), this.ownData.of(instance, added.localPort, this.localPort),
-				options);
+		this.registrar.requireValid(Lanes.registeredName(instance.getName(), this.lane),
+				this.ownData.of(instance, added.localPort, this.localPort), options);
 		if (this.instances.put(instance.getId(), added) == null && !HOST_NAME.matcher(instance.getName()).matches()) {
 			logger.warn(
 					"spring.application.name={} is no host name: clients that call http://{} fail with an invalid "
@@ -268,7 +273,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 		InstanceData effective = (reason != null && data.status() == InstanceStatus.UP) ? outOfService(data, reason)
 				: data;
 		if (added.registration == null) {
-			added.registration = this.registrar.register(added.instance.getName(), effective, added.options);
+			added.registration = this.registrar.register(Lanes.registeredName(added.instance.getName(), this.lane),
+					effective, added.options);
 		}
 		else if (!effective.equals(added.registration.data())) {
 			// written again and again by the registrar until it stands

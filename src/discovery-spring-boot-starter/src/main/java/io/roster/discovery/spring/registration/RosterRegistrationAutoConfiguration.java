@@ -12,6 +12,7 @@ import io.roster.discovery.spring.DiscoveryRoot;
 import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.lane.CurrentLane;
 import jakarta.servlet.ServletContext;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 
@@ -70,8 +71,8 @@ public final class RosterRegistrationAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ApplicationRegistration rosterApplicationRegistration(ConfigurableApplicationContext context, Registrar registrar,
-			Environment environment) {
-		return new ApplicationRegistration(context, registrar, new OwnInstanceData(environment));
+			Environment environment, CurrentLane lane) {
+		return new ApplicationRegistration(context, registrar, new OwnInstanceData(environment), lane.own());
 	}
 
 	/**

@@ -1,0 +1,55 @@
+package io.roster.discovery.spring.lane;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+
+/**
+ * Runs a method with {@code @Async} in the lane of its caller, whatever its executor is:
+ * one advice stands before the change of threads, and one behind it.
+ * <p>
+ * It has no order, so it runs after the post-processor of {@code @Async}.
+ */
+final class AsyncLanes implements BeanPostProcessor {
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
+			for (Advisor advisor : proxy.getAdvisors()) {
+				if (advisor instanceof AsyncAnnotationAdvisor async) {
+					int place = proxy.indexOf(async);
+					proxy.addAdvisor(place + 1, advisor(async, AsyncLanes::enter));
+					proxy.addAdvisor(place, advisor(async, AsyncLanes::remember));
+				}
+			}
+		}
+		return bean;
+	}
+
+	private static Advisor advisor(AsyncAnnotationAdvisor async, MethodInterceptor advice) {
+		return new DefaultPointcutAdvisor(async.getPointcut(), advice);
+	}
+
+	private static @Nullable Object remember(MethodInvocation call) throws Throwable {
+		((ProxyMethodInvocation) call).setUserAttribute(CurrentLane.KEY, CurrentLane.ofThread());
+		return call.proceed();
+	}
+
+	private static @Nullable Object enter(MethodInvocation call) throws Throwable {
+		String before = CurrentLane.enter((String) ((ProxyMethodInvocation) call).getUserAttribute(CurrentLane.KEY));
+		try {
+			return call.proceed();
+		}
+		finally {
+			CurrentLane.enter(before);
+		}
+	}
+
+}

@@ -1,0 +1,32 @@
+package io.roster.discovery.spring.lane;
+
+import io.micrometer.context.ThreadLocalAccessor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets Micrometer's context propagation carry the lane, as it carries traces. It finds
+ * this class by {@link java.util.ServiceLoader}.
+ */
+public final class LaneAccessor implements ThreadLocalAccessor<String> {
+
+	@Override
+	public Object key() {
+		return CurrentLane.KEY;
+	}
+
+	@Override
+	public @Nullable String getValue() {
+		return CurrentLane.ofThread();
+	}
+
+	@Override
+	public void setValue(String lane) {
+		CurrentLane.enter(lane);
+	}
+
+	@Override
+	public void setValue() {
+		CurrentLane.enter(null);
+	}
+
+}

@@ -1,0 +1,128 @@
+package io.roster.discovery.spring.lane;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import io.roster.discovery.lane.Baggage;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.Ordered;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.context.request.async.CallableProcessingInterceptor;
+import org.springframework.web.context.request.async.WebAsyncUtils;
+import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.util.WebUtils;
+
+/** Serves a servlet request in its lane. */
+final class LaneFilter extends OncePerRequestFilter implements Ordered {
+
+	private static final String DECISION = LaneEntry.Decision.class.getName();
+
+	private final LaneEntry entry;
+
+	LaneFilter(LaneEntry entry) {
+		this.entry = entry;
+	}
+
+	/** Before the filter that begins a trace. */
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	protected boolean shouldNotFilterAsyncDispatch() {
+		return false;
+	}
+
+	@Override
+	protected boolean shouldNotFilterErrorDispatch() {
+		return false;
+	}
+
+	@Override
+	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+			throws ServletException, IOException {
+		LaneEntry.Decision decision = (request.getAttribute(DECISION) instanceof LaneEntry.Decision made) ? made
+				: decide(request);
+		String before = CurrentLane.enter(decision.lane());
+		try {
+			chain.doFilter((decision.baggage() != null) ? new WithBaggage(request, decision.baggage()) : request,
+					response);
+		}
+		finally {
+			CurrentLane.enter(before);
+		}
+	}
+
+	private LaneEntry.Decision decide(HttpServletRequest request) {
+		LaneEntry.Decision decision = this.entry.decide(Collections.list(request.getHeaders(Baggage.HEADER)),
+				request::getHeader, (name) -> {
+					Cookie cookie = WebUtils.getCookie(request, name);
+					return (cookie != null) ? cookie.getValue() : null;
+				});
+		request.setAttribute(DECISION, decision);
+		if (decision.lane() != null) {
+			WebAsyncUtils.getAsyncManager(request).registerCallableInterceptor(DECISION, new InLane(decision.lane()));
+		}
+		return decision;
+	}
+
+	/** For a controller that returns a {@link Callable}, or streams its answer. */
+	private record InLane(String lane) implements CallableProcessingInterceptor {
+
+		@Override
+		public <T> void preProcess(NativeWebRequest request, Callable<T> task) {
+			CurrentLane.enter(this.lane);
+		}
+
+		@Override
+		public <T> void postProcess(NativeWebRequest request, Callable<T> task, @Nullable Object result) {
+			CurrentLane.enter(null);
+		}
+
+	}
+
+	private static final class WithBaggage extends HttpServletRequestWrapper {
+
+		private final List<String> baggage;
+
+		WithBaggage(HttpServletRequest request, List<String> baggage) {
+			super(request);
+			this.baggage = baggage;
+		}
+
+		@Override
+		public @Nullable String getHeader(String name) {
+			return Baggage.HEADER.equalsIgnoreCase(name) ? this.baggage.stream().findFirst().orElse(null)
+					: super.getHeader(name);
+		}
+
+		@Override
+		public Enumeration<String> getHeaders(String name) {
+			return Baggage.HEADER.equalsIgnoreCase(name) ? Collections.enumeration(this.baggage)
+					: super.getHeaders(name);
+		}
+
+		@Override
+		public Enumeration<String> getHeaderNames() {
+			List<String> names = Collections.list(super.getHeaderNames());
+			names.removeIf(Baggage.HEADER::equalsIgnoreCase);
+			if (!this.baggage.isEmpty()) {
+				names.add(Baggage.HEADER);
+			}
+			return Collections.enumeration(names);
+		}
+
+	}
+
+}
