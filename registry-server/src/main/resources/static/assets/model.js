@@ -27,6 +27,8 @@ export const known = {
 	changes: [],
 	/** The values and deletions that running instances refuse. */
 	refusals: { count: 0, properties: [] },
+	/** Percent by lane. */
+	shares: new Map(),
 };
 
 /** When instances came, by id, as far as it was seen. */
@@ -55,6 +57,9 @@ const handlers = {
 	},
 	refusals(all) {
 		known.refusals = all;
+	},
+	shares(all) {
+		known.shares = new Map(Object.entries(all));
 	},
 	state({ stale, ageMs }) {
 		known.freshness = { stale, ageMs, at: Date.now() };
@@ -178,14 +183,22 @@ export function leavers(service) {
 		.map(({ instance, at }) => ({ place: endpoint(instance), instance, at, registered: false, state: 'LEFT', up: false }));
 }
 
-/** The places of all services that have some, by name. */
+/** The service and the lane of a name such as bikes@anna; null for a normal service. */
+export const inLane = (name) => /^(?<service>.+)@(?<lane>[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?)$/i.exec(name)?.groups ?? null;
+
+/** The names that have instances in a lane, by service: {name, lane}. */
+export function lanes() {
+	return Map.groupBy([...known.services.keys()].sort().filter(inLane).map((name) => ({ name, ...inLane(name) })), ({ service }) => service);
+}
+
+/** The places of all services that have some, by name. Lanes are left out: their requests go to the normal instances when they fail. */
 export function services() {
-	return new Map([...new Set([...known.services.keys(), ...known.byService.keys()])].map((name) => [name, places(name)]).filter(([, all]) => all.length > 0));
+	return new Map([...new Set([...known.services.keys(), ...known.byService.keys()])].filter((name) => !inLane(name)).map((name) => [name, places(name)]).filter(([, all]) => all.length > 0));
 }
 
 /** The services whose last instance left within the last hour, by name: what is known of the last one. None before the instances are known. */
 export function deserted() {
-	return new Map([...(known.loaded ? known.byService : [])].filter(([name]) => !known.services.has(name) && flapping(name).length === 0)
+	return new Map([...(known.loaded ? known.byService : [])].filter(([name]) => !known.services.has(name) && !inLane(name) && flapping(name).length === 0)
 		.map(([name, all]) => [name, all.find(({ change }) => change === 'LEFT')]).filter(([, last]) => last && isRecent(last)));
 }
 

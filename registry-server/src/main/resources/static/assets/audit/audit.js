@@ -13,7 +13,7 @@ const AGAIN = 5_000;
 const WINDOW = 100;
 
 const SHOWN = ['operators', 'EXPIRED', 'GRANTED', 'all'];
-const AREAS = ['', 'LOCK', 'INSTANCE', 'CONFIGURATION', 'ZNODE'];
+const AREAS = ['', 'LOCK', 'INSTANCE', 'CONFIGURATION', 'LANE', 'ZNODE'];
 const TONE = { FORCED: 'warn', DELETED: 'warn', REMOVED: 'warn', REVOKED: 'warn', EXPIRED: 'warn', CREATED: 'good' };
 
 let loaded = false;

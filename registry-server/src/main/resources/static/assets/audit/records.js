@@ -46,6 +46,7 @@ function ofLock(record) {
 const HREFS = {
 	INSTANCE: ({ name }) => link('services', [name]),
 	CONFIGURATION: ({ name, detail }) => link('config', [name, detail]),
+	LANE: () => link('services'),
 	ZNODE: ({ path }) => link('tree', path.split('/').filter(Boolean)),
 };
 

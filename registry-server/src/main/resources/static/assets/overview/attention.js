@@ -5,7 +5,7 @@ import { add, span, t, time } from '../i18n.js';
 import { link } from '../router.js';
 import { may } from '../session.js';
 import { redraw } from '../store.js';
-import { deserted, flapping, known, leftBehind, levels, services } from '../model.js';
+import { deserted, flapping, inLane, known, leftBehind, levels, services } from '../model.js';
 import { takenOutBy } from '../shared/author.js';
 import { voters } from '../shared/members.js';
 
@@ -159,7 +159,7 @@ function ofServices() {
 	}
 	// Who leaves in good order needs nobody.
 	const lost = [...deserted()].filter(([, one]) => one.cause !== 'CLOSED').map(([name, one]) => ({ name, at: time(one.at, 'short'), why: why(one), note: time(one.at, 'short'), href: link('services', [name]) }));
-	const unsteady = [...known.byService.keys()].flatMap((name) => flapping(name)
+	const unsteady = [...known.byService.keys()].filter((name) => !inLane(name)).flatMap((name) => flapping(name)
 		.map((one) => ({ name: name + ' ' + one.place, times: one.count, at: time(one.since), why: why(one), href: link('services', [name, one.place]) })));
 	const all = link('services');
 	return [...line('bad', 'deserted', lost, all), ...line('bad', 'down', down, all), ...line('warn', 'flapping', unsteady, all), ...line('warn', 'last', last, all), ...line('warn', 'suspects', suspects, all), ...line('warn', 'out', out, all)];

@@ -7,9 +7,10 @@ import { redraw, state } from '../store.js';
 import { link, replace } from '../router.js';
 import { ask, reasonField } from '../dialog.js';
 import { may } from '../session.js';
-import { deserted, endpoint, flapping, isNew, known, leavers, places, services } from '../model.js';
+import { deserted, endpoint, flapping, inLane, isNew, known, lanes, leavers, places, services } from '../model.js';
 import { chart } from './bars.js';
 import { curve } from './curve.js';
+import { laneCard, lanePills } from './lanes.js';
 import { activityList } from '../shared/activity.js';
 import { statusAuthor, takenOutBy } from '../shared/author.js';
 import '../shared/service-messages.js';
@@ -87,7 +88,10 @@ const TONES = ['bad', 'warn', 'good', ''];
 /** All services, those in trouble first; who lost everybody stays for an hour. */
 function rows() {
 	const gone = [...deserted()].map(([name, last]) => ({ name, last, condition: (last.cause === 'CLOSED') ? ['state.left', ''] : ['state.lost', 'bad'] }));
-	return [...gone, ...[...services()].map(([name, all]) => ({ name, all, condition: condition(all) }))]
+	const normal = [...gone, ...[...services()].map(([name, all]) => ({ name, all, condition: condition(all) }))];
+	const inLanes = lanes();
+	const others = [...inLanes.keys()].filter((name) => !normal.some((one) => one.name === name)).map((name) => ({ name, all: [], condition: ['state.lanes', ''] }));
+	return [...normal, ...others].map((one) => ({ ...one, inLanes: inLanes.get(one.name) }))
 		.sort((one, other) => (TONES.indexOf(one.condition[1]) - TONES.indexOf(other.condition[1])) || one.name.localeCompare(other.name, current()));
 }
 
@@ -107,9 +111,9 @@ function list(wanted) {
 		</div>`;
 }
 
-function row({ name, all, last, condition: [text, tone] }) {
+function row({ name, all, last, inLanes, condition: [text, tone] }) {
 	const event = known.byService.get(name)?.[0];
-	return html`<tr><th scope="row"><a href=${link('services', [name])}>${name}</a></th>
+	return html`<tr><th scope="row"><a href=${link('services', [name])}>${name}</a>${lanePills(inLanes)}</th>
 		<td data-label=${t('services.instances')}>${last ? t('services.since', { at: time(last.at, 'short') }) : counted(all)}</td>
 		<td data-label=${t('services.state')}><span class="pill ${tone}">${t(text)}</span></td>
 		<td data-label=${t('services.hour')}>${curve(name)}</td>
@@ -141,6 +145,7 @@ function service(name, place) {
 				<tbody aria-live="polite" aria-relevant="additions removals">${repeat(rows.slice(0, shown), ({ key }) => key, (one) => instanceRow(name, one))}</tbody>
 			</table></div>${more(rows.length)}`}
 		</section>
+		${laneCard(inLane(name)?.service ?? name)}
 		<section class="card" aria-labelledby="happened"><h2 id="happened">${t('services.happened')}</h2>${activityList(linesOf(known.byService.get(name) ?? [], place).slice(0, LINES))}</section>`;
 }
 
@@ -192,7 +197,7 @@ function askStatus(name, { place, instance: asked }, key, status) {
 	const away = () => new Error(t('instance.away', { place }));
 	const warnings = () => [
 		...(takenOutBy(currentEntry()) ? [t('attention.out', { name: place, ...takenOutBy(currentEntry()) })] : []),
-		...(status !== 'UP' && currentEntry().up && !places(name).some((one) => one.up && one.place !== place) ? [t('last.warning', { name })] : []),
+		...(status !== 'UP' && !inLane(name) && currentEntry().up && !places(name).some((one) => one.up && one.place !== place) ? [t('last.warning', { name })] : []),
 	];
 	ask({
 		title: t(key + '.title', { place }), text: t(key + '.text'), confirm: t(key + '.do'), danger: status !== 'UP',

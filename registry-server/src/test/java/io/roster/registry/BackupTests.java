@@ -81,6 +81,15 @@ class BackupTests extends ServerTest {
 	}
 
 	@Test
+	void aRestoreBringsBackTheSharesOfLanes() throws Exception {
+		assertThat(this.api.send("PUT", "/api/v1/lanes/canary/share", "{\"percent\":5}").statusCode()).isEqualTo(200);
+		byte[] backup = backUp();
+		this.nodes.delete("/roster/lanes");
+		restore(backup, "");
+		assertThat(read("/roster/lanes")).isEqualTo("{\"canary\":5}");
+	}
+
+	@Test
 	void aDamagedBackupChangesNothing() throws Exception {
 		this.nodes.write(this.top, "old");
 		byte[] backup = backUp();

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.LockConfig;
@@ -15,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a restore writes. Instances and leases are of those who live now, and the records
  * in {@code /roster} are of what has happened in this ensemble. So both stay as they are,
- * also those of teams, whose own registry-servers restore them. The record of a team and
- * its empty znode are restored where they are missing.
+ * also those of teams, whose own registry-servers restore them. The shares of lanes are
+ * restored like configuration. The record of a team and its empty znode are restored
+ * where they are missing.
  */
 final class RestoreScope {
 
@@ -85,7 +87,8 @@ final class RestoreScope {
 
 	boolean includes(StoredZnode znode) {
 		String path = znode.path();
-		if (path.equals("/") || !znode.stays() || (isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path))) {
+		if (path.equals("/") || !znode.stays()
+				|| (isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path) && !isConfiguration(path))) {
 			return false;
 		}
 		if (!isTeam(path) && this.teams.stream().anyMatch((team) -> isIn(path, team))) {
@@ -150,7 +153,7 @@ final class RestoreScope {
 
 	/** Whether applications can only read what is created at a path. */
 	boolean isConfiguration(String path) {
-		return isIn(path, this.roots.config());
+		return isIn(path, this.roots.config()) || path.equals(Shares.PATH);
 	}
 
 	/** Whether applications can write what is created at a path. */

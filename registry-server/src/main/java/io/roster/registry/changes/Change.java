@@ -1,6 +1,7 @@
 package io.roster.registry.changes;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.discovery.lane.Shares;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param area what kind of thing is changed
  * @param action what is done to it
  * @param path its znode
- * @param name the service or the application; {@code null} for a znode
+ * @param name the service, the application or the lane; {@code null} for a znode
  * @param detail the new status of an instance, or the name of a property
  * @param endpoint the address and port of an instance, if they are known
  * @param registration the registration of an instance
@@ -61,6 +62,19 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 	}
 
 	/**
+	 * A change of the share of a lane.
+	 * @param lane its name
+	 * @param before all shares before
+	 * @param after all new shares
+	 * @param author who does it, and why
+	 * @return the change
+	 */
+	public static Change ofShare(String lane, Shares before, Shares after, Author author) {
+		return new Change(Area.LANE, Action.CHANGED, Shares.PATH, lane, "share", null, null, before.percent(lane) + "%",
+				after.percent(lane) + "%", author.by(), author.reason());
+	}
+
+	/**
 	 * A change of a znode.
 	 * @param action what is done to it
 	 * @param path its path
@@ -93,6 +107,9 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 
 		/** A property of an application. */
 		CONFIGURATION,
+
+		/** The share of a lane. */
+		LANE,
 
 		/** Any znode. */
 		ZNODE

@@ -16,7 +16,7 @@ public record ChangeView(
 		@Schema(description = "When") Instant at, @Schema(description = "What kind of thing was changed") Area area,
 		@Schema(description = "What was done") Action action,
 		@Schema(description = "The changed znode", example = "/servers/bikesvc0000000010") String path,
-		@Schema(description = "The service or the application. null for a znode",
+		@Schema(description = "The service, the application or the lane. null for a znode",
 				example = "bikesvc") @Nullable String name,
 		@Schema(description = "The new status of an instance, or the name of a property",
 				example = "DRAINING") @Nullable String detail,

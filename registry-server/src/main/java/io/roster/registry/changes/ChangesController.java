@@ -30,7 +30,7 @@ class ChangesController {
 	private final ChangeLog log;
 
 	@Operation(summary = "List the changes of operators",
-			description = "Returns who changed the status of an instance, the configuration or a znode over this "
+			description = "Returns who changed the status of an instance, the configuration, a share or a znode over this "
 					+ "API, when, and why. The latest change comes first. The last 1,000 changes are kept. Only "
 					+ "an operator sees the changes of znodes.")
 	@GetMapping

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.roster.discovery.Instance;
+import io.roster.discovery.lane.Lanes;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,8 @@ import org.springframework.util.StringUtils;
  *
  * @param targets the host and port of its actuator
  * @param labels what can be relabelled: the service, the instance's id, its status, and
- * its metadata with the characters of label names
+ * its metadata with the characters of label names. An instance in a lane also has the
+ * label {@code instance_lane}
  * @see <a href="https://prometheus.io/docs/prometheus/latest/http_sd/">Prometheus: HTTP
  * SD</a>
  */
@@ -54,6 +56,10 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 			labels.put(METRICS_PATH, StringUtils.trimTrailingCharacter(path, '/') + "/prometheus");
 		}
 		labels.put(PREFIX + "service", instance.name());
+		String lane = Lanes.laneOf(instance.name());
+		if (lane != null) {
+			labels.put("instance_lane", lane);
+		}
 		labels.put(PREFIX + "instance", instance.id());
 		labels.put(PREFIX + "status", instance.status().name());
 		metadata.forEach((key, value) -> labels.put(PREFIX + "metadata_" + labelName(key), value));

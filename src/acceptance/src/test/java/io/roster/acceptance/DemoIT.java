@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +58,7 @@ class DemoIT {
 			CompletableFuture<Http.Answer> next = rentWhatThePausedOneHasLost(demo);
 			spreadRequestsEvenly(demo);
 			joinAndStopUnderLoad(demo);
+			tryALane(demo);
 			Http.Answer rental = next.get(60, TimeUnit.SECONDS);
 			assertThat(rental.status()).as(rental.body()).isEqualTo(201);
 			ProcessHandle member = stopAndStartTheLeadingMember(demo);
@@ -145,6 +148,25 @@ class DemoIT {
 			load.awaitAnswers(200);
 			assertThat(load.failures()).isEmpty();
 		}
+	}
+
+	private void tryALane(RunningDemo demo) {
+		URI rides = demo.uri("demo-consumer", 0, "/rides");
+		Supplier<String> inLane = () -> Http.send(HttpRequest.newBuilder(rides).header("baggage", "lane=anna"))
+			.json()
+			.path("servedBy")
+			.asString();
+		try (RunningApplication laptop = RunningApplication.launch("demo-bikesvc", FreePorts.next(), this.folder,
+				"spring.cloud.zookeeper.connect-string=" + demo.connectString(), "roster.lane=anna")) {
+			laptop.awaitReady();
+			Awaitility.await("the lane")
+				.atMost(Duration.ofSeconds(30))
+				.until(() -> inLane.get().startsWith("bikesvc@anna"));
+			for (int i = 0; i < 10; i++) {
+				assertThat(Http.get(rides).json().path("servedBy").asString()).startsWith("bikesvc0");
+			}
+		}
+		assertThat(inLane.get()).startsWith("bikesvc0");
 	}
 
 	private static void awaitInstances(RunningDemo demo, int expected) {

@@ -40,6 +40,7 @@ public final class Roster {
 		COMMANDS.put("services", ServicesCommand::new);
 		COMMANDS.put("drain", DrainCommand::new);
 		COMMANDS.put("undrain", UndrainCommand::new);
+		COMMANDS.put("lanes", LanesCommand::new);
 		COMMANDS.put("lock", LockCommand::new);
 		COMMANDS.put("locks", LocksCommand::new);
 		COMMANDS.put("revoke", RevokeCommand::new);

@@ -111,7 +111,7 @@ final class ServicesCommand implements Callable<Integer> {
 		return (number < 0) ? "?" : Integer.toString(number);
 	}
 
-	private static String status(JsonObject instance) {
+	static String status(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");
 		return (instance.getBoolean("suspect") ? "SUSPECT" : instance.getString("status"))
 				+ ((setting != null) ? " by " + setting.getString("by") : "");

@@ -85,6 +85,7 @@ final class StatusCommand implements Callable<Integer> {
 		findLosses(api, services.getArray("services"), answer.now());
 		lines.add(List.of("Locks", ofLocks(api)));
 		findRefusals(api);
+		findIdleShares(api);
 		return lines;
 	}
 
@@ -152,6 +153,10 @@ final class StatusCommand implements Callable<Integer> {
 			int there = service.getInt("up", all);
 			instances += all;
 			up += there;
+			if (LanesCommand.isInLane(name)) {
+				// Its requests go to the normal instances.
+				continue;
+			}
 			if (all > 0 && there == 0) {
 				found(CRITICAL, "%s: 0 of %d instances are up.".formatted(name, all));
 			}
@@ -180,7 +185,10 @@ final class StatusCommand implements Callable<Integer> {
 	private void findLosses(Api api, JsonArray services, Instant now) {
 		Losses losses;
 		try {
-			losses = new Losses(InstanceEvent.read(api, now.minus(Losses.RECENT)));
+			losses = new Losses(InstanceEvent.read(api, now.minus(Losses.RECENT))
+				.stream()
+				.filter((event) -> !LanesCommand.isInLane(event.service()))
+				.toList());
 		}
 		catch (Failure ex) {
 			// A server that has just started is well, and does not have the history yet.
@@ -219,6 +227,19 @@ final class StatusCommand implements Callable<Integer> {
 		if (refused.getInt("count") > MOST) {
 			found(WARNING, "Instances refuse %d values in all. See: roster config get APPLICATION"
 				.formatted(refused.getInt("count")));
+		}
+	}
+
+	private void findIdleShares(Api api) {
+		try {
+			ValueUsage.objects(api.read("/lanes").require(), "lanes")
+				.stream()
+				.filter(LanesCommand::hasIdleShare)
+				.forEach((lane) -> found(WARNING, "The lane %s has a share of %s, and no instance is up in it."
+					.formatted(lane.getString("name"), LanesCommand.percent(lane))));
+		}
+		catch (Failure ex) {
+			// An earlier server has no lanes, and other failures are reported above.
 		}
 	}
 

@@ -45,6 +45,7 @@ class StatusCommandTest {
 					2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
 					1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
 					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
+					1 | lane canary has a share of 5%, and no instance | /lanes | {'lanes':[{'name':'canary','percent':5,'instances':[]}]}
 					2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
 					""")
 	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
@@ -67,6 +68,18 @@ class StatusCommandTest {
 				""".formatted(Instant.now().minusSeconds(600), cause));
 		Run run = this.server.run("status");
 		assertThat(run.code()).as(run.out()).isEqualTo(code);
+	}
+
+	@Test
+	void aLaptopThatIsClosedIsNoFinding() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikes@bob','instances':1,'up':0}]}");
+		this.server.answer("GET /lanes", "{'lanes':[{'name':'bob','percent':0,'instances':[]}]}");
+		this.server.answer("GET /events?limit=1000&after=0",
+				"""
+						{'events':[{'revision':'1','at':'%s','service':'bikes@anna','instance':'a','change':'LEFT','cause':'EXPIRED'}]}
+						"""
+					.formatted(Instant.now().minusSeconds(600)));
+		assertThat(this.server.run("status").out()).contains("All is well");
 	}
 
 	@Test

@@ -115,6 +115,40 @@ interface ServiceScenes {
 		Http.delete(bikesvc().resolve("stopped/instances/" + ids.get(1)));
 	}
 
+	@Test
+	default void aLaneIsShownWithItsServiceAndItsShareIsSet() {
+		String id = Http
+			.post(bikesvc().resolve("bikesvc@anna/instances"),
+					"{\"address\":\"127.0.0.1\",\"port\":9913,\"ttl\":\"1h\"}")
+			.json()
+			.path("id")
+			.asString();
+		try (ConsolePage console = open("services/bikesvc")) {
+			Locator lane = console.row("baggage: lane=anna");
+			for (String percent : List.of("2.5", "0")) {
+				console.press(lane, "Set the share");
+				console.dialog().getByLabel("Percent").fill(percent);
+				console.agree("Set the share");
+				assertThat(lane).containsText(percent + "%");
+			}
+			assertThat(console.findings()).isEmpty();
+			console.go("services");
+			assertThat(console.row("bikesvc")).containsText("@anna");
+			console.go("audit");
+			assertThat(console.main()).containsText("2.5% → 0%");
+			Http.send(HttpRequest.newBuilder(bikesvc().resolve("bikesvc@anna/instances/" + id))
+				.header("Content-Type", "application/json")
+				.method("PATCH", HttpRequest.BodyPublishers.ofString("{\"status\":\"OUT_OF_SERVICE\"}")));
+			console.go("overview");
+			assertThat(console.main()).containsText("bikesvc@anna");
+			assertThat(console.main().locator("ul.attention").filter(new Locator.FilterOptions().setHasText("@anna")))
+				.hasCount(0);
+		}
+		finally {
+			Http.delete(bikesvc().resolve("bikesvc@anna/instances/" + id));
+		}
+	}
+
 	/** As after a lost session, and with many changes of something else since. */
 	@Test
 	default void theAuthorOfAStatusStaysWithAnInstanceThatRegistersAgain() {

@@ -46,6 +46,7 @@ public final class EndpointDeeds {
 			entry("POST /api/v1/lock-service/locks/{lock}/leases/{lease}/revoke", "leases: revoke"),
 			entry("DELETE /api/v1/lock-service/locks/{lock}/leases/{lease}", "leases: force"),
 			entry("DELETE /api/v1/lock-service/locks/{lock}/places/{node}", "leases: force"),
+			entry("GET /api/v1/lanes", "lanes: look"), entry("PUT /api/v1/lanes/{lane}/share", "lanes: set a share"),
 			entry("GET /api/v1/config", "configuration: look"),
 			entry("GET /api/v1/config/{application}", "configuration: look"),
 			entry("GET /api/v1/config/{application}/{key}/versions", "configuration: look"),

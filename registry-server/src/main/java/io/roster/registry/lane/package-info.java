@@ -1,0 +1,8 @@
+/**
+ * Shows the lanes, and keeps their shares. Gateways read the shares from ZooKeeper
+ * themselves.
+ */
+@NullMarked
+package io.roster.registry.lane;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package io.roster.command;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.grack.nanojson.JsonObject;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists the lanes, and sets their shares. */
+@Command(name = "lanes", synopsisSubcommandLabel = "[COMMAND]",
+		description = "Show the lanes, with their instances. Send a share of the requests into a lane.")
+final class LanesCommand implements Callable<Integer> {
+
+	/** People also write "5 %" and "0,5%". */
+	private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:[.,]\\d{1,2})?)\\h?%");
+
+	private static final Pattern IN_LANE = Pattern.compile(".+@[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?",
+			Pattern.CASE_INSENSITIVE);
+
+	private final Roster roster;
+
+	LanesCommand(Roster roster) {
+		this.roster = roster;
+	}
+
+	/** Whether a name is {@code service@lane}. */
+	static boolean isInLane(String service) {
+		return IN_LANE.matcher(service).matches();
+	}
+
+	/** Whether a lane has a share, and no instance that takes it. */
+	static boolean hasIdleShare(JsonObject lane) {
+		return lane.getDouble("percent") > 0 && ValueUsage.objects(lane, "instances")
+			.stream()
+			.noneMatch((instance) -> instance.getString("status").equals("UP") && !instance.getBoolean("suspect"));
+	}
+
+	static String percent(JsonObject lane) {
+		return BigDecimal.valueOf(lane.getDouble("percent")).stripTrailingZeros().toPlainString() + "%";
+	}
+
+	@Override
+	public Integer call() {
+		JsonObject found = this.roster.server.api().read("/lanes").require();
+		if (this.roster.json) {
+			this.roster.terminal.printJson(found);
+		}
+		else {
+			List<List<String>> rows = new ArrayList<>(
+					List.of(List.of("LANE", "SHARE", "SERVICE", "ADDRESS", "STATUS")));
+			ValueUsage.objects(found, "lanes").forEach((lane) -> rows.addAll(rows(lane)));
+			this.roster.terminal.printTable(rows);
+		}
+		return this.roster.exitCodeAfter(found, this.roster.json);
+	}
+
+	private static List<List<String>> rows(JsonObject lane) {
+		List<List<String>> rows = ValueUsage.objects(lane, "instances")
+			.stream()
+			.map((instance) -> List.of(lane.getString("name"), percent(lane), instance.getString("name"),
+					Instances.address(instance), ServicesCommand.status(instance)))
+			.toList();
+		return rows.isEmpty() ? List.of(List.of(lane.getString("name"), percent(lane), "-", "-", "-")) : rows;
+	}
+
+	@Command(description = "Let gateways send a share of their requests into a lane. 0%% ends it at once.")
+	int share(@Parameters(paramLabel = "LANE", description = "The name of the lane.") String name,
+			@Parameters(paramLabel = "SHARE", description = "Such as 5%% or 0.25%%.") String share,
+			@Option(names = "--why", paramLabel = "REASON",
+					description = "The reason, for the console and the change log.") @Nullable String why) {
+		// Without its sign, 0.05 could mean 5%.
+		Matcher number = SHARE.matcher(share.strip().equals("0") ? "0%" : share.strip());
+		if (!number.matches()) {
+			throw new Failure(Failure.USAGE, "a share is a percentage such as 5% or 0.25%, and not '" + share + "'");
+		}
+		JsonObject body = new JsonObject();
+		body.put("percent", Double.valueOf(number.group(1).replace(',', '.')));
+		body.put("reason", why);
+		JsonObject lane = this.roster.server.api().change("PUT", Api.path("/lanes/%s/share", name), body);
+		if (this.roster.json) {
+			this.roster.terminal.printJson(lane);
+		}
+		else {
+			this.roster.terminal
+				.print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"),
+						hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : ""));
+		}
+		return 0;
+	}
+
+}
