@@ -1,5 +1,5 @@
 # Objects are named "zookeeper", "registry-server" and so on when the release is called "roster" and this is empty;
-# otherwise "<this, or the release>-zookeeper".
+# otherwise "<this, or the release>-zookeeper". It cannot change later.
 fullnameOverride: ""
 
 # The members find each other, and the applications find the members, by names below it.
@@ -19,7 +19,7 @@ affinity: {}
 topologySpreadConstraints: []
 podLabels: {}
 podAnnotations: {}
-# By default the user and group 1000. OpenShift chooses them itself: set {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}.
+# By default the user and group 1000. A context with runAsNonRoot replaces all defaults. For OpenShift, set {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}.
 podSecurityContext: {}
 # By default a read-only root file system, no capabilities, and no escalation of privileges.
 containerSecurityContext: {}

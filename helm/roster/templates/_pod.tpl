@@ -30,11 +30,21 @@ enableServiceLinks: false
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- $defaults := include "roster.podDefaults" (list .root .part) | fromYaml }}
-{{- range $field, $value := dict "nodeSelector" "nodeSelector" "tolerations" "tolerations" "priorityClassName" "priorityClassName" "affinity" "affinity" "topologySpreadConstraints" "topologySpreadConstraints" "securityContext" "podSecurityContext" }}
-{{- with include "roster.podValue" (list $ $value) | default (hasKey $defaults $field | ternary (get $defaults $field | toYaml) "") }}
+{{- range $field := list "affinity" "nodeSelector" "priorityClassName" "tolerations" "topologySpreadConstraints" }}
+{{- with include "roster.podValue" (list $ $field) | default (hasKey $defaults $field | ternary (get $defaults $field | toYaml) "") }}
 {{ $field }}: {{- . | nindent 2 }}
 {{- end }}
 {{- end }}
+{{- /* A context with runAsNonRoot is complete: so OpenShift can choose the user. */}}
+{{- $context := include "roster.podValue" (list . "podSecurityContext") | fromYaml }}
+securityContext: {{- include "roster.over" (list (hasKey $context "runAsNonRoot" | ternary dict $defaults.securityContext) $context) | nindent 2 }}
+{{- end }}
+
+{{/* Fields over their defaults, of (list $defaults $fields). Helm's merge would skip false and 0. */}}
+{{- define "roster.over" -}}
+{{- $all := index . 0 | deepCopy -}}
+{{- range $field, $value := index . 1 }}{{ $_ := set $all $field $value }}{{ end -}}
+{{ toYaml $all }}
 {{- end }}
 
 {{/* Of (list $ "zookeeper"). Pods of one part are on different nodes and in different zones where there are enough: one node must do, too. */}}
@@ -70,7 +80,8 @@ affinity:
 image: {{ .image | quote }}
 imagePullPolicy: {{ .root.Values.imagePullPolicy }}
 securityContext:
-  {{- include "roster.podValue" (list . "containerSecurityContext") | default "{allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}" | nindent 2 }}
+  {{- $defaults := fromYaml "{allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}" }}
+  {{- include "roster.over" (list $defaults (include "roster.podValue" (list . "containerSecurityContext") | fromYaml)) | nindent 2 }}
 {{- with include "roster.variables" . }}
 env: {{- . | nindent 2 }}
 {{- end }}
@@ -81,8 +92,16 @@ volumeMounts: {{- .mounts | trim | nindent 2 }}
   {{- with include "roster.podValue" (list . "extraVolumeMounts") }}{{ . | nindent 2 }}{{ end }}
 {{- end }}
 
-{{/* With the chart's own "volumes" as text. */}}
+{{/* With the chart's own "volumes" as text. Kubernetes would refuse wrong names only after a part of the upgrade. */}}
 {{- define "roster.volumes" -}}
+{{- $names := list -}}
+{{- range concat (.volumes | trim | fromYamlArray) (include "roster.podValue" (list . "extraVolumes") | default "[]" | fromYamlArray) -}}
+{{- if has .name $names }}{{ fail (printf "extraVolumes: the pods of %s have a volume %q already. Choose another name." $.part .name) }}{{ end -}}
+{{- $names = append $names .name -}}
+{{- end -}}
+{{- range include "roster.podValue" (list . "extraVolumeMounts") | default "[]" | fromYamlArray -}}
+{{- if not (has .name $names) }}{{ fail (printf "extraVolumeMounts: the pods of %s have no volume %q. The extraVolumes of a part replace those at the top." $.part .name) }}{{ end -}}
+{{- end -}}
 volumes: {{- .volumes | trim | nindent 2 }}
   {{- with include "roster.podValue" (list . "extraVolumes") }}{{ . | nindent 2 }}{{ end }}
 {{- end }}
@@ -105,8 +124,9 @@ volumes: {{- .volumes | trim | nindent 2 }}
 {{- $_ := set $theirs "value" (printf "%s %s" .value $theirs.value) -}}
 {{- end -}}
 {{- end -}}
+{{- /* A value can use $(NAME) only of a variable before it. */ -}}
 {{- range $own -}}
-{{- $all = append $all . -}}
+{{- $all = hasKey . "valueFrom" | ternary (prepend $all .) (append $all .) -}}
 {{- end -}}
 {{- with $all }}{{ toYaml . }}{{ end -}}
 {{- end }}

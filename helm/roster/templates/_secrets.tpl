@@ -43,7 +43,7 @@ key of the issuer, so a renewal brings a new one: it waits in next-…, and stan
 {{- $step := (.root.Values.tls.renewal | default "") -}}
 {{- if not $known -}}
 {{- $known = include "roster.newCertificate" . | fromYaml -}}
-{{- else if and (eq $step "prepare") (not (hasKey $known "next-tls.crt")) -}}
+{{- else if and (eq $step "prepare") (not (get $known "next-tls.crt")) -}}
 {{- $next := include "roster.newCertificate" . | fromYaml -}}
 {{- range $key, $value := $next }}{{ $_ := set $known (printf "next-%s" $key) $value }}{{ end -}}
 {{- $_ := set $known "ca.crt" (printf "%s%s" (get $known "ca.crt" | b64dec) (get $next "ca.crt" | b64dec) | b64enc) -}}
@@ -51,8 +51,9 @@ key of the issuer, so a renewal brings a new one: it waits in next-…, and stan
 {{- range list "tls.crt" "tls.key" -}}
 {{- $_ := set $known . (get $known (printf "next-%s" .) | required (printf "The Secret %s has no next certificate. First upgrade with tls.renewal=prepare." $name)) -}}
 {{- end -}}
-{{- else if and (not $step) (hasKey $known "next-tls.crt") (eq (get $known "tls.crt") (get $known "next-tls.crt")) -}}
-{{- $known = dict "ca.crt" (get $known "next-ca.crt") "tls.crt" (get $known "tls.crt") "tls.key" (get $known "tls.key") -}}
+{{- else if and (not $step) (eq (get $known "tls.crt") (get $known "next-tls.crt")) -}}
+{{- /* Emptied, because Helm cannot remove what kubectl has restored. */ -}}
+{{- $known = dict "ca.crt" (get $known "next-ca.crt") "tls.crt" (get $known "tls.crt") "tls.key" (get $known "tls.key") "next-ca.crt" "" "next-tls.crt" "" "next-tls.key" "" -}}
 {{- end -}}
 {{ include "roster.secretHead" (list .root $name "tls") }}
 type: kubernetes.io/tls

@@ -23,6 +23,7 @@ import static io.roster.acceptance.chart.Manifests.list;
 import static io.roster.acceptance.chart.Manifests.map;
 import static io.roster.acceptance.chart.Manifests.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What a platform team sets, and what its cluster asks of a member. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
@@ -68,9 +69,31 @@ class PlatformTests {
 		assertThat(environment(pod)).containsEntry("SERVER_ADDRESS", "::").containsKey("KEY");
 		assertThat(environment(pod).get("JAVA_TOOL_OPTIONS")).contains("ExitOnOutOfMemoryError").endsWith(" -Dmine");
 		Map<String, Object> container = map(pod, "spec", "containers", 0);
+		assertThat(text(container, "env", 0, "name")).as("others can use it").isEqualTo("KEY");
 		assertThat(text(container, "envFrom", 0, "secretRef", "name")).isEqualTo("all");
 		assertThat(text(container, "image")).endsWith("@" + digest);
 		assertThat(text(container, "resources", "limits", "cpu")).isEqualTo("1");
+	}
+
+	@Test
+	void oneFieldOfASecurityContextKeepsTheOthers() {
+		assertThat(rendered(
+				Map.of("podSecurityContext.fsGroup", 2000, "containerSecurityContext.readOnlyRootFilesystem", false))
+			.pods()).isNotEmpty().allSatisfy((pod) -> {
+				assertThat(map(pod, "spec", "securityContext")).containsEntry("fsGroup", 2000)
+					.containsEntry("runAsNonRoot", true);
+				assertThat(map(pod, "spec", "containers", 0, "securityContext"))
+					.containsEntry("readOnlyRootFilesystem", false)
+					.containsEntry("allowPrivilegeEscalation", false);
+			});
+	}
+
+	@Test
+	void aVolumeThatKubernetesWouldRefuseIsRefusedFirst() {
+		assertThatThrownBy(() -> rendered(Map.of("extraVolumes[0].name", "config")))
+			.hasMessageContaining("have a volume \"config\" already");
+		assertThatThrownBy(() -> rendered(Map.of("extraVolumeMounts[0].name", "ca")))
+			.hasMessageContaining("have no volume \"ca\"");
 	}
 
 	@Test

@@ -58,6 +58,41 @@ class RecoveryIT {
 	}
 
 	@Test
+	void oldVolumesNeedAllTheirMembersAndTheirUsers() {
+		install(NO_PODS + " --set zookeeper.members=7");
+		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-zookeeper-6"));
+		assertThatThrownBy(() -> up("--set fullnameOverride=other"))
+			.hasMessageContaining("fullnameOverride cannot change");
+		run("helm uninstall roster -n roster");
+		assertThatThrownBy(() -> install(NO_PODS)).hasMessageContaining("the volumes of 7 are there");
+		String seven = NO_PODS + " --set zookeeper.members=7";
+		assertThatThrownBy(() -> install(seven + ",tls.mode=mutual,ensembleAccess.byCertificate=true"))
+			.hasMessageContaining("byCertificate cannot change");
+		run("k delete secret roster-zookeeper");
+		assertThatThrownBy(() -> install(seven)).hasMessageContaining("The Secret roster-zookeeper is missing");
+	}
+
+	@Test
+	void aStepThatHasNotEndedIsNotSkipped() {
+		install(NO_PODS);
+		assertThatThrownBy(() -> up("--set zookeeper.members=4,zookeeper.priorityClassName=NO_NAME"))
+			.hasMessageContaining("UPGRADE FAILED");
+		assertThatThrownBy(() -> up("--set zookeeper.members=5")).hasMessageContaining("the step to 4 has not ended");
+		up("--set zookeeper.members=4");
+	}
+
+	@Test
+	void secretsThatAreRestoredDuringARenewalAreRenewedAgain() {
+		install(NO_PODS + " --set tls.mode=required");
+		up("--set tls.renewal=prepare");
+		run("k get secret roster-zookeeper-tls -o yaml | k replace --force -f -");
+		List.of("switch", "").forEach((step) -> up("--set tls.renewal=" + step));
+		Certificate first = certificate();
+		List.of("prepare", "switch", "").forEach((step) -> up("--set tls.renewal=" + step));
+		assertThat(trusts(certificate(), first)).isFalse();
+	}
+
+	@Test
 	void anUpgradeWorksAfterARestoreOfTheSecretsAndAScale() {
 		install(NO_PODS);
 		Map<String, Map<String, String>> secrets = this.cluster.secrets();
