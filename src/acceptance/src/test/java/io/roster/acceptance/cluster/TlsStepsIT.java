@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class TlsStepsIT {
 
 	@Test
-	void aRunningReleaseChangesItsEncryptionUnderLoad() throws Exception {
+	void aRunningReleaseIsEncryptedUnderLoad() throws Exception {
 		Optional<Settings> settings = Settings.read();
 		Assumptions.assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
 		try (Scene scene = new Scene(settings.orElseThrow(), Path.of("target/cluster-tls-report.md"))) {
@@ -44,6 +44,18 @@ class TlsStepsIT {
 							.exec(scene.cluster().pods(part).get(0), "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/" + port)
 							.output()).contains("Connection refused"));
 			scene.release().test();
+		}
+	}
+
+	@Test
+	void certificatesAreRenewedAndTheEncryptionEndsUnderLoad() throws Exception {
+		Optional<Settings> settings = Settings.read();
+		Assumptions.assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
+		try (Scene scene = new Scene(settings.orElseThrow(), Path.of("target/cluster-renewal-report.md"))) {
+			scene.begin();
+			scene.release().install(values(scene, "mutual"));
+			scene.cluster().awaitReady();
+			scene.callByTls(true);
 			for (String step : List.of("prepare", "switch", "")) {
 				renewUnderLoad(scene, step);
 			}
