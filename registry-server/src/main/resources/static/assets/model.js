@@ -29,6 +29,10 @@ export const known = {
 	refusals: { count: 0, properties: [] },
 	/** Percent by lane. */
 	shares: new Map(),
+	/** Other data centres: {name, staleSince, services}. */
+	centres: [],
+	/** By service: {centre, staleSince, instances, inUse} for each centre. */
+	reserves: new Map(),
 };
 
 /** When instances came, by id, as far as it was seen. */
@@ -60,6 +64,10 @@ const handlers = {
 	},
 	shares(all) {
 		known.shares = new Map(Object.entries(all));
+	},
+	reserves({ centres }) {
+		known.centres = centres;
+		known.reserves = Map.groupBy(centres.flatMap(({ name: centre, staleSince, services: all }) => all.map((one) => ({ ...one, centre, staleSince }))), ({ name }) => name);
 	},
 	state({ stale, ageMs }) {
 		known.freshness = { stale, ageMs, at: Date.now() };

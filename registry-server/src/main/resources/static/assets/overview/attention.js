@@ -5,7 +5,7 @@ import { add, span, t, time } from '../i18n.js';
 import { link } from '../router.js';
 import { may } from '../session.js';
 import { redraw } from '../store.js';
-import { deserted, flapping, inLane, known, leftBehind, levels, services } from '../model.js';
+import { deserted, flapping, inLane, known, leftBehind, levels, places, services } from '../model.js';
 import { takenOutBy } from '../shared/author.js';
 import { voters } from '../shared/members.js';
 
@@ -24,6 +24,8 @@ add({
 		'attention.nolocks': 'The lock service does not answer: {reason}', 'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.', 'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.', 'attention.wait.many': '{count} more owners hold locks that others wait for:', 'attention.locks': '{count} locks',
 		'attention.deadlock': 'Deadlock: {name} wait for each other.', 'attention.deadlock.many': '{count} deadlocks:', 'attention.more': 'and {count} more',
 		'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: {reason}', 'attention.refused.many': 'Instances refuse {count} changes of the configuration:', 'attention.value': '{application}: {key}', 'attention.deletion': '{application}: the deletion of {key}',
+		'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here.', 'attention.reserve.many': '{count} services live on their reserve:',
+		'attention.centre': 'The reserve in {name} is stale since {at}: its last instances stay.', 'attention.centre.many': '{count} reserves are stale:',
 		'attention.open': 'Open access: {detail} {action}',
 	},
 	zh: {
@@ -40,6 +42,8 @@ add({
 		'attention.nolocks': '锁服务无响应：{reason}', 'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。', 'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。', 'attention.wait.many': '另有 {count} 个持有者让他人等待：', 'attention.locks': '{count} 把锁',
 		'attention.deadlock': '死锁：{name} 互相等待。', 'attention.deadlock.many': '{count} 个死锁：', 'attention.more': '另有 {count} 个',
 		'attention.refused': '{name} 被 {instances} 个实例拒绝：{reason}', 'attention.refused.many': '实例拒绝了 {count} 项配置变更：', 'attention.value': '{application}：{key}', 'attention.deletion': '{application}：{key} 的删除',
+		'attention.reserve': '{name} 正在使用 {centre} 的备用实例：本地没有可用实例。', 'attention.reserve.many': '{count} 个服务正在使用备用实例：',
+		'attention.centre': '{name} 的备用实例列表自 {at} 起未更新：保留最后已知的实例。', 'attention.centre.many': '{count} 个备用实例列表未更新：',
 		'attention.open': '访问未受保护：{detail} {action}',
 	},
 });
@@ -72,7 +76,7 @@ function line(tone, sort, things, all) {
 
 /** All of it, the worst first: {sort, tone, text, href}, or {sort, tone, text, things, all} where all leads to the rest. */
 export function attention() {
-	const found = [...ofEnsemble(), ...ofServices(), ...ofLocks(), ...ofConfiguration(), ...ofAccess()];
+	const found = [...ofEnsemble(), ...ofServices(), ...ofReserves(), ...ofLocks(), ...ofConfiguration(), ...ofAccess()];
 	return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
 }
 
@@ -140,6 +144,14 @@ function takenOut(name, all) {
 }
 
 const hasLost = (name) => known.byService.get(name)?.some(({ change }) => change === 'LEFT');
+
+/** A service that only runs elsewhere needs nobody. */
+function ofReserves() {
+	const isTroubled = (name) => hasLost(name) || places(name).some(({ up }) => !up);
+	const used = [...known.reserves.values()].flat().filter(({ name, inUse }) => inUse && isTroubled(name)).map((one) => ({ ...one, note: one.centre, href: link('services', [one.name]) }));
+	const stale = known.centres.filter(({ staleSince }) => staleSince).map(({ name, staleSince }) => ({ name, at: time(staleSince), href: link('services') }));
+	return [...line('warn', 'reserve', used, link('services')), ...line('warn', 'centre', stale, link('services'))];
+}
 
 function ofServices() {
 	const down = [];

@@ -11,6 +11,7 @@ import { deserted, endpoint, flapping, inLane, isNew, known, lanes, leavers, pla
 import { chart } from './bars.js';
 import { curve } from './curve.js';
 import { laneCard, lanePills } from './lanes.js';
+import { reserveNotes, reservePills } from './reserve.js';
 import { activityList } from '../shared/activity.js';
 import { statusAuthor, takenOutBy } from '../shared/author.js';
 import '../shared/service-messages.js';
@@ -115,7 +116,7 @@ function row({ name, all, last, inLanes, condition: [text, tone] }) {
 	const event = known.byService.get(name)?.[0];
 	return html`<tr><th scope="row"><a href=${link('services', [name])}>${name}</a>${lanePills(inLanes)}</th>
 		<td data-label=${t('services.instances')}>${last ? t('services.since', { at: time(last.at, 'short') }) : counted(all)}</td>
-		<td data-label=${t('services.state')}><span class="pill ${tone}">${t(text)}</span></td>
+		<td data-label=${t('services.state')}><span class="pill ${tone}">${t(text)}</span>${reservePills(name)}</td>
 		<td data-label=${t('services.hour')}>${curve(name)}</td>
 		<td data-label=${t('services.last')}>${event ? html`${t('change.' + event.change)} <small>${t('events.ago', { span: span(Date.now() - event.at) })}</small>` : nothing}</td></tr>`;
 }
@@ -133,7 +134,8 @@ function service(name, place) {
 	const rows = sorted([...all, ...leavers(name).filter((one) => isHere(one) && !all.some((other) => other.place === one.place))]);
 	const [text, tone] = condition(all);
 	return html`<p><a href=${link('services', place ? [name] : [])}>← ${place ? name : t('services.back')}</a></p>
-		<h1>${name} ${place} ${all.length > 0 ? html`<span class="pill ${tone}">${t(text)}</span>` : last ? html`<span class="pill ${last.cause === 'CLOSED' ? '' : 'bad'}">${t('services.since', { at: time(last.at, 'short') })}</span>` : nothing}</h1>
+		<h1>${name} ${place} ${all.length > 0 ? html`<span class="pill ${tone}">${t(text)}</span>` : last ? html`<span class="pill ${last.cause === 'CLOSED' ? '' : 'bad'}">${t('services.since', { at: time(last.at, 'short') })}</span>` : nothing}${reservePills(name)}</h1>
+		${reserveNotes(name)}
 		${flapping(name).filter(isHere).map((one) => html`<p class="note bad">${t('attention.flapping', { name: one.place, times: one.count, at: time(one.since), why: t('cause.LEFT.' + one.cause) })}</p>`)}
 		<section class="card" aria-label=${t('services.hour')}><h2>${t('services.hour')}</h2>${chart(name, new Map(all.filter(({ registered }) => registered).map(({ instance }) => [instance.id, instance])), hour)}</section>
 		<section class="card" aria-labelledby="instances"><h2 id="instances">${t('services.instances')} <small>${counted(all)}</small></h2>

@@ -224,7 +224,7 @@ class ConsulPeerTests {
 	void anInstanceThatIsTooLargeIsLoggedOnce(CapturedOutput output) {
 		this.instances = INSTANCES + "," + entry("10.0.0.3", "x".repeat(InstanceFormat.LARGEST));
 		try {
-			String warning = "The service pe-agents-8080 of Consul cannot be registered here: ";
+			String warning = "The instance pe-agents-8080 cannot be registered here";
 			await().atMost(BOUND).until(() -> output.toString().contains(warning));
 			int before = this.rounds.get();
 			await().atMost(BOUND).until(() -> this.rounds.get() > before + 2);

@@ -8,6 +8,7 @@ import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.acl.AclPlan;
 import io.roster.discovery.lane.Shares;
+import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.ZnodeRoots;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ class AclConfiguration {
 			.withTree(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE, AclPlan.ALL)
 			.withTree(ZnodeRoots.REFUSALS, ZnodeGrant.SHARED, 0)
 			.withNode(Shares.PATH, ZnodeGrant.READABLE)
+			.withTree(ReserveFormat.ROOT, ZnodeGrant.READABLE, AclPlan.ALL)
 			.withTree(roots.config(), ZnodeGrant.READABLE, AclPlan.ALL)
 			.withTree(roots.instances(), ZnodeGrant.SHARED, 0)
 			.withTree(roots.services(), ZnodeGrant.SHARED, CHILDREN)

@@ -4,25 +4,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 import io.roster.coordination.znode.TaskThread;
-import io.roster.discovery.InstanceTooLargeException;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.http.problem.ProblemException;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.Registrations;
 import io.roster.registry.instance.HealthCheck;
+import io.roster.registry.instance.ImportedInstances;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.RegistrationOwner;
 import lombok.extern.slf4j.Slf4j;
@@ -88,8 +83,6 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private final ConsulClients clients;
 
-	private final Registrations registrations;
-
 	private final ConsulProperties properties;
 
 	private final CheckingReplicas replicas;
@@ -100,8 +93,7 @@ class ConsulPeerSync implements AutoCloseable {
 	/** What the agent has rejected, by id. */
 	private final Map<String, JsonNode> rejected = new HashMap<>();
 
-	/** What this replica has registered here for the agent. */
-	private final Map<RegistrationKey, ClientRegistration> taken = new HashMap<>();
+	private final ImportedInstances imported;
 
 	private final TaskThread thread = new TaskThread("roster-consul-peer");
 
@@ -112,9 +104,6 @@ class ConsulPeerSync implements AutoCloseable {
 	/** Whether the agent may not know all instances, or may have restarted. */
 	private boolean behind;
 
-	/** The services that cannot be registered here. */
-	private final Set<RegistrationKey> unusable = new HashSet<>();
-
 	/** In how many rounds another replica has done it since this one did. */
 	private int roundsOfOthers = HANDED_OVER;
 
@@ -124,7 +113,8 @@ class ConsulPeerSync implements AutoCloseable {
 		this.directory = directory;
 		this.views = views;
 		this.clients = clients;
-		this.registrations = registrations;
+		this.imported = new ImportedInstances(registrations,
+				(key) -> registrations.deregister(key, RegistrationOwner.SERVER));
 		this.replicas = replicas;
 		this.properties = properties;
 	}
@@ -149,14 +139,14 @@ class ConsulPeerSync implements AutoCloseable {
 		if (!catalog.loaded() || !this.clients.isLoaded() || this.roundsOfOthers == HANDED_OVER) {
 			this.told.clear();
 			this.rejected.clear();
-			this.taken.clear();
+			this.imported.forget(this.clients.replicated());
 			return;
 		}
 		boolean due = System.nanoTime() - this.renewed >= RENEWAL.toNanos();
 		if (due) {
 			this.renewed = System.nanoTime();
 			if (holds) {
-				renewHere();
+				this.imported.renew(this.clients.replicated());
 			}
 		}
 		// After a restart of the agent, all checks fail until they are renewed.
@@ -171,7 +161,7 @@ class ConsulPeerSync implements AutoCloseable {
 			this.behind = false;
 			if (holds) {
 				requireReadable(agent);
-				take(there);
+				this.imported.take(there, this.clients.replicated());
 			}
 			if (this.failing) {
 				this.failing = false;
@@ -184,15 +174,6 @@ class ConsulPeerSync implements AutoCloseable {
 				log.warn("No instances are exchanged with the Consul agent at {}: {}", agent, ex.toString());
 			}
 		}
-	}
-
-	/** A heartbeat fails if the instance has just left. */
-	private void renewHere() {
-		CompletableFuture<?>[] heartbeats = this.clients.replicated()
-			.stream()
-			.map((key) -> this.registrations.heartbeat(key, (fields) -> true, RegistrationOwner.SERVER))
-			.toArray(CompletableFuture[]::new);
-		boolean unused = CompletableFuture.allOf(heartbeats).handle((done, failure) -> failure == null).join();
 	}
 
 	/**
@@ -317,54 +298,8 @@ class ConsulPeerSync implements AutoCloseable {
 			all.put(ConsulRegistration.replicatedKey(node, read.key().id()), read.replicated(works, TTL));
 		}
 		catch (InvalidRequestException ex) {
-			warnOnce(ConsulRegistration.replicatedKey(node, service.path("ID").asString("")), ex.fact());
+			this.imported.warnOnce(ConsulRegistration.replicatedKey(node, service.path("ID").asString("")), ex.fact());
 		}
-	}
-
-	private void warnOnce(RegistrationKey key, @Nullable String reason) {
-		if (this.unusable.add(key)) {
-			log.warn("The service {} of Consul cannot be registered here: {}", key.id(), reason);
-		}
-	}
-
-	private void take(Map<RegistrationKey, ClientRegistration> there) {
-		Map<RegistrationKey, CompletableFuture<?>> changes = new HashMap<>();
-		Set<RegistrationKey> here = this.clients.replicated();
-		there.forEach((key, registration) -> {
-			if (!here.contains(key) || !registration.equals(this.taken.get(key))) {
-				changes.put(key, CompletableFuture.completedFuture(registration)
-					.thenCompose((service) -> this.registrations.register(key, service, RegistrationOwner.SERVER)));
-			}
-		});
-		here.stream()
-			.filter((key) -> !there.containsKey(key))
-			.forEach((key) -> changes.put(key, this.registrations.deregister(key, RegistrationOwner.SERVER)));
-		this.taken.clear();
-		this.taken.putAll(there);
-		this.taken.keySet().removeAll(await(changes));
-	}
-
-	/** Returns what has failed. The next round tries it again. */
-	private Set<RegistrationKey> await(Map<RegistrationKey, CompletableFuture<?>> changes) {
-		Set<RegistrationKey> failed = new HashSet<>();
-		changes.forEach((key, change) -> {
-			try {
-				change.join();
-			}
-			catch (CompletionException ex) {
-				failed.add(key);
-				if (ex.getCause() instanceof ProblemException refused) {
-					warnOnce(key, refused.getBody().getDetail());
-				}
-				else if (ex.getCause() instanceof InstanceTooLargeException large) {
-					warnOnce(key, large.getMessage());
-				}
-				else {
-					log.debug("The instance {} of Consul could not be changed here", key, ex);
-				}
-			}
-		});
-		return failed;
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.history.HistoryEvent.Cause;
 import io.roster.registry.history.HistoryEvent.Change;
 import io.roster.registry.instance.RegistrationKey;
@@ -167,7 +168,8 @@ final class InstanceEvents {
 	private @Nullable Standing read(Node node) {
 		Stat stat = node.stat();
 		Instance instance = (stat != null) ? this.instanceParser.parse(node).orElse(null) : null;
-		if (stat == null || instance == null) {
+		// The copies of a reserve come and go with the instances at home.
+		if (stat == null || instance == null || instance.metadata().containsKey(ReserveFormat.CENTRE_KEY)) {
 			return null;
 		}
 		byte[] data = node.data();

@@ -1,112 +1,98 @@
 package io.roster.registry.imports;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 import io.roster.coordination.znode.TaskThread;
-import io.roster.discovery.InstanceTooLargeException;
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.http.access.BundleHttpClient;
-import io.roster.http.problem.ProblemException;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.ClientStates.ClientState;
+import io.roster.registry.instance.ImportedInstances;
 import io.roster.registry.instance.RegistrationKey;
-import io.roster.registry.instance.RegistrationOwner;
 import io.roster.registry.instance.Registrations;
-import lombok.extern.slf4j.Slf4j;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The services of one other registry. One replica imports a service. While the registry
  * is away, its last instances stay.
  */
-@Slf4j
-class ImportedRegistry implements AutoCloseable {
+final class ImportedRegistry implements AutoCloseable {
 
-	private static final Duration PAUSE = Duration.ofSeconds(1);
+	private static final String FROM = "from";
 
-	private static final Duration RENEWAL = Duration.ofSeconds(10);
+	private static final String ID = "id";
 
-	private final List<RemoteService> services;
+	/**
+	 * How long a round registers services for the first time. Thousands of instances take
+	 * minutes, and changes of the other services must not wait for them.
+	 */
+	private static final Duration FIRST_IMPORTS = Duration.ofMillis(200);
 
-	private final BundleHttpClient http;
+	private final ImportProperties.Registry registry;
 
-	private final Registrations registrations;
+	private final RemoteRegistry remote;
 
-	private final CheckingReplicas replicas;
+	private final ImportedInstances instances;
 
-	private final Collection<ClientState> imported;
+	private final Home home;
 
-	private final TaskThread thread;
+	/** How long instances stay if no replica renews them. */
+	private final Duration ttl;
 
-	/** What this replica has registered. */
-	private final Map<RegistrationKey, ClientRegistration> taken = new HashMap<>();
+	private final TaskThread thread = new TaskThread("roster-import");
 
-	/** What cannot be registered here. */
-	private final Set<RegistrationKey> unusable = new HashSet<>();
+	/** The services that this replica has brought up to date before. */
+	private final Set<String> followed = new HashSet<>();
 
-	private final Set<RemoteService> failing = new HashSet<>();
+	/** The nanoseconds that this round has left for the others. */
+	private long left;
 
-	private long renewed = System.nanoTime();
+	private long renewed;
 
-	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Registrations registrations,
-			CheckingReplicas replicas, Collection<ClientState> imported) {
-		this.services = registry.services().stream().map((name) -> new RemoteService(registry, name)).toList();
-		this.http = http;
-		this.registrations = registrations;
-		this.replicas = replicas;
-		this.imported = imported;
-		this.thread = new TaskThread("roster-import");
+	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Home home) {
+		this.registry = registry;
+		this.remote = (registry.isReserve() || registry.hasAll()) ? new StreamedRegistry(registry, http)
+				: new PolledRegistry(registry, http);
+		this.instances = new ImportedInstances(home.registrations(), home.registrations()::withdraw);
+		this.home = home;
+		// A centre may live on thousands of instances of its reserve.
+		this.ttl = Duration.ofMinutes(registry.isReserve() ? 10 : 2);
+		this.renewed = System.nanoTime() - this.ttl.toNanos();
 	}
 
 	void start(BooleanSupplier loaded) {
 		this.thread.repeat(() -> {
 			if (loaded.getAsBoolean()) {
-				this.services.forEach(this::update);
+				round();
 			}
-		}, PAUSE);
+		}, Duration.ofMillis((this.remote instanceof StreamedRegistry) ? 200 : 1_000));
 	}
 
-	private boolean holds(RemoteService service) {
-		return this.replicas.hold("import " + service.from());
-	}
-
-	private Set<RegistrationKey> here(RemoteService service) {
-		return this.imported.stream().map(service::key).flatMap(Optional::stream).collect(Collectors.toSet());
-	}
-
-	private void update(RemoteService service) {
-		// Also between two services that answer slowly.
-		if (System.nanoTime() - this.renewed >= RENEWAL.toNanos()) {
-			this.renewed = System.nanoTime();
-			this.services.stream().filter(this::holds).map(this::here).forEach(this::renew);
+	private void round() {
+		Map<String, Set<RegistrationKey>> here = here();
+		Set<String> services = new TreeSet<>(this.remote.services());
+		if (this.remote instanceof StreamedRegistry) {
+			services.addAll(here.keySet());
+			services.addAll(this.home.reserves().services(this.registry.reserve()));
 		}
-		if (!holds(service)) {
-			// Another replica may change them now.
-			this.taken.keySet().removeIf((key) -> key.scope().equals(service.from()));
-			return;
-		}
+		this.followed.retainAll(services);
+		this.left = FIRST_IMPORTS.toNanos();
 		try {
-			Map<RegistrationKey, ClientRegistration> there = service.read(this.http.get());
-			if (this.failing.remove(service)) {
-				log.info("The instances of {} can be read from {} again", service.name(), service.registry().url());
-			}
-			take(there, here(service));
-		}
-		catch (IOException | RuntimeException ex) {
-			if (this.failing.add(service)) {
-				log.warn("The instances of {} cannot be read from {}, so the last ones stay: {}", service.name(),
-						service.registry().url(), ex.toString());
+			for (String service : services) {
+				// Also between two services that answer slowly.
+				renewIfDue(services, here);
+				update(service, here.getOrDefault(service, Set.of()));
 			}
 		}
 		catch (InterruptedException ex) {
@@ -114,63 +100,111 @@ class ImportedRegistry implements AutoCloseable {
 		}
 	}
 
-	/** A heartbeat fails if the instance has just left. */
-	private void renew(Set<RegistrationKey> keys) {
-		CompletableFuture<?>[] heartbeats = keys.stream()
-			.map((key) -> this.registrations.heartbeat(key, (fields) -> true, RegistrationOwner.SERVER))
-			.toArray(CompletableFuture[]::new);
-		boolean unused = CompletableFuture.allOf(heartbeats).handle((done, failure) -> failure == null).join();
+	/** What any replica has registered for this registry, by service. */
+	private Map<String, Set<RegistrationKey>> here() {
+		String prefix = from("");
+		Map<String, Set<RegistrationKey>> here = new HashMap<>();
+		for (ClientState state : this.home.imported()) {
+			String from = state.fields().path(FROM).asString("");
+			if (from.startsWith(prefix)) {
+				here.computeIfAbsent(from.substring(prefix.length()), (service) -> new HashSet<>())
+					.add(new RegistrationKey(RemoteRegistry.CLIENT, from, state.fields().path(ID).asString("")));
+			}
+		}
+		return here;
 	}
 
-	/**
-	 * New instances come first, so that the service is not empty in between. An instance
-	 * that is gone may only have expired there, so an operator's status stays.
-	 */
-	private void take(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
-		Map<RegistrationKey, CompletableFuture<?>> changes = new HashMap<>();
-		there.forEach((key, registration) -> {
-			if (!here.contains(key) || !registration.equals(this.taken.get(key))) {
-				changes.put(key, CompletableFuture.completedFuture(registration)
-					.thenCompose((instance) -> this.registrations.register(key, instance, RegistrationOwner.SERVER)));
-			}
-		});
-		changes.forEach((key, change) -> {
-			if (succeeds(key, change)) {
-				this.taken.put(key, there.get(key));
-			}
-		});
-		List<RegistrationKey> gone = here.stream().filter((key) -> !there.containsKey(key)).toList();
-		Map<RegistrationKey, CompletableFuture<?>> removals = gone.stream()
-			.collect(Collectors.toMap((key) -> key, (key) -> this.registrations.withdraw(key)));
-		removals.forEach((key, removal) -> {
-			if (succeeds(key, removal)) {
-				this.taken.remove(key);
-			}
-		});
+	/** The registry and the service, as a text that no other import has. */
+	private String from(String service) {
+		return this.registry.url() + (this.registry.isReserve() ? "#" + this.registry.reserve() : "") + " " + service;
 	}
 
-	/** What has failed is tried again in the next round. */
-	private boolean succeeds(RegistrationKey key, CompletableFuture<?> change) {
-		try {
-			change.join();
-			return true;
+	private boolean holds(String service) {
+		return this.home.replicas().hold("import " + from(service));
+	}
+
+	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> here) {
+		if (System.nanoTime() - this.renewed >= this.ttl.toNanos() / 6) {
+			this.renewed = System.nanoTime();
+			services.stream()
+				.filter(this::holds)
+				.forEach((service) -> this.instances.renew(here.getOrDefault(service, Set.of())));
 		}
-		catch (CompletionException ex) {
-			if (!(ex.getCause() instanceof ProblemException || ex.getCause() instanceof InstanceTooLargeException)) {
-				log.debug("The imported instance {} could not be changed", key, ex);
-			}
-			else if (this.unusable.add(key)) {
-				log.warn("The instance {} of {} cannot be registered here: {}", key.id(), key.scope(),
-						(ex.getCause() instanceof ProblemException refused) ? refused.getBody().getDetail()
-								: ex.getCause().getMessage());
-			}
-			return false;
+	}
+
+	private void update(String service, Set<RegistrationKey> here) throws InterruptedException {
+		if (!holds(service)) {
+			this.instances.forget(here);
+			return;
 		}
+		Map<String, InstanceData> there = this.remote.instances(service);
+		if (this.registry.isReserve()) {
+			if (there != null) {
+				this.home.reserves().write(service, this.registry.reserve(), there);
+			}
+			there = isAtHome(service) ? Map.of() : this.home.reserves().read(service, this.registry.reserve());
+		}
+		boolean first = there != null && !there.isEmpty() && !this.followed.contains(service);
+		if (there == null || (first && this.left <= 0)) {
+			return;
+		}
+		long begun = System.nanoTime();
+		this.instances.take(registrations(service, there), here);
+		this.left -= first ? System.nanoTime() - begun : 0;
+		this.followed.add(service);
+	}
+
+	private boolean isAtHome(String service) {
+		return this.home.directory()
+			.instances(service)
+			.instances()
+			.stream()
+			.anyMatch((instance) -> instance.routable() && !instance.suspect()
+					&& !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY));
+	}
+
+	private Map<RegistrationKey, ClientRegistration> registrations(String service, Map<String, InstanceData> there) {
+		String from = from(service);
+		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
+		there
+			.forEach((id, data) -> all.put(new RegistrationKey(RemoteRegistry.CLIENT, from, id), new ClientRegistration(
+					service, data, this.ttl, JsonNodeFactory.instance.objectNode().put(FROM, from).put(ID, id))));
+		return all;
+	}
+
+	/** Empty for an import that is no reserve. */
+	Optional<ReservesView.Centre> view() {
+		if (!this.registry.isReserve() || !(this.remote instanceof StreamedRegistry stream)) {
+			return Optional.empty();
+		}
+		String centre = this.registry.reserve();
+		return Optional.of(new ReservesView.Centre(centre, stream.staleSince(),
+				this.home.reserves()
+					.services(centre)
+					.stream()
+					.map((service) -> new ReservesView.Service(service,
+							this.home.reserves().read(service, centre).size(), !isAtHome(service)))
+					.toList()));
 	}
 
 	@Override
 	public void close() {
 		this.thread.close();
+		this.remote.close();
+	}
+
+	/**
+	 * This registry.
+	 *
+	 * @param directory its lists
+	 * @param registrations registers instances
+	 * @param imported what any replica has imported
+	 * @param reserves keeps the reserves
+	 * @param replicas divides the services among the replicas
+	 */
+	record Home(Directory directory, Registrations registrations, Collection<ClientState> imported,
+			ReserveStore reserves, CheckingReplicas replicas) {
+
 	}
 
 }

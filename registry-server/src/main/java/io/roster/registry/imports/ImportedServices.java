@@ -1,11 +1,18 @@
 package io.roster.registry.imports;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
+import io.roster.coordination.Coordination;
 import io.roster.coordination.Subscription;
+import io.roster.coordination.znode.TaskThread;
+import io.roster.discovery.directory.Directory;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientStates;
 import io.roster.registry.instance.ClientStates.ClientState;
@@ -23,31 +30,54 @@ import org.springframework.stereotype.Component;
  * slow one does not delay the others.
  */
 @Component
-class ImportedServices implements ClientStates.Listener, AutoCloseable {
+public class ImportedServices implements ClientStates.Listener, AutoCloseable {
+
+	/** Until then, a replica with the settings before may write a reserve again. */
+	private static final Duration ROLLING_UPDATE = Duration.ofMinutes(2);
 
 	/** What was imported, by any replica. */
 	private final Map<String, ClientState> imported = new ConcurrentHashMap<>();
 
 	private final List<ImportedRegistry> registries;
 
+	private final Set<String> centres;
+
+	private final Directory directory;
+
+	private final ReserveStore store;
+
 	private final Subscription subscription;
+
+	private final TaskThread thread = new TaskThread("roster-reserves");
+
+	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+	private ReservesView told = new ReservesView(List.of());
 
 	private volatile boolean loaded;
 
 	ImportedServices(ImportProperties properties, Registrations registrations, CheckingReplicas replicas,
-			ClientStates states, SslBundles bundles) {
+			ClientStates states, SslBundles bundles, Directory directory, Coordination coordination) {
+		this.directory = directory;
+		this.store = new ReserveStore(coordination);
+		ImportedRegistry.Home home = new ImportedRegistry.Home(directory, registrations, this.imported.values(),
+				this.store, replicas);
 		this.registries = properties.imports()
 			.stream()
-			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), registrations, replicas,
-					this.imported.values()))
+			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), home))
 			.toList();
+		this.centres = properties.imports()
+			.stream()
+			.map(ImportProperties.Registry::reserve)
+			.collect(Collectors.toSet());
+		this.loaded = this.registries.isEmpty();
 		this.subscription = this.registries.isEmpty() ? () -> {
 		} : states.subscribe(this);
 	}
 
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
-		if (RegistrationKey.clientOf(registrationId).equals(RemoteService.CLIENT)) {
+		if (RegistrationKey.clientOf(registrationId).equals(RemoteRegistry.CLIENT)) {
 			ClientState now = state.get();
 			if (now != null) {
 				this.imported.put(registrationId, now);
@@ -63,15 +93,55 @@ class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		this.loaded = true;
 	}
 
+	boolean isLoaded() {
+		return this.loaded && this.store.isLoaded() && this.directory.loaded();
+	}
+
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
-		this.registries.forEach((registry) -> registry.start(() -> this.loaded));
+		this.registries.forEach((registry) -> registry.start(this::isLoaded));
+		this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
+		this.thread.repeat(this::tell, Duration.ofSeconds(1));
+	}
+
+	private void deleteFormerReserves() {
+		if (!this.store.keepOnly(this.centres)) {
+			this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
+		}
+	}
+
+	/**
+	 * The reserves as this replica knows them.
+	 * @return a view
+	 */
+	public ReservesView reserves() {
+		return new ReservesView(this.registries.stream().flatMap((registry) -> registry.view().stream()).toList());
+	}
+
+	/**
+	 * Follows the reserves.
+	 * @param listener runs within a second of a change; it must not block
+	 * @return ends it
+	 */
+	public Subscription onChange(Runnable listener) {
+		this.listeners.add(listener);
+		return () -> this.listeners.remove(listener);
+	}
+
+	private void tell() {
+		ReservesView now = reserves();
+		if (!now.equals(this.told)) {
+			this.told = now;
+			this.listeners.forEach(Runnable::run);
+		}
 	}
 
 	@Override
 	public void close() {
 		this.subscription.close();
+		this.thread.close();
 		this.registries.forEach(ImportedRegistry::close);
+		this.store.close();
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -38,6 +39,8 @@ class TargetController {
 			.stream()
 			.flatMap((service) -> this.directory.instances(service.name()).instances().stream())
 			.filter((instance) -> instance.address() != null)
+			// Its own centre scrapes it.
+			.filter((instance) -> !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY))
 			.map(TargetGroup::of)
 			.toList();
 		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(groups);

@@ -28,7 +28,7 @@ class ImportBundleTests {
 	}
 
 	private static Registry registry(String url) {
-		return new Registry(URI.create(url), null, List.of("billing"), "team-b");
+		return new Registry(URI.create(url), null, List.of("billing"), "team-b", "");
 	}
 
 }

@@ -3,10 +3,12 @@ package io.roster.command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds what the list of services does not show: services that have lost all instances,
@@ -34,6 +36,14 @@ final class Losses {
 	 */
 	Losses(List<InstanceEvent> events) {
 		this.events = events;
+	}
+
+	/** The services that an instance has left, also in the normal way. */
+	Set<String> services() {
+		return this.events.stream()
+			.filter(InstanceEvent::hasLeft)
+			.map(InstanceEvent::service)
+			.collect(Collectors.toCollection(HashSet::new));
 	}
 
 	/**

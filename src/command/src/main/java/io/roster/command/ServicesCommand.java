@@ -113,8 +113,10 @@ final class ServicesCommand implements Callable<Integer> {
 
 	static String status(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");
+		String centre = instance.getObject("metadata", new JsonObject()).getString("roster-reserve");
 		return (instance.getBoolean("suspect") ? "SUSPECT" : instance.getString("status"))
-				+ ((setting != null) ? " by " + setting.getString("by") : "");
+				+ ((setting != null) ? " by " + setting.getString("by") : "")
+				+ ((centre != null) ? " in " + centre : "");
 	}
 
 }

@@ -82,7 +82,12 @@ final class StatusCommand implements Callable<Integer> {
 		List<List<String>> lines = new ArrayList<>();
 		lines.add(List.of("ZooKeeper", ofEnsemble(api.get("/ensemble"), services)));
 		lines.add(List.of("Services", ofServices(api, services.getArray("services"))));
-		findLosses(api, services.getArray("services"), answer.now());
+		Set<String> troubled = findLosses(api, services.getArray("services"), answer.now());
+		ReserveReport reserves = ReserveReport.read(api);
+		if (!reserves.centres().isEmpty()) {
+			lines.add(List.of("Reserve", reserves.summary()));
+			foundSome(WARNING, reserves.warnings(troubled), "warnings of reserves");
+		}
 		lines.add(List.of("Locks", ofLocks(api)));
 		findRefusals(api);
 		findIdleShares(api);
@@ -182,7 +187,10 @@ final class StatusCommand implements Callable<Integer> {
 		}
 	}
 
-	private void findLosses(Api api, JsonArray services, Instant now) {
+	/**
+	 * Returns the services that have lost an instance lately, or have one that is not up.
+	 */
+	private Set<String> findLosses(Api api, JsonArray services, Instant now) {
 		Losses losses;
 		try {
 			losses = new Losses(InstanceEvent.read(api, now.minus(Losses.RECENT))
@@ -193,17 +201,22 @@ final class StatusCommand implements Callable<Integer> {
 		catch (Failure ex) {
 			// A server that has just started is well, and does not have the history yet.
 			this.roster.terminal.printError("lost instances are not shown: " + ex.getMessage());
-			return;
+			return Set.of();
 		}
+		Set<String> troubled = losses.services();
 		Set<String> present = new HashSet<>();
 		for (Object each : services) {
 			JsonObject service = (JsonObject) each;
 			if (service.getInt("instances", -1) != 0) {
 				present.add(service.getString("name"));
 			}
+			if (service.getInt("up") < service.getInt("instances")) {
+				troubled.add(service.getString("name"));
+			}
 		}
 		foundSome(CRITICAL, losses.ofServices(present), "services have lost all instances. See: roster events");
 		foundSome(WARNING, losses.ofInstances(now), "instances come and go. See: roster events");
+		return troubled;
 	}
 
 	private void findRefusals(Api api) {

@@ -46,6 +46,7 @@ class StatusCommandTest {
 					1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
 					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
 					1 | lane canary has a share of 5%, and no instance | /lanes | {'lanes':[{'name':'canary','percent':5,'instances':[]}]}
+					1 | The reserve in west is stale since | /reserves | {'centres':[{'name':'west','staleSince':'2026-01-01T12:00:00Z','services':[]}]}
 					2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
 					""")
 	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
@@ -80,6 +81,23 @@ class StatusCommandTest {
 						"""
 					.formatted(Instant.now().minusSeconds(600)));
 		assertThat(this.server.run("status").out()).contains("All is well");
+	}
+
+	@Test
+	void onlyAServiceThatHasLeftHomeIsWarnedOf() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikes','instances':1,'up':1}]}");
+		this.server.answer("GET /reserves",
+				"{'centres':[{'name':'west','services':[{'name':'bikes','inUse':true},{'name':'maps','inUse':true}]}]}");
+		assertThat(this.server.run("status").out()).contains("Reserve    west: 2 services, in use for bikes, maps",
+				"All is well");
+		this.server.answer("GET /events?limit=1000&after=0",
+				"""
+						{'events':[{'revision':'1','at':'%s','service':'bikes','instance':'a','change':'LEFT','cause':'EXPIRED'}]}
+						"""
+					.formatted(Instant.now().minusSeconds(600)));
+		Run run = this.server.run("status");
+		assertThat(run.out()).contains("! bikes lives on its reserve in west").doesNotContain("! maps");
+		assertThat(run.code()).isOne();
 	}
 
 	@Test

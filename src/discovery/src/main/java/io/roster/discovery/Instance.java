@@ -54,6 +54,14 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	 */
 	public static final String WARM_UP_KEY = "warm-up";
 
+	/** The metadata with the port of a gRPC server beside the web server. */
+	public static final String GRPC_PORT_KEY = "gRPC_port";
+
+	/**
+	 * The metadata with the name in the certificate of a gRPC server, if not its address.
+	 */
+	public static final String GRPC_AUTHORITY_KEY = "gRPC_authority";
+
 	private static final int USUAL_WEIGHT = 1;
 
 	/**

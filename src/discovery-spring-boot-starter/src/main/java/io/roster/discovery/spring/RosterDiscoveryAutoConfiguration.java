@@ -10,6 +10,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Layout;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.DirectoryOptions;
+import io.roster.discovery.reserve.Reserves;
 import io.roster.discovery.spring.lane.LaneConfiguration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.x.discovery.ServiceDiscovery;
@@ -128,6 +129,12 @@ public final class RosterDiscoveryAutoConfiguration {
 		});
 		return new ServiceLookup(directory, new ServiceNames(directory, dependencies), client,
 				properties.startupWait());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ReserveLookup rosterReserveLookup(Coordination coordination, Directory directory, ServiceLookup lookup) {
+		return new ReserveLookup(new Reserves(coordination), directory, lookup);
 	}
 
 	@Bean

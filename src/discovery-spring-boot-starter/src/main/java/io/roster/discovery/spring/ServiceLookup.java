@@ -1,8 +1,6 @@
 package io.roster.discovery.spring;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +10,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.coordination.Subscription;
-import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
@@ -119,7 +116,7 @@ public final class ServiceLookup {
 	}
 
 	/** What the subscriber does next is nothing for ZooKeeper's event thread. */
-	private static Mono<Void> ready(CompletableFuture<Void> wait) {
+	static Mono<Void> ready(CompletableFuture<Void> wait) {
 		return wait.isDone() ? Mono.empty() : Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());
 	}
 
@@ -168,22 +165,25 @@ public final class ServiceLookup {
 			this.routable.remove(service);
 			return List.of();
 		}
-		RoutableList known = this.routable.get(service);
-		if (known == null || !known.revision().equals(list.revision())) {
-			known = RoutableList.of(list, (known != null) ? known.converted() : new IdentityHashMap<>());
-			this.routable.put(service, known);
-		}
-		return known.instances();
+		return RoutableList.update(this.routable, service, list.instances());
 	}
 
 	/**
-	 * The name under which the instances of a service register in a lane.
+	 * Finds the name of a service.
 	 * @param asked the name that the caller uses; the service need not exist
-	 * @param lane the name of a lane, which need not exist either
-	 * @return a name for the other methods
+	 * @return the name under which its instances register
 	 */
-	public String inLane(String asked, String lane) {
-		return Lanes.registeredName(this.names.find(asked), lane);
+	public String name(String asked) {
+		return this.names.find(asked);
+	}
+
+	/**
+	 * Finds the lanes of a service.
+	 * @param asked the name that the caller uses; the service need not exist
+	 * @return the names under which instances are registered in lanes
+	 */
+	public List<String> lanes(String asked) {
+		return this.names.lanes(asked);
 	}
 
 	/**
@@ -242,11 +242,7 @@ public final class ServiceLookup {
 	public ServiceInstance unwrap(ServiceInstance instance) {
 		RoutableList known = (instance instanceof RosterServiceInstance) ? null
 				: this.routable.get(instance.getServiceId());
-		return (known != null) ? known.byEndpoint().getOrDefault(endpoint(instance), instance) : instance;
-	}
-
-	private static String endpoint(ServiceInstance instance) {
-		return instance.getHost() + ':' + instance.getPort();
+		return (known != null) ? known.find(instance) : instance;
 	}
 
 	/**
@@ -262,33 +258,6 @@ public final class ServiceLookup {
 			.map(ServiceCatalog.Entry::name)
 			.filter((name) -> Lanes.laneOf(name) == null)
 			.toList();
-	}
-
-	/**
-	 * A list, and by identity the instances that it was made of. The list is one of
-	 * {@link List#copyOf}, so that the load balancer sorts it once and not for each
-	 * request.
-	 */
-	private record RoutableList(String revision, List<ServiceInstance> instances,
-			IdentityHashMap<Instance, ServiceInstance> converted, Map<String, ServiceInstance> byEndpoint) {
-
-		static RoutableList of(ServiceList list, IdentityHashMap<Instance, ServiceInstance> before) {
-			IdentityHashMap<Instance, ServiceInstance> converted = new IdentityHashMap<>();
-			List<ServiceInstance> instances = List.copyOf(list.instances()
-				.stream()
-				.filter(Instance::routable)
-				.map((each) -> converted.computeIfAbsent(each, (instance) -> known(before, instance)))
-				.toList());
-			Map<String, ServiceInstance> byEndpoint = new HashMap<>();
-			instances.forEach((each) -> byEndpoint.put(endpoint(each), each));
-			return new RoutableList(list.revision(), instances, converted, byEndpoint);
-		}
-
-		private static ServiceInstance known(IdentityHashMap<Instance, ServiceInstance> before, Instance instance) {
-			ServiceInstance known = before.get(instance);
-			return (known != null) ? known : new RosterServiceInstance(instance);
-		}
-
 	}
 
 }

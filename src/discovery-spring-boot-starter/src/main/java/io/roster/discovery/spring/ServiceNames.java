@@ -1,6 +1,7 @@
 package io.roster.discovery.spring;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -10,6 +11,7 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceEvent;
 import io.roster.discovery.directory.ServiceList;
+import io.roster.discovery.lane.Lanes;
 
 import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependencies;
 
@@ -75,6 +77,15 @@ public final class ServiceNames {
 		}
 		String similar = this.known.ceiling(name.toUpperCase(Locale.ROOT));
 		return (similar != null && similar.equalsIgnoreCase(name)) ? similar : name;
+	}
+
+	/** The registered names of a service in lanes. 'A' follows '@'. */
+	List<String> lanes(String asked) {
+		String prefix = find(asked).toUpperCase(Locale.ROOT);
+		return this.known.subSet(prefix + '@', prefix + 'A')
+			.stream()
+			.filter((name) -> Lanes.laneOf(name) != null && Lanes.serviceOf(name).equalsIgnoreCase(prefix))
+			.toList();
 	}
 
 	/**

@@ -148,7 +148,7 @@ class LaneTests {
 					.isEqualTo(ways.get(baggage));
 				return null;
 			};
-		}).limit(Integer.getInteger("lanes.requests", 10_000)).toList();
+		}).limit(10_000).toList();
 		atOnce(requests);
 	}
 

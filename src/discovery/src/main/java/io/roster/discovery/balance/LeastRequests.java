@@ -131,11 +131,12 @@ public final class LeastRequests<T> {
 	/**
 	 * Chooses the instance for a request that can also go elsewhere.
 	 * @param instances as for {@link #choose(List)}
+	 * @param preferred some of them, which get the request if one of them is usable
 	 * @param route a hash of the method and the path, or 0 if they are unknown
 	 * @return one of the instances; empty if all are ejected, and no probe is due
 	 */
-	public Optional<T> chooseUsable(List<T> instances, int route) {
-		return choose(instances, instances, route, false);
+	public Optional<T> chooseUsable(List<T> instances, List<T> preferred, int route) {
+		return choose(instances, preferred, route, false);
 	}
 
 	private Optional<T> choose(List<T> instances, List<T> preferred, int route, boolean lastResort) {
@@ -148,8 +149,8 @@ public final class LeastRequests<T> {
 				this.ejector.listed(this.groups.entries(), now);
 			}
 			forgetTheGone(now);
-			// A request that probes all of these has an attempt left to go elsewhere.
-			boolean probes = this.untilProbe == 0 || (!lastResort && instances.size() <= BETWEEN_PROBES);
+			// No request meets two probes where there is one instance.
+			boolean probes = this.untilProbe == 0 || instances.size() == 1;
 			Choice<T> choice = new Choice<>(now, probes, this.routes.onlyTriedAt(route));
 			this.untilProbe = Math.max(this.untilProbe - 1, 0);
 			boolean trial = this.totals.takeTrial();

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lanes {
 
+	/** No lane has this name: meters and logs name the reserve of a service by it. */
+	public static final String RESERVE = "reserve";
+
 	private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?", Pattern.CASE_INSENSITIVE);
 
 	private Lanes() {
@@ -37,6 +40,9 @@ public final class Lanes {
 		if (name == null) {
 			throw new IllegalArgumentException("The name of a lane has 1 to 40 letters from a to z and digits, "
 					+ "and may have hyphens between them.");
+		}
+		if (name.equals(RESERVE)) {
+			throw new IllegalArgumentException("The name '" + RESERVE + "' stands for other data centres.");
 		}
 		return name;
 	}

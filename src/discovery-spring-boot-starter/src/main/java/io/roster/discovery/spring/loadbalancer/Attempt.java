@@ -65,6 +65,8 @@ public final class Attempt implements AutoCloseable {
 
 	private @Nullable ConnectionFailure failure;
 
+	private volatile boolean last;
+
 	private volatile boolean alone;
 
 	private volatile boolean awaitsBody;
@@ -102,6 +104,18 @@ public final class Attempt implements AutoCloseable {
 		}
 		Attempt current = CURRENT.get();
 		return (current != null && current.instance() == null) ? current : new Attempt(null, false);
+	}
+
+	/** Counts the attempts of a request, from 1. */
+	Attempt numbered(int number, FailoverPolicy policy) {
+		this.last = policy.isLast(number);
+		return this;
+	}
+
+	/** Whether a request has failed before, and gets no attempt after this one. */
+	static boolean isLast(Request<?> request) {
+		Attempt attempt = (attributes(request).get(ATTRIBUTE) instanceof Attempt own) ? own : CURRENT.get();
+		return attempt != null && attempt.last && attempt.instance() == null;
 	}
 
 	/** What the client says about its request; not every client does. */
@@ -152,6 +166,19 @@ public final class Attempt implements AutoCloseable {
 				CURRENT.remove();
 			}
 		}
+	}
+
+	/**
+	 * Observes a request of a client that chooses its instance by itself.
+	 * @param chosen the instance
+	 * @param begun its count of the request
+	 * @param registry gets the observation
+	 * @return the attempt
+	 */
+	public static Attempt begun(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
+		Attempt attempt = new Attempt(null);
+		attempt.begin(chosen, begun, registry);
+		return attempt;
 	}
 
 	/** The request may have been cancelled while its instance was chosen. */
@@ -287,8 +314,11 @@ public final class Attempt implements AutoCloseable {
 		}
 	}
 
-	/** The head of the instance's own answer is there. */
-	void answered(int status) {
+	/**
+	 * The head of the instance's own answer is there.
+	 * @param status as in HTTP
+	 */
+	public void answered(int status) {
 		exchanged(ConnectionFailure.OTHER);
 		observe(status);
 		end("answered", null, (status >= FIRST_SERVER_ERROR) ? Call::failed

@@ -49,7 +49,7 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	private Mono<ClientResponse> attempt(ClientRequest request, ExchangeFunction next, int number) {
 		return Attempt.using((attempt) -> {
 			ObservedBody body = new ObservedBody(request.body(), attempt);
-			return once(request, body, next, attempt).onErrorResume((failure) -> {
+			return once(request, body, next, attempt.numbered(number, this.policy)).onErrorResume((failure) -> {
 				boolean another = !body.isConsumed()
 						&& this.policy.allowsAnother(number, request.method(), attempt.failure());
 				return another ? attempt(request, next, number + 1) : Mono.error(failure);

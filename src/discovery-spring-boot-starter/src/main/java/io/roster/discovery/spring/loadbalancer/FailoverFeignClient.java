@@ -59,7 +59,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				: new Request.Options(ConnectTimeout.DEFAULT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
 						options.readTimeoutUnit(), options.isFollowRedirects());
 		for (int number = 1;; number++) {
-			Attempt attempt = new Attempt(null);
+			Attempt attempt = new Attempt(null).numbered(number, this.policy);
 			try (attempt) {
 				return attempt.onThisThread(() -> super.execute(inLane(request), balanced));
 			}

@@ -57,7 +57,7 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 	private Mono<Void> attempt(ServerWebExchange exchange, ObservedRequest request, URI url, GatewayFilterChain chain,
 			int number) {
 		return Attempt.using((attempt) -> {
-			exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
+			exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt.numbered(number, this.policy));
 			return chain.filter(exchange).onErrorResume((failure) -> {
 				if (request.consumed || exchange.getResponse().isCommitted()
 						|| !this.policy.allowsAnother(number, request.getMethod(), attempt.failure())) {

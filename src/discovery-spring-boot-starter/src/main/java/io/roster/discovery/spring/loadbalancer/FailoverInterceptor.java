@@ -38,7 +38,7 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
 		for (int number = 1;; number++) {
-			Attempt attempt = new Attempt(null);
+			Attempt attempt = new Attempt(null).numbered(number, this.policy);
 			try (attempt) {
 				return attempt.onThisThread(() -> super.intercept(new OwnHeaders(request, this.lane.get()), body,
 						(one, content) -> send(attempt, execution, one, content)));

@@ -20,4 +20,9 @@ record FailoverPolicy(int maxAttempts) {
 		return attempts < this.maxAttempts && failure.allowsAnother(method);
 	}
 
+	/** Whether an attempt is the last one of several. */
+	boolean isLast(int attempt) {
+		return attempt > 1 && attempt == this.maxAttempts;
+	}
+
 }

@@ -74,7 +74,7 @@ final class FailoverProxyExchange implements ProxyExchange {
 				if (served.isRead() || !this.policy.allowsAnother(number, request.getMethod(), attempt.failure())) {
 					throw ex;
 				}
-				attempt = new Attempt(null);
+				attempt = new Attempt(null).numbered(number + 1, this.policy);
 				served.next(attempt);
 			}
 		}

@@ -82,10 +82,13 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 
 		Mono<Void> send(Attempt ofFilters, URI url, int number) {
 			return Mono.using(ofFilters::takeOver, (attempt) -> once(attempt, url).onErrorResume((failure) -> {
-				FailoverPolicy policy = FailoverWebSocketClient.this.beans.getBean(FailoverPolicy.class);
-				return policy.allowsAnother(number, HttpMethod.GET, attempt.failure()) ? sendToNext(number + 1)
+				return policy().allowsAnother(number, HttpMethod.GET, attempt.failure()) ? sendToNext(number + 1)
 						: Mono.error(failure);
 			}));
+		}
+
+		private FailoverPolicy policy() {
+			return FailoverWebSocketClient.this.beans.getBean(FailoverPolicy.class);
 		}
 
 		private Mono<Void> once(Attempt attempt, URI url) {
@@ -98,7 +101,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		private Mono<Void> sendToNext(int number) {
 			ServerWebExchange exchange = this.balanced.exchange();
 			return Attempt.using((attempt) -> {
-				exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
+				exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt.numbered(number, policy()));
 				exchange.getAttributes().put(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR, this.balanced.url());
 				return FailoverWebSocketClient.this.beans.getBean(ReactiveLoadBalancerClientFilter.class)
 					.filter(exchange, (chosen) -> Mono.defer(() -> send(attempt, url(chosen), number)));

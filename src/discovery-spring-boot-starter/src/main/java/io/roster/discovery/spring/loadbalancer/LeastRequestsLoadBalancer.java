@@ -5,6 +5,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,9 +34,9 @@ import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstance
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Chooses one instance of one service by {@link LeastRequests}. The instances come from a
- * {@link DirectoryInstanceListSupplier}, unless the application has another supplier. A
- * request in a lane goes to the lane, if that has a usable instance.
+ * Chooses one instance of one service by {@link LeastRequests}: in the lane of the
+ * request, else at home, else in the reserve. The instances at home come from a
+ * {@link DirectoryInstanceListSupplier}, unless the application has another supplier.
  */
 final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
@@ -48,22 +50,37 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private final ServiceLookup lookup;
 
+	private final ReserveLookup reserves;
+
 	private final AtomicBoolean missing = new AtomicBoolean();
 
+	private volatile Home home = new Home(List.of(), List.of(), false);
+
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
-			String service, ServiceLookup lookup) {
+			String service, ServiceLookup lookup, ReserveLookup reserves) {
 		this.instances = SingletonSupplier.of(() -> instances.getIfAvailable(NoopServiceInstanceListSupplier::new));
 		this.balancers = balancers;
 		this.service = service;
 		this.lookup = lookup;
+		this.reserves = reserves;
 	}
 
 	@Override
 	@SuppressWarnings("rawtypes") // the interface has it so
 	public Mono<Response<ServiceInstance>> choose(Request request) {
 		String lane = lane(request);
-		return (lane != null) ? chooseInLane(lane, request).switchIfEmpty(Mono.defer(() -> chooseNormal(request)))
-				: chooseNormal(request);
+		// More instances may be dead than a request has attempts.
+		boolean last = Attempt.isLast(request);
+		if (lane == null) {
+			return chooseNormal(request, last);
+		}
+		// Nothing is read or kept for a lane without instances: anybody can invent one.
+		String name = Lanes.registeredName(this.lookup.name(this.service), lane);
+		return this.lookup.ready(name).then(Mono.defer(() -> {
+			List<ServiceInstance> inLane = this.lookup.routable(name);
+			ServiceInstance chosen = last ? null : usable(inLane, inLane, request);
+			return (chosen != null) ? Mono.just(response(chosen)) : chooseNormal(request, last && inLane.isEmpty());
+		}));
 	}
 
 	private static @Nullable String lane(Request<?> request) {
@@ -72,24 +89,15 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 				: null;
 	}
 
-	/** Nothing is read or kept for a lane without instances: anybody can invent one. */
-	private Mono<Response<ServiceInstance>> chooseInLane(String lane, Request<?> request) {
-		String name = this.lookup.inLane(this.service, lane);
-		return this.lookup.ready(name)
-			.then(Mono.fromSupplier(() -> this.lookup.routable(name)))
-			.filter((instances) -> !instances.isEmpty())
-			.flatMap((instances) -> Mono.justOrEmpty(this.balancers.of(instances.get(0).getServiceId())
-				.chooseUsable(instances, ServiceBalancers.route(request))))
-			.map(DefaultResponse::new);
-	}
-
-	private Mono<Response<ServiceInstance>> chooseNormal(Request<?> request) {
+	private Mono<Response<ServiceInstance>> chooseNormal(Request<?> request, boolean last) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
 		ServiceInstanceListSupplier whole = withoutPreferences(supplier);
-		int route = ServiceBalancers.route(request);
 		Mono<List<ServiceInstance>> preferred = supplier.get(request).next();
-		return (whole == supplier) ? preferred.map((instances) -> choose(supplier, instances, instances, route))
-				: whole.get(request).next().zipWith(preferred, (all, some) -> choose(supplier, all, some, route));
+		return (whole == supplier) ? preferred.flatMap((all) -> choose(all, all, request, last))
+				: whole.get(request)
+					.next()
+					.zipWith(preferred)
+					.flatMap((both) -> choose(both.getT1(), both.getT2(), request, last));
 	}
 
 	/**
@@ -113,21 +121,76 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return supplier;
 	}
 
-	private Response<ServiceInstance> choose(ServiceInstanceListSupplier supplier, List<ServiceInstance> instances,
-			List<ServiceInstance> preferred, int route) {
-		boolean before = this.missing.getAndSet(instances.isEmpty());
-		if (instances.isEmpty()) {
-			if (!before) {
-				logger.warn(this.lookup.explainMissing(this.service));
-			}
-			return new EmptyResponse();
+	private Mono<Response<ServiceInstance>> choose(List<ServiceInstance> all, List<ServiceInstance> preferred,
+			Request<?> request, boolean last) {
+		Home known = home(all);
+		List<ServiceInstance> atHome = known.atHome();
+		ServiceInstance chosen = usable(atHome, preferred, request);
+		// The last attempt goes where the others did not.
+		if (chosen != null && last == known.suspects()) {
+			return Mono.just(selected(chosen));
 		}
-		LeastRequests<ServiceInstance> balancer = this.balancers.of(instances.get(0).getServiceId());
-		ServiceInstance chosen = balancer.choose(instances, preferred, route).orElseThrow();
-		if (supplier instanceof SelectedInstanceCallback callback) {
+		return this.reserves.read(this.service).then(Mono.fromSupplier(() -> {
+			List<ServiceInstance> reserve = this.reserves.instances(this.service);
+			ServiceInstance abroad = usable(reserve, reserve, request);
+			if (abroad != null) {
+				return response(abroad);
+			}
+			return (chosen != null) ? selected(chosen)
+					: lastResort(!atHome.isEmpty() ? atHome : !reserve.isEmpty() ? reserve : all, preferred, request);
+		}));
+	}
+
+	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
+	private Home home(List<ServiceInstance> all) {
+		Home known = this.home;
+		if (known.all() != all) {
+			List<ServiceInstance> atHome = all.stream().noneMatch(ReserveLookup::isAbroad) ? all
+					: List.copyOf(all.stream().filter((instance) -> !ReserveLookup.isAbroad(instance)).toList());
+			known = new Home(all, atHome, this.reserves.areSuspects(atHome));
+			this.home = known;
+		}
+		return known;
+	}
+
+	private @Nullable ServiceInstance usable(List<ServiceInstance> instances, List<ServiceInstance> preferred,
+			Request<?> request) {
+		return instances.isEmpty() ? null
+				: balancer(instances).chooseUsable(instances, preferred, ServiceBalancers.route(request)).orElse(null);
+	}
+
+	/** A request that may fail is better than one that fails for certain. */
+	private Response<ServiceInstance> lastResort(List<ServiceInstance> instances, List<ServiceInstance> preferred,
+			Request<?> request) {
+		if (!instances.isEmpty()) {
+			return selected(
+					balancer(instances).choose(instances, preferred, ServiceBalancers.route(request)).orElseThrow());
+		}
+		if (!this.missing.getAndSet(true)) {
+			logger.warn(this.lookup.explainMissing(this.service));
+		}
+		return new EmptyResponse();
+	}
+
+	private LeastRequests<ServiceInstance> balancer(List<ServiceInstance> instances) {
+		return this.balancers.of(instances.get(0).getServiceId());
+	}
+
+	private Response<ServiceInstance> selected(ServiceInstance chosen) {
+		this.missing.set(false);
+		if (this.instances.obtain() instanceof SelectedInstanceCallback callback) {
 			callback.selectedServiceInstance(chosen);
 		}
+		return response(chosen);
+	}
+
+	private static Response<ServiceInstance> response(ServiceInstance chosen) {
 		return new DefaultResponse(chosen);
+	}
+
+	/** A list of the supplier, and those of its instances that are at home. */
+	private record Home(List<ServiceInstance> all, List<ServiceInstance> atHome, boolean suspects) {
+
 	}
 
 }

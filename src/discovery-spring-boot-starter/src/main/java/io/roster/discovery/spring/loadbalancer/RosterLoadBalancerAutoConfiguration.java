@@ -2,6 +2,7 @@ package io.roster.discovery.spring.loadbalancer;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.EjectionListener;
+import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.ServiceLookup;
 
@@ -43,7 +44,7 @@ import org.springframework.http.HttpRequest;
 public final class RosterLoadBalancerAutoConfiguration {
 
 	@Bean
-	ServiceBalancers rosterServiceBalancers(ServiceLookup lookup, Environment environment,
+	ServiceBalancers rosterServiceBalancers(ReserveLookup lookup, Environment environment,
 			ObjectProvider<EjectionListener<ServiceInstance>> listeners) {
 		return new ServiceBalancers(lookup::unwrap, new OwnZone(environment).zone(), new EjectionLog(listeners),
 				Binder.get(environment).bind("roster.discovery.outlier-detection.enabled", Boolean.class).orElse(true));

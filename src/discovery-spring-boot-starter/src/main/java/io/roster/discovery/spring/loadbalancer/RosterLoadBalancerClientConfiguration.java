@@ -2,6 +2,7 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.util.List;
 
+import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.ServiceLookup;
 
@@ -35,9 +36,9 @@ public class RosterLoadBalancerClientConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ReactorLoadBalancer<ServiceInstance> rosterLoadBalancer(Environment environment, ServiceLookup lookup,
-			ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers) {
+			ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers, ReserveLookup reserves) {
 		return new LeastRequestsLoadBalancer(instances, balancers, LoadBalancerClientFactory.getName(environment),
-				lookup);
+				lookup, reserves);
 	}
 
 	/**

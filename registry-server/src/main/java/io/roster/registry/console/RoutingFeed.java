@@ -1,6 +1,7 @@
 package io.roster.registry.console;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -9,25 +10,30 @@ import java.util.stream.Collectors;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.lane.Shares;
 import io.roster.http.stream.StreamEvent;
+import io.roster.registry.imports.ImportedServices;
 import io.roster.registry.lane.LaneShares;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
-/** Tells {@code shares}: the percentages by lane. */
+/** Tells {@code shares}, the percentages by lane, and {@code reserves}. */
 @Component
 @RequiredArgsConstructor
-class SharesFeed implements ConsoleFeed {
+class RoutingFeed implements ConsoleFeed {
 
 	private final LaneShares shares;
 
+	private final ImportedServices imports;
+
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		StreamEvent event = new StreamEvent("shares", null, this::percentages);
-		Subscription subscription = this.shares.onChange(() -> events.accept(event));
-		events.accept(event);
-		return subscription;
+		Runnable shares = () -> events.accept(new StreamEvent("shares", null, this::percentages));
+		Runnable reserves = () -> events.accept(new StreamEvent("reserves", null, this.imports::reserves));
+		List<Subscription> both = List.of(this.shares.onChange(shares), this.imports.onChange(reserves));
+		shares.run();
+		reserves.run();
+		return () -> both.forEach(Subscription::close);
 	}
 
 	private Map<String, BigDecimal> percentages() {

@@ -1,0 +1,66 @@
+package io.roster.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import com.grack.nanojson.JsonObject;
+
+/**
+ * What {@code roster status} says of other data centres.
+ *
+ * @param centres as the server lists them
+ */
+record ReserveReport(List<JsonObject> centres) {
+
+	private static final int MOST_NAMED = 5;
+
+	static ReserveReport read(Api api) {
+		try {
+			return new ReserveReport(ValueUsage.objects(api.read("/reserves").require(), "centres"));
+		}
+		catch (Failure ex) {
+			// An earlier server has no reserves, and other calls report other failures.
+			return new ReserveReport(List.of());
+		}
+	}
+
+	/** Such as "west: 12 services, in use for bikes". */
+	String summary() {
+		return this.centres.stream().map((centre) -> {
+			List<String> used = inUse(centre);
+			return centre.getString("name") + ": " + Terminal.counted(centre.getArray("services").size(), "service")
+					+ ", " + (used.isEmpty() ? "not in use"
+							: "in use for " + ((used.size() > MOST_NAMED) ? used.size() : String.join(", ", used)));
+		}).collect(Collectors.joining("; "));
+	}
+
+	/**
+	 * The warnings. A service that only runs elsewhere gets none.
+	 * @param troubled the services that have had instances at home lately
+	 */
+	List<String> warnings(Set<String> troubled) {
+		List<String> warnings = new ArrayList<>();
+		for (JsonObject centre : this.centres) {
+			if (centre.getString("staleSince") != null) {
+				warnings.add("The reserve in %s is stale since %s: its last instances stay."
+					.formatted(centre.getString("name"), Terminal.time(centre.getString("staleSince"))));
+			}
+			inUse(centre).stream()
+				.filter(troubled::contains)
+				.forEach((service) -> warnings.add("%s lives on its reserve in %s: no instance is up here."
+					.formatted(service, centre.getString("name"))));
+		}
+		return warnings;
+	}
+
+	private static List<String> inUse(JsonObject centre) {
+		return ValueUsage.objects(centre, "services")
+			.stream()
+			.filter((service) -> service.getBoolean("inUse"))
+			.map((service) -> service.getString("name"))
+			.toList();
+	}
+
+}
