@@ -435,6 +435,7 @@
       </activation>
       <modules>
         <module>src/database-tests</module>
+        <module>src/grpc-tests</module>
       </modules>
       <properties>
         <test.excluded>jazzer</test.excluded>

@@ -78,6 +78,11 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-grpc-client</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For the part "sick". Each of its applications gets only those that it needs: class SpringContender. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

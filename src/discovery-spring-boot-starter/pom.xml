@@ -93,6 +93,25 @@
       <artifactId>spring-web</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- For applications with the gRPC starters of Spring Boot 4.1 or newer, whose versions these are. -->
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-api</artifactId>
+      <version>1.84.1</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.grpc</groupId>
+      <artifactId>spring-grpc-core</artifactId>
+      <version>1.1.2</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Carries the lane to other threads, in applications that have it. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -265,6 +284,11 @@
             <!-- On the class path for the tests that turn it on: it refuses to start in a servlet application. -->
             <spring.cloud.gateway.server.webflux.enabled>false</spring.cloud.gateway.server.webflux.enabled>
           </systemPropertyVariables>
+          <!-- Most applications have no gRPC. src/grpc-tests has it. -->
+          <classpathDependencyExcludes>
+            <exclude>io.grpc:grpc-api</exclude>
+            <exclude>org.springframework.grpc:spring-grpc-core</exclude>
+          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

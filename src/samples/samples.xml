@@ -32,6 +32,7 @@
         <module>leader</module>
         <module>gateway</module>
         <module>feign</module>
+        <module>grpc</module>
         <module>without-bom</module>
         <module>spring-boot-3</module>
       </modules>

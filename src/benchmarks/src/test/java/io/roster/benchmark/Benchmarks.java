@@ -20,10 +20,10 @@ import org.springframework.util.FileSystemUtils;
  * Runs the benchmarks, on one member and on three: {@code ./mvnw -Pbenchmark}, or
  * {@code -Dbenchmark.only=} with some of {@code balancer}, {@code plain},
  * {@code snapshot}, {@code change}, {@code fanout}, {@code memory}, {@code propagation},
- * {@code registry}, {@code console}, {@code eureka}, {@code fleet}, {@code callers},
- * {@code sick}, {@code mutex}, {@code leader}, {@code waiters} and {@code tls},
- * {@code discovery} being all but the last nine, and {@code -Dbenchmark.members=1} or
- * {@code 3}.
+ * {@code grpc}, {@code registry}, {@code console}, {@code eureka}, {@code fleet},
+ * {@code callers}, {@code sick}, {@code mutex}, {@code leader}, {@code waiters} and
+ * {@code tls}, {@code discovery} being all but the last nine, and
+ * {@code -Dbenchmark.members=1} or {@code 3}.
  */
 public final class Benchmarks {
 
@@ -40,6 +40,7 @@ public final class Benchmarks {
 		PARTS.put("fanout", Benchmarks::fanOut);
 		PARTS.put("memory", Benchmarks::memory);
 		PARTS.put("propagation", (target, report) -> new PropagationBenchmark(target.connectString(), report).run(300));
+		PARTS.put("grpc", (target, report) -> GrpcBenchmark.run(target.connectString(), report, 300));
 		PARTS.put("registry",
 				(target, report) -> new RegistryBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("console",

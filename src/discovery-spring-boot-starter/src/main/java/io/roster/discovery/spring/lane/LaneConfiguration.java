@@ -2,15 +2,20 @@ package io.roster.discovery.spring.lane;
 
 import java.util.List;
 
+import io.grpc.ServerInterceptor;
 import io.roster.coordination.Coordination;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.grpc.server.GlobalServerInterceptor;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -73,6 +78,19 @@ public final class LaneConfiguration {
 		@Bean
 		LaneHandler rosterLaneHandler(LaneEntry entry) {
 			return new LaneHandler(entry);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ GlobalServerInterceptor.class, ServerInterceptor.class })
+	static class GrpcConfiguration {
+
+		@Bean
+		@GlobalServerInterceptor
+		@Order(Ordered.HIGHEST_PRECEDENCE)
+		LaneInterceptor rosterLaneInterceptor(LaneEntry entry) {
+			return new LaneInterceptor(entry);
 		}
 
 	}

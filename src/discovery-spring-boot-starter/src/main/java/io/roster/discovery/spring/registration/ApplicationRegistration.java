@@ -139,6 +139,11 @@ final class ApplicationRegistration implements RegisteredInstance {
 		this.localPort = port;
 	}
 
+	synchronized void grpcServerStarted(int port) {
+		this.ownData.grpcServerStarted(port);
+		reconcileAll();
+	}
+
 	private boolean isRegisteredAt(@Nullable Integer port) {
 		return port != null && this.instances.values()
 			.stream()

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.registration;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -8,6 +9,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
+import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
@@ -26,11 +28,24 @@ final class ForeignServerRegistration {
 
 	private final ZookeeperDiscoveryProperties properties;
 
-	ForeignServerRegistration(ApplicationRegistration application,
+	private final ObjectProvider<ZookeeperRegistration> instance;
+
+	private volatile @Nullable Integer grpcPort;
+
+	ForeignServerRegistration(ApplicationRegistration application, ObjectProvider<ZookeeperRegistration> instance,
 			ObjectProvider<ZookeeperAutoServiceRegistration> registration, ZookeeperDiscoveryProperties properties) {
 		this.application = application;
+		this.instance = instance;
 		this.registration = registration;
 		this.properties = properties;
+	}
+
+	/** Before the application has started. A server in this process has no port. */
+	void grpcServerStarted(int port) {
+		if (port > 0) {
+			this.grpcPort = port;
+			this.application.grpcServerStarted(port);
+		}
 	}
 
 	/**
@@ -56,7 +71,12 @@ final class ForeignServerRegistration {
 				|| !this.properties.isRegister()) {
 			return;
 		}
-		if (this.properties.getInstancePort() != null || this.properties.getInstanceSslPort() != null) {
+		boolean hasPort = this.properties.getInstancePort() != null || this.properties.getInstanceSslPort() != null;
+		Integer grpc = this.grpcPort;
+		if (!hasPort && grpc != null) {
+			this.instance.getObject().setPort(grpc);
+		}
+		if (hasPort || grpc != null) {
 			this.application.serverStarted(context, null);
 			registration.start();
 		}

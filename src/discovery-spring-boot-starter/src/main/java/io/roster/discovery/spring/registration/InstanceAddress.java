@@ -8,6 +8,7 @@ import java.net.NetworkInterface;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
+import io.roster.discovery.Instance;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +26,8 @@ import org.springframework.core.env.Environment;
  * <p>
  * An application with TLS keeps the host name, because certificates contain host names.
  * So does an application that sets {@code spring.cloud.zookeeper.discovery.instance-host}
- * or {@code prefer-ip-address}.
+ * or {@code prefer-ip-address}. If only its gRPC server has TLS, the host name is in the
+ * metadata.
  */
 public final class InstanceAddress implements BeanPostProcessor {
 
@@ -57,6 +59,9 @@ public final class InstanceAddress implements BeanPostProcessor {
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof ZookeeperDiscoveryProperties properties && !isSet("instance-host")
 				&& !isSet("prefer-ip-address") && !OwnInstanceData.usesTls(this.environment, "server.ssl")) {
+			if (this.environment.containsProperty("spring.grpc.server.ssl.bundle")) {
+				properties.getMetadata().putIfAbsent(Instance.GRPC_AUTHORITY_KEY, properties.getInstanceHost());
+			}
 			properties.setPreferIpAddress(true);
 			if (!isSet("instance-ip-address")) {
 				preferThatOfTheServer(properties);

@@ -46,6 +46,8 @@ final class OwnInstanceData {
 
 	private final Set<String> changed = new HashSet<>();
 
+	private volatile @Nullable Integer grpcPort;
+
 	OwnInstanceData(Environment environment) {
 		this.environment = environment;
 		this.configuredAtStart = configured();
@@ -72,9 +74,17 @@ final class OwnInstanceData {
 		boolean ofWebServer = port != null && port.equals(portThen);
 		boolean secure = sslPort != null || (ofWebServer && usesTls(this.environment, "server.ssl"));
 		Map<String, String> metadata = metadata(instance);
+		// A gRPC server alone has the port of the instance, which may be a published one.
+		if (this.grpcPort != null && portNow != null) {
+			metadata.putIfAbsent(Instance.GRPC_PORT_KEY, String.valueOf(this.grpcPort));
+		}
 		String status = metadata.getOrDefault(InstanceData.STATUS_KEY, "");
 		return new InstanceData(instance.getAddress(), ofWebServer ? portNow : port, secure,
 				InstanceStatus.read(status), metadata);
+	}
+
+	void grpcServerStarted(int port) {
+		this.grpcPort = port;
 	}
 
 	static boolean usesTls(Environment environment, String prefix) {

@@ -30,6 +30,7 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryPropertie
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveDiscoveryClientConfiguration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
+import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistryAutoConfiguration;
 import org.springframework.cloud.zookeeper.support.CuratorServiceDiscoveryAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -37,7 +38,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
+import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
 /**
  * {@link AutoConfiguration Auto-configuration} that registers the application in
@@ -101,8 +104,9 @@ public final class RosterRegistrationAutoConfiguration {
 
 	@Bean
 	ForeignServerRegistration rosterForeignServerRegistration(ApplicationRegistration application,
+			ObjectProvider<ZookeeperRegistration> instance,
 			ObjectProvider<ZookeeperAutoServiceRegistration> registration, ZookeeperDiscoveryProperties properties) {
-		return new ForeignServerRegistration(application, registration, properties);
+		return new ForeignServerRegistration(application, instance, registration, properties);
 	}
 
 	@Bean
@@ -118,6 +122,23 @@ public final class RosterRegistrationAutoConfiguration {
 	@Bean
 	static InstanceAddress rosterInstanceAddress(Environment environment) {
 		return new InstanceAddress(environment);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(GrpcServerStartedEvent.class)
+	static class GrpcConfiguration {
+
+		private final ForeignServerRegistration registration;
+
+		GrpcConfiguration(ForeignServerRegistration registration) {
+			this.registration = registration;
+		}
+
+		@EventListener
+		void serverStarted(GrpcServerStartedEvent event) {
+			this.registration.grpcServerStarted(event.getPort());
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

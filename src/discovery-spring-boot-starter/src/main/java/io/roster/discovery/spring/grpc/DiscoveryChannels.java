@@ -1,0 +1,74 @@
+package io.roster.discovery.spring.grpc;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.MethodDescriptor;
+import io.grpc.NameResolverRegistry;
+import io.roster.discovery.spring.lane.CurrentLane;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.env.Environment;
+import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+
+/**
+ * Prepares the channels whose target is {@code discovery:///name}.
+ *
+ * @param <T> the kind of builder
+ */
+final class DiscoveryChannels<T extends ManagedChannelBuilder<T>>
+		implements GrpcChannelBuilderCustomizer<T>, ClientInterceptor {
+
+	static {
+		NameResolverRegistry.getDefaultRegistry().register(new DiscoveryResolver.Provider());
+		LoadBalancerRegistry.getDefaultRegistry().register(new InstanceConnections.Provider());
+	}
+
+	private static final Logger logger = LoggerFactory.getLogger(DiscoveryChannels.class);
+
+	private final Environment environment;
+
+	private final Discovery discovery;
+
+	private final CurrentLane lane;
+
+	DiscoveryChannels(Environment environment, Discovery discovery, CurrentLane lane) {
+		this.environment = environment;
+		this.discovery = discovery;
+		this.lane = lane;
+	}
+
+	@Override
+	public void customize(String channel, T builder) {
+		String properties = "spring.grpc.client.channel." + channel;
+		String target = this.environment.getProperty(properties + ".target",
+				this.environment.resolvePlaceholders(channel));
+		boolean isOwn = NameResolverRegistry.getDefaultRegistry()
+			.getProviderForScheme(DiscoveryResolver.SCHEME) instanceof DiscoveryResolver.Provider;
+		if (isOwn && target.startsWith(DiscoveryResolver.SCHEME + ":")) {
+			builder.setNameResolverArg(Discovery.KEY, this.discovery).intercept(this);
+			// A service config of the resolver would replace that of the application.
+			if (!this.environment.containsProperty(properties + ".default.load-balancing-policy")) {
+				builder.defaultLoadBalancingPolicy(InstanceConnections.POLICY);
+				if (this.environment.getProperty(properties + ".health.enabled", Boolean.class, false)) {
+					logger.warn(
+							"{}.health.enabled has no effect on {}. Roster ejects instances whose calls fail; "
+									+ "for gRPC's checks, set the load-balancing-policy round_robin",
+							properties, target);
+				}
+			}
+		}
+	}
+
+	/** The instance may be picked later, on another thread. */
+	@Override
+	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+		String current = this.lane.get();
+		return next.newCall(method, (current != null) ? options.withOption(InstancePicker.LANE, current) : options);
+	}
+
+}

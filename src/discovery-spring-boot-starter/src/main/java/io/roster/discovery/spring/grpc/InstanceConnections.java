@@ -1,0 +1,205 @@
+package io.roster.discovery.spring.grpc;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import io.grpc.ConnectivityState;
+import io.grpc.ConnectivityStateInfo;
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.LoadBalancer;
+import io.grpc.LoadBalancerProvider;
+import io.grpc.Status;
+import io.grpc.SynchronizationContext;
+import io.roster.discovery.spring.grpc.DiscoveryResolver.Endpoint;
+import io.roster.discovery.spring.grpc.DiscoveryResolver.Lists;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * The connections of one channel: to all instances at home, and to those of a lane or the
+ * reserve once a call has needed them. Used in the channel's synchronization context.
+ */
+final class InstanceConnections extends LoadBalancer {
+
+	static final String POLICY = "roster";
+
+	/** So long a call waits for a connection, if it could go elsewhere: as for HTTP. */
+	private static final int CONNECT_SECONDS = 2;
+
+	private final Helper helper;
+
+	private final Set<String> needed = new HashSet<>(Set.of(Lists.HOME));
+
+	/** By the id and the address of the instance. */
+	private Map<List<Object>, Link> links = Map.of();
+
+	private @Nullable Lists lists;
+
+	private Status failure = Status.UNAVAILABLE;
+
+	private InstanceConnections(Helper helper) {
+		this.helper = helper;
+	}
+
+	@Override
+	public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
+		this.lists = resolved.getAttributes().get(Lists.KEY);
+		if (this.lists == null) {
+			Status wrong = Status.UNAVAILABLE.withDescription("the policy " + POLICY + " needs Roster's resolver");
+			handleNameResolutionError(wrong);
+			return wrong;
+		}
+		this.needed.retainAll(this.lists.groups().keySet());
+		update();
+		return Status.OK;
+	}
+
+	@Override
+	public void handleNameResolutionError(Status error) {
+		this.helper.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE,
+				new FixedResultPicker(PickResult.withError(error)));
+	}
+
+	private void need(String group) {
+		this.helper.getSynchronizationContext().execute(() -> {
+			if (this.needed.add(group)) {
+				update();
+			}
+		});
+	}
+
+	/** An instance that has left the list still answers the calls that it has. */
+	private void update() {
+		if (this.lists == null) {
+			return;
+		}
+		Map<List<Object>, Link> before = new HashMap<>(this.links);
+		this.links = new HashMap<>();
+		Map<String, InstancePicker.Group> groups = new HashMap<>();
+		this.lists.groups().forEach((name, endpoints) -> {
+			if (!endpoints.isEmpty()) {
+				groups.put(name, this.needed.contains(name) ? connect(endpoints, before)
+						: new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, true, () -> need(name)));
+			}
+		});
+		before.values().forEach(Link::close);
+		ConnectivityState state = Stream.of(ConnectivityState.READY, ConnectivityState.CONNECTING)
+			.filter((good) -> this.links.values().stream().anyMatch((link) -> link.state == good))
+			.findFirst()
+			.orElse(ConnectivityState.TRANSIENT_FAILURE);
+		this.helper.updateBalancingState(state, new InstancePicker(this.lists, groups, this.failure));
+	}
+
+	private InstancePicker.Group connect(List<Endpoint> endpoints, Map<List<Object>, Link> before) {
+		List<ServiceInstance> ready = new ArrayList<>();
+		IdentityHashMap<ServiceInstance, Subchannel> subchannels = new IdentityHashMap<>();
+		boolean connects = false;
+		boolean soon = false;
+		for (Endpoint endpoint : endpoints) {
+			Link link = this.links.computeIfAbsent(
+					List.of(String.valueOf(endpoint.instance().getInstanceId()), endpoint.address()),
+					(key) -> Objects.requireNonNullElseGet(before.remove(key), () -> new Link(endpoint.address())));
+			if (link.state == ConnectivityState.READY) {
+				ready.add(endpoint.instance());
+				subchannels.put(endpoint.instance(), link.subchannel);
+			}
+			connects |= link.state == ConnectivityState.CONNECTING;
+			soon |= link.state == ConnectivityState.CONNECTING && link.timer.isPending();
+		}
+		return new InstancePicker.Group(List.copyOf(ready), subchannels, connects, soon, () -> {
+		});
+	}
+
+	@Override
+	public void shutdown() {
+		this.lists = null;
+		this.links.values().forEach(Link::close);
+	}
+
+	/** The connection to one instance. */
+	private final class Link {
+
+		private final Subchannel subchannel;
+
+		/** After a failure, it stays a failure until the connection is ready. */
+		private ConnectivityState state = ConnectivityState.CONNECTING;
+
+		private SynchronizationContext.ScheduledHandle timer;
+
+		Link(EquivalentAddressGroup address) {
+			this.subchannel = InstanceConnections.this.helper
+				.createSubchannel(CreateSubchannelArgs.newBuilder().setAddresses(address).build());
+			this.subchannel.start(this::changed);
+			this.timer = connect();
+		}
+
+		private SynchronizationContext.ScheduledHandle connect() {
+			Helper channel = InstanceConnections.this.helper;
+			this.subchannel.requestConnection();
+			return channel.getSynchronizationContext()
+				.schedule(InstanceConnections.this::update, CONNECT_SECONDS, TimeUnit.SECONDS,
+						channel.getScheduledExecutorService());
+		}
+
+		private void changed(ConnectivityStateInfo now) {
+			ConnectivityState next = now.getState();
+			if (this.state == ConnectivityState.SHUTDOWN || next == ConnectivityState.CONNECTING) {
+				return;
+			}
+			this.timer.cancel();
+			if (next == ConnectivityState.IDLE) {
+				this.timer = connect();
+				next = (this.state == ConnectivityState.READY) ? ConnectivityState.CONNECTING : this.state;
+			}
+			else if (next == ConnectivityState.TRANSIENT_FAILURE) {
+				InstanceConnections.this.failure = now.getStatus();
+				// The host may have another address by now.
+				InstanceConnections.this.helper.refreshNameResolution();
+			}
+			this.state = next;
+			update();
+		}
+
+		void close() {
+			this.state = ConnectivityState.SHUTDOWN;
+			this.timer.cancel();
+			this.subchannel.shutdown();
+		}
+
+	}
+
+	/** Knows no application context, so all share it. */
+	static final class Provider extends LoadBalancerProvider {
+
+		@Override
+		public boolean isAvailable() {
+			return true;
+		}
+
+		@Override
+		public int getPriority() {
+			return 5;
+		}
+
+		@Override
+		public String getPolicyName() {
+			return POLICY;
+		}
+
+		@Override
+		public LoadBalancer newLoadBalancer(Helper helper) {
+			return new InstanceConnections(helper);
+		}
+
+	}
+
+}
