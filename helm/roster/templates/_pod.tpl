@@ -120,7 +120,10 @@ volumes: {{- .volumes | trim | nindent 2 }}
 {{- $theirs := get $own .name -}}
 {{- if not $theirs -}}
 {{- $all = append $all . -}}
-{{- else if and (has .name (list "JAVA_TOOL_OPTIONS" "SERVER_JVMFLAGS")) (hasKey $theirs "value") -}}
+{{- else if has .name (list "JAVA_TOOL_OPTIONS" "SERVER_JVMFLAGS") -}}
+{{- if hasKey $theirs "valueFrom" -}}
+{{- fail (printf "envValueFrom.%s would hide the chart's flags. Read the Secret into FLAGS, and set env.%s to \"$(FLAGS)\"." .name .name) -}}
+{{- end -}}
 {{- $_ := set $theirs "value" (printf "%s %s" .value $theirs.value) -}}
 {{- end -}}
 {{- end -}}

@@ -51,7 +51,7 @@ key of the issuer, so a renewal brings a new one: it waits in next-…, and stan
 {{- range list "tls.crt" "tls.key" -}}
 {{- $_ := set $known . (get $known (printf "next-%s" .) | required (printf "The Secret %s has no next certificate. First upgrade with tls.renewal=prepare." $name)) -}}
 {{- end -}}
-{{- else if and (not $step) (eq (get $known "tls.crt") (get $known "next-tls.crt")) -}}
+{{- else if and (not $step) (get $known "next-tls.crt") (eq (get $known "tls.crt") (get $known "next-tls.crt")) -}}
 {{- /* Emptied, because Helm cannot remove what kubectl has restored. */ -}}
 {{- $known = dict "ca.crt" (get $known "next-ca.crt") "tls.crt" (get $known "tls.crt") "tls.key" (get $known "tls.key") "next-ca.crt" "" "next-tls.crt" "" "next-tls.key" "" -}}
 {{- end -}}

@@ -110,7 +110,7 @@ final class Manifests {
 					.replaceAll(
 							"\\(lookup \"v1\" \"(Secret|Service|PersistentVolumeClaim)\" .Release.Namespace \\$name\\)",
 							"(index (.Values.global | default dict) \\$name | default dict)")
-					.replaceAll("\\(lookup \"v1\" \"ConfigMap\" \\$root.*\\)\\.data", "(dict).data"));
+					.replace("(lookup ", "(dict "));
 			}
 			return copy;
 		}

@@ -97,6 +97,13 @@ class PlatformTests {
 	}
 
 	@Test
+	void flagsFromASecretDoNotHideThoseOfTheChart() {
+		assertThatThrownBy(() -> rendered(Map.of("zookeeper.envValueFrom.SERVER_JVMFLAGS.secretKeyRef.name", "flags",
+				"zookeeper.envValueFrom.SERVER_JVMFLAGS.secretKeyRef.key", "flags")))
+			.hasMessageContaining("would hide the chart's flags");
+	}
+
+	@Test
 	void httpsNeedsNoTlsAtAnExternalEnsemble() {
 		Manifests manifests = rendered(Map.of("externalEnsemble.connectString", "[2001:db8::1]:2181",
 				"externalEnsemble.tls", false, "tls.mode", "required"));
