@@ -78,13 +78,13 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the reserve comes before the instances at home, because they have all lost
-	 * their registration. A frozen one accepts connections, and would keep its requests.
-	 * @param atHome the instances of a service at home
+	 * Whether instances have all lost their registration, so that requests should go
+	 * elsewhere if they can. A frozen one accepts connections, and would keep them.
+	 * @param instances those of a service at home, or in a lane
 	 * @return {@code true} if all are suspects
 	 */
-	public boolean areSuspects(List<ServiceInstance> atHome) {
-		return atHome.stream()
+	public boolean areSuspects(List<ServiceInstance> instances) {
+		return instances.stream()
 			.allMatch((instance) -> unwrap(instance) instanceof RosterServiceInstance own && own.candidate().suspect());
 	}
 

@@ -29,6 +29,7 @@ import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
@@ -231,6 +232,33 @@ class LaneTests {
 	}
 
 	@Test
+	void aLaneWhoseSessionHasExpiredIsLeftAtOnce() throws Exception {
+		try (Peer normal = Peer.answeringAtOnce(); Peer laptop = Peer.answeringAtOnce()) {
+			register("bells", normal);
+			String path = register("bells@carl", laptop);
+			Supplier<String> call = () -> get("orders", "/orders/rest/bells", "baggage", "lane=carl");
+			assertThat(call.get()).endsWith(" " + laptop.port());
+
+			roster.client().delete().forPath(path);
+
+			await().until(() -> bean("orders", Directory.class).instances("bells@carl").instances().get(0).suspect());
+			assertThat(call.get()).endsWith(" " + normal.port());
+		}
+	}
+
+	@Test
+	void aCallMayNameItsLaneButATracerMayNot() {
+		WebClient.RequestHeadersSpec<?> call = bean("orders", WebClient.Builder.class).build()
+			.get()
+			.uri("http://prices/prices")
+			.header("baggage", "lane=anna");
+		assertThat(call.retrieve().bodyToMono(String.class).block()).isEqualTo("prices@anna");
+
+		call.header("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01");
+		assertThat(call.retrieve().bodyToMono(String.class).block()).isEqualTo("prices");
+	}
+
+	@Test
 	void aLaneIsNoFallbackAndNoService() throws Exception {
 		try (Peer laptop = Peer.answeringAtOnce()) {
 			register("tyres@carl", laptop);
@@ -276,13 +304,14 @@ class LaneTests {
 		roster.client().setData().forPath(Shares.PATH, Shares.NONE.with("bob", new BigDecimal(percent)).bytes());
 	}
 
-	private static void register(String name, Peer peer) throws Exception {
-		Znodes.of(roster)
+	private static String register(String name, Peer peer) throws Exception {
+		Reply created = Znodes.of(roster)
 			.create("/servers/" + name, ("127.0.0.1:" + peer.port()).getBytes(StandardCharsets.UTF_8),
 					ZnodeGrant.SHARED, CreateMode.EPHEMERAL_SEQUENTIAL)
 			.get(30, TimeUnit.SECONDS)
 			.required();
 		awaitName(name);
+		return created.node().path();
 	}
 
 	/** Only the name: the first request reads the instances. */

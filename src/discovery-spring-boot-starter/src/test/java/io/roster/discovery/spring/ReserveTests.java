@@ -40,16 +40,21 @@ class ReserveTests {
 
 	private static Callers callers;
 
+	/** The others have no suspects. */
+	private static Callers patient;
+
 	private final String service = "peers-" + services.getAndIncrement();
 
 	@BeforeAll
 	static void start() {
 		ensemble = LocalEnsemble.start(1);
 		callers = Callers.withGateways(ensemble);
+		patient = Callers.withoutGateways(ensemble, List.of("roster.discovery.suspect-grace=10m"));
 	}
 
 	@AfterAll
 	static void stop() {
+		patient.close();
 		callers.close();
 		ensemble.close();
 	}
@@ -102,9 +107,7 @@ class ReserveTests {
 
 	@Test
 	void theReserveComesBeforeSuspectsAndTheyComeBeforeADeadReserve() throws Exception {
-		try (Peer home = Peer.answeringAtOnce();
-				Peer abroad = Peer.answeringAtOnce();
-				Callers patient = Callers.withoutGateways(ensemble, List.of("roster.discovery.suspect-grace=10m"))) {
+		try (Peer home = Peer.answeringAtOnce(); Peer abroad = Peer.answeringAtOnce()) {
 			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
 			List<String> paths = List.of(patient.register(this.service, home.port()),
 					patient.register(this.service, home.port()));

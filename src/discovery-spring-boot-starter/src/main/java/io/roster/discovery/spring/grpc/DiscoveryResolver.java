@@ -109,7 +109,10 @@ final class DiscoveryResolver extends NameResolver {
 			.toList());
 		Map<String, List<Endpoint>> groups = new HashMap<>(Map.of(Lists.HOME, home));
 		for (String name : lookup.lanes(this.service)) {
-			groups.put(Objects.requireNonNull(Lanes.laneOf(name)), endpoints(lookup.routable(name)));
+			List<ServiceInstance> inLane = lookup.routable(name);
+			if (!this.discovery.reserves().areSuspects(inLane)) {
+				groups.put(Objects.requireNonNull(Lanes.laneOf(name)), endpoints(inLane));
+			}
 		}
 		this.discovery.reserves().read(this.service).block();
 		groups.put(Lists.RESERVE, endpoints(this.discovery.reserves().instances(this.service)));

@@ -6,10 +6,12 @@ import io.grpc.ServerInterceptor;
 import io.roster.coordination.Coordination;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.netty.http.client.HttpClient;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -60,6 +62,11 @@ public final class LaneConfiguration {
 		return new AsyncLanes();
 	}
 
+	@Bean
+	static BreakerLanes rosterBreakerLanes() {
+		return new BreakerLanes();
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 	static class ServletConfiguration {
@@ -78,6 +85,17 @@ public final class LaneConfiguration {
 		@Bean
 		LaneHandler rosterLaneHandler(LaneEntry entry) {
 			return new LaneHandler(entry);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ GlobalFilter.class, HttpClient.class })
+	static class WebFluxGatewayConfiguration {
+
+		@Bean
+		GatewayLanes rosterGatewayLanes() {
+			return new GatewayLanes();
 		}
 
 	}

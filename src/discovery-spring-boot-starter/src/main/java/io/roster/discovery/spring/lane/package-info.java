@@ -7,7 +7,7 @@
  * gateway, it drops a lane that is not allowed, and draws by the {@code Shares}. The
  * header of the request is corrected before a tracer or a route reads it.</li>
  * <li>{@code CurrentLane} keeps the lane on the thread, or in Reactor's context.
- * {@code AsyncLanes} carries it into methods with {@code @Async}.</li>
+ * {@code AsyncLanes} and {@code BreakerLanes} carry it to other threads.</li>
  * <li>A client, such as {@code FailoverInterceptor}, writes the lane into the
  * {@code Baggage} of its call.</li>
  * <li>{@code LeastRequestsLoadBalancer} reads only this header. It chooses a usable

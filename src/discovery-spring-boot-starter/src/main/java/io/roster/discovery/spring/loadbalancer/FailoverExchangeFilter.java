@@ -38,12 +38,21 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		return Mono.deferContextual((context) -> attempt(inLane(request, this.lane.get(context)), next, 1));
 	}
 
-	private static ClientRequest inLane(ClientRequest request, @Nullable String lane) {
-		return (lane == null) ? request
-				: ClientRequest.from(request)
-					.headers((headers) -> headers.set(Baggage.HEADER,
-							Baggage.withDefaultLane(headers.getOrEmpty(Baggage.HEADER), lane)))
-					.build();
+	/**
+	 * A call may name its lane, unless a tracer has written its headers. That one takes
+	 * the baggage of the thread, which after a shared {@code Mono} is another request's.
+	 */
+	private static ClientRequest inLane(ClientRequest request, @Nullable String ofChain) {
+		List<String> baggage = request.headers().getOrEmpty(Baggage.HEADER);
+		String named = Baggage.lane(baggage);
+		if (named == null && ofChain == null) {
+			return request;
+		}
+		String lane = (named == null || request.headers().containsHeader("traceparent")) ? ofChain : named;
+		return ClientRequest.from(request).headers((headers) -> {
+			headers.remove(Baggage.HEADER);
+			Baggage.withLane(baggage, lane).forEach((line) -> headers.add(Baggage.HEADER, line));
+		}).build();
 	}
 
 	private Mono<ClientResponse> attempt(ClientRequest request, ExchangeFunction next, int number) {

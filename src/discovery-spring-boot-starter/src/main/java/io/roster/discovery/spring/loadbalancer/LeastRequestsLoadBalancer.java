@@ -77,7 +77,8 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		// Nothing is read or kept for a lane without instances: anybody can invent one.
 		String name = Lanes.registeredName(this.lookup.name(this.service), lane);
 		return this.lookup.ready(name).then(Mono.defer(() -> {
-			List<ServiceInstance> inLane = this.lookup.routable(name);
+			List<ServiceInstance> listed = this.lookup.routable(name);
+			List<ServiceInstance> inLane = this.reserves.areSuspects(listed) ? List.of() : listed;
 			ServiceInstance chosen = last ? null : usable(inLane, inLane, request);
 			return (chosen != null) ? Mono.just(response(chosen)) : chooseNormal(request, last && inLane.isEmpty());
 		}));
