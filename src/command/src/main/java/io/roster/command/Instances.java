@@ -45,7 +45,7 @@ final class Instances {
 			throw new Failure(Failure.REFUSED,
 					"%s of the instances of %s %s '%s'. They are: %s".formatted(found.isEmpty() ? "none" : "several",
 							service, found.isEmpty() ? "is" : "are", instance,
-							String.join(", ", all.stream().limit(10).map(Instances::address).toList())));
+							String.join(", ", all.stream().map(Instances::address).sorted().limit(10).toList())));
 		}
 		return found.get(0);
 	}
