@@ -1,5 +1,6 @@
 package io.roster.coordination;
 
+import io.roster.coordination.handle.JaasLogin;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;

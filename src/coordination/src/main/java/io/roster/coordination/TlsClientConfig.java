@@ -5,6 +5,7 @@ import java.util.Map;
 
 import javax.security.auth.login.Configuration;
 
+import io.roster.coordination.handle.JaasLogin;
 import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;

@@ -9,7 +9,11 @@ import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
 
+import io.roster.coordination.handle.HandleFactory;
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +70,18 @@ class JaasLoginTest {
 					.singleElement()
 					.asString()
 					.contains("'Client'", "-D" + SASL + "=false", "-D" + FIPS + "=false"));
+		}
+	}
+
+	@Test
+	void aClientThatChoosesItsServersLeavesItOutToo() throws Exception {
+		HandleFactory handles = new HandleFactory(
+				(servers, config) -> new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses()));
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				ZooKeeper handle = handles.newZooKeeper(ensemble.connectString(), 10_000, (event) -> {
+				}, false)) {
+			await().atMost(BOUND).ignoreExceptions().until(() -> handle.exists("/", false) != null);
+			assertThat(handle.getClientConfig().isSaslClientEnabled()).isFalse();
 		}
 	}
 

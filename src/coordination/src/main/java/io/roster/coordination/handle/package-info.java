@@ -1,5 +1,5 @@
 /**
- * Makes ZooKeeper's handles for Roster's own services. Not for applications.
+ * Makes ZooKeeper's handles. Not for applications.
  */
 @NullMarked
 package io.roster.coordination.handle;

@@ -1,4 +1,4 @@
-package io.roster.coordination;
+package io.roster.coordination.handle;
 
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * its FIPS mode, which is the default, the client cannot log in with a password, and
  * gives up for good. Such a login is left out. Each login that can work stays as it is.
  */
-final class JaasLogin {
+public final class JaasLogin {
 
 	/** Their subjects have no principal, so ZooKeeper's client would need DIGEST-MD5. */
 	private static final Set<String> PASSWORD_MODULES = Set.of("org.apache.zookeeper.server.auth.DigestLoginModule",
@@ -30,20 +30,40 @@ final class JaasLogin {
 	private JaasLogin() {
 	}
 
-	/** Leaves a client alone whose application makes the handles itself. */
-	static void applyTo(CuratorFrameworkFactory.Builder builder) {
+	/**
+	 * Lets a client leave out a login that cannot work.
+	 * @param builder is left alone if its application makes the handles itself
+	 */
+	public static void applyTo(CuratorFrameworkFactory.Builder builder) {
 		if (builder.getZookeeperFactory().getClass() == DefaultZookeeperFactory.class) {
 			builder.zookeeperFactory(new Handles());
 		}
 	}
 
-	/** The name of the section that a client logs in with. */
-	static String section(ZKClientConfig config) {
+	/** The settings of one handle, without a login that cannot work. */
+	static ZKClientConfig usable(@Nullable ZKClientConfig given) {
+		ZKClientConfig config = (given != null) ? given : new ZKClientConfig();
+		if (isUnusable(config)) {
+			config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+		}
+		return config;
+	}
+
+	/**
+	 * The section that a client logs in with.
+	 * @param config the client's settings
+	 * @return its name
+	 */
+	public static String section(ZKClientConfig config) {
 		return config.getProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT);
 	}
 
-	/** The modules of that section; none if there is no such section. */
-	static List<AppConfigurationEntry> modules(ZKClientConfig config) {
+	/**
+	 * The modules of that section.
+	 * @param config the client's settings
+	 * @return none if there is no such section
+	 */
+	public static List<AppConfigurationEntry> modules(ZKClientConfig config) {
 		try {
 			AppConfigurationEntry[] entries = Configuration.getConfiguration()
 				.getAppConfigurationEntry(section(config));
@@ -55,8 +75,12 @@ final class JaasLogin {
 		}
 	}
 
-	/** Whether there is a login that cannot work, and that no setting asks for. */
-	static boolean isUnusable(ZKClientConfig config) {
+	/**
+	 * Whether there is a login that cannot work.
+	 * @param config the client's settings
+	 * @return {@code false} if a setting asks for the login
+	 */
+	public static boolean isUnusable(ZKClientConfig config) {
 		if (config.getProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY) != null
 				|| config.getProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY) != null) {
 			return false;
@@ -89,11 +113,7 @@ final class JaasLogin {
 		@Override
 		public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly,
 				@Nullable ZKClientConfig given) throws Exception {
-			ZKClientConfig config = (given != null) ? given : new ZKClientConfig();
-			if (isUnusable(config)) {
-				config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
-			}
-			return super.newZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, config);
+			return super.newZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, usable(given));
 		}
 
 	}
