@@ -3,6 +3,7 @@ package io.roster.discovery.spring;
 import java.lang.Thread.State;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,9 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.cloud.endpoint.event.RefreshEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -74,6 +77,30 @@ class ConfigGoodValuesTests {
 		try (ConfigurableApplicationContext context = run("method")) {
 			assertThat(context.getBean("mail", MailProperties.class).getLimit()).isEqualTo(20);
 			assertThat(output).doesNotContain("refuses");
+		}
+	}
+
+	@Test
+	void aListenerOfRefreshEventsSeesTheNewValueAndOtherBeansStayAsTheyAre() throws Exception {
+		write("listener", "range.label", "first");
+		try (ConfigurableApplicationContext context = run("listener")) {
+			RangeProperties range = context.getBean(RangeProperties.class);
+			range.max = 77;
+			List<String> seen = new CopyOnWriteArrayList<>();
+			List<ApplicationEvent> wholeRefreshes = new CopyOnWriteArrayList<>();
+			context.addApplicationListener((ApplicationEvent event) -> {
+				if (event instanceof RefreshEvent) {
+					seen.add(range.label + " " + range.max);
+				}
+				else if (event instanceof EnvironmentChangeEvent && context.equals(event.getSource())) {
+					wholeRefreshes.add(event);
+				}
+			});
+			write("listener", "range.label", "second");
+			await().untilAsserted(() -> assertThat(seen).contains("second 77"));
+			assertThat(wholeRefreshes).isEmpty();
+			context.publishEvent(new RefreshEvent(this, "another source", "another source"));
+			assertThat(wholeRefreshes).hasSize(1);
 		}
 	}
 

@@ -6,10 +6,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.curator.framework.CuratorFramework;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +23,8 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.cloud.endpoint.event.RefreshEvent;
+import org.springframework.cloud.endpoint.event.RefreshEventListener;
 import org.springframework.cloud.zookeeper.config.ConfigWatcher;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -50,6 +54,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 				thread.setDaemon(true);
 				return thread;
 			}, new ThreadPoolExecutor.DiscardPolicy());
+
+	/** The newest event of the watcher that the application has not got yet. */
+	private final AtomicReference<@Nullable Object> pushed = new AtomicReference<>();
 
 	private volatile boolean watches;
 
@@ -83,11 +90,27 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		}
 	}
 
-	/** Spring Cloud's watcher would refresh the whole application, for each znode. */
+	/**
+	 * Spring Cloud would refresh the whole application, for each znode. The application's
+	 * own listeners still get the watcher's event, after the update.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof ConfigWatcher watcher) {
-			watcher.setApplicationEventPublisher((event) -> schedule());
+			watcher.setApplicationEventPublisher((event) -> {
+				this.pushed.set(event);
+				schedule();
+			});
+		}
+		else if (bean.getClass() == RefreshEventListener.class) {
+			return new RefreshEventListener(this.context.getBean(ContextRefresher.class)) {
+				@Override
+				public void handle(RefreshEvent event) {
+					if (!(event.getSource() instanceof ConfigWatcher)) {
+						super.handle(event);
+					}
+				}
+			};
 		}
 		return bean;
 	}
@@ -127,6 +150,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private void refresh() {
+		Object event = this.pushed.getAndSet(null);
 		Set<String> keys = update().stream()
 			.map((change) -> change.key().property())
 			.collect(Collectors.toCollection(TreeSet::new));
@@ -135,6 +159,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			attempt(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
 			attempt(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
 			log.info("The application has taken the changes of {}", keys);
+		}
+		if (event != null) {
+			attempt(() -> this.context.publishEvent(event));
 		}
 		report();
 	}
