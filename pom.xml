@@ -52,10 +52,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- A test's process ends before the second compiler has paid, and takes both processors meanwhile.
-         Large pages save work in the kernel, and a limit for many classes saves collections.
+         Large pages save work in the kernel, and a limit for many classes saves collections. The servers' tests fill the small code cache.
          Mockito, which Spring's tests bring, attaches to its own process, and would start another one for that.
          On two processors, a future of JDK 17 leaves the common pool alone, as it does on no larger machine. -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djdk.attach.allowAttachSelf=true</test.jvm>
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djdk.attach.allowAttachSelf=true</test.jvm>
     <!-- Modules whose test classes can run side by side in one process set this to "concurrent". -->
     <test.classes>same_thread</test.classes>
     <!-- Those of them that start applications set this to "none". Otherwise each start resets the logging of the others. -->

@@ -21,7 +21,7 @@ public final class RunningApplication implements AutoCloseable {
 	/**
 	 * The second compiler comes too late for a test, and the build's classes are good.
 	 */
-	private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+	static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
 			"-XX:MetaspaceSize=256m", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages",
 			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
@@ -69,8 +69,7 @@ public final class RunningApplication implements AutoCloseable {
 	 * @return the process
 	 */
 	public static RunningApplication launch(String module, Host host, int port, Path folder, String... properties) {
-		return start(module, host, port, folder, java(QUICK_START, "256m", UnpackedJar.command(Repository.jar(module))),
-				List.of(properties));
+		return start(module, host, port, folder, java(Repository.jar(module)), List.of(properties));
 	}
 
 	/**
@@ -82,8 +81,11 @@ public final class RunningApplication implements AutoCloseable {
 	 * @return the process
 	 */
 	public static RunningApplication launchJar(Path jar, int port, Path folder, String... properties) {
-		return start(jar.getFileName().toString(), Host.LOOPBACK, port, folder,
-				java(QUICK_START, "256m", UnpackedJar.command(jar)), List.of(properties));
+		return start(jar.getFileName().toString(), Host.LOOPBACK, port, folder, java(jar), List.of(properties));
+	}
+
+	private static List<String> java(Path jar) {
+		return java(QUICK_START, "256m", ClassArchive.command(UnpackedJar.of(jar)));
 	}
 
 	private static List<String> java(List<String> jvm, String heap, List<String> application) {
