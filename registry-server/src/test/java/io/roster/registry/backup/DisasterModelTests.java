@@ -19,6 +19,8 @@ import io.roster.locks.RenewResult;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,6 +46,8 @@ class DisasterModelTests {
 		return LongStream.range(0, Long.getLong("disasters.seeds", 4));
 	}
 
+	/** A story mostly waits for sessions. */
+	@Execution(ExecutionMode.CONCURRENT)
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void nothingFallsAndNothingIsGivenTwice(long seed, @TempDir Path folder) throws Exception {
