@@ -61,6 +61,8 @@ backup. After an uninstallation, the record of the volumes says it. An older cha
 {{- $users := include "roster.users" $root -}}
 {{- if ne (eq $users "certificates") (eq $record.users "certificates") -}}
 {{- fail (printf "ensembleAccess.byCertificate cannot change: the znodes on the volumes belong to the present users. %s" $delete) -}}
+{{- else if not $users -}}
+{{- fail (printf "ensembleAccess.enabled cannot become false: the services could not read their znodes on the volumes. If you have opened all ACLs, delete the ConfigMap %s-volumes first. %s" $name $delete) -}}
 {{- else if and (eq $users $record.users) (eq $users (include "roster.secretName" (list $root "zookeeper"))) (not (lookup "v1" "Secret" $root.Release.Namespace $users)) -}}
 {{- fail (printf "The Secret %s is missing, and the znodes on the volumes belong to its users. Restore it. %s" $users $delete) -}}
 {{- end -}}

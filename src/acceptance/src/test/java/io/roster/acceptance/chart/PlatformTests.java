@@ -1,5 +1,6 @@
 package io.roster.acceptance.chart;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -54,6 +55,24 @@ class PlatformTests {
 			assertThat(list(pod, "spec", "volumes")).contains(Map.of("name", "ca"));
 			assertThat(list(pod, "spec", "containers", 0, "volumeMounts")).contains(Map.of("name", "ca"));
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "512, 832Mi, false", "1024, 832Mi, true", "1024, 1Gi, true", "1024, 1.5Gi, false", "1024, 1G, true",
+			"1024, 2G, false" })
+	void theNotesWarnOfAHeapThatDoesNotFit(int heap, String limit, boolean warned) throws IOException {
+		String notes = notes(Map.of("zookeeper.heapMiB", heap, "zookeeper.resources.limits.memory", limit));
+		assertThat(notes.contains("killed when its heap fills")).as(notes).isEqualTo(warned);
+	}
+
+	@Test
+	void theNotesSayThatAGlobalRegistryHasNoEffect() throws IOException {
+		assertThat(notes(Map.of("global.imageRegistry", "registry.example.com"))).contains("global.imageRegistry");
+		assertThat(notes(Map.of())).doesNotContain("global.imageRegistry");
+	}
+
+	private static String notes(Map<String, ?> values) throws IOException {
+		return text(Manifests.withNotes("team", values).object("ConfigMap", "notes"), "data", "text");
 	}
 
 	@Test

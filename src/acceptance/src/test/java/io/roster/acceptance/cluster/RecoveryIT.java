@@ -68,6 +68,8 @@ class RecoveryIT {
 		String seven = NO_PODS + " --set zookeeper.members=7";
 		assertThatThrownBy(() -> install(seven + ",tls.mode=mutual,ensembleAccess.byCertificate=true"))
 			.hasMessageContaining("byCertificate cannot change");
+		assertThatThrownBy(() -> install(seven + ",ensembleAccess.enabled=false"))
+			.hasMessageContaining("ensembleAccess.enabled cannot become false");
 		run("k delete secret roster-zookeeper");
 		assertThatThrownBy(() -> install(seven)).hasMessageContaining("The Secret roster-zookeeper is missing");
 	}
