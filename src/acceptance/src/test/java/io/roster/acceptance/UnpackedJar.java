@@ -77,7 +77,7 @@ record UnpackedJar(List<String> classPath, String mainClass) {
 		return library;
 	}
 
-	/** Java checks that of Bouncy Castle at each start, for a second. */
+	/** Java needs a second at each start to check the signature of Bouncy Castle. */
 	private static void removeSignature(Path library) throws IOException {
 		try (FileSystem content = FileSystems.newFileSystem(library);
 				Stream<Path> files = Files.walk(content.getPath("/"), 2)) {
