@@ -31,19 +31,19 @@
   </scm>
 
   <!-- The libraries for users. The profile "applications" has all other modules. Maven builds what is ready in this order.
-       The longest chain, from src/ensemble to src/acceptance, must not wait. -->
+       The longest chain, from src/core/ensemble to src/tests/acceptance, must not wait. -->
   <modules>
-    <module>src/bom</module>
-    <module>src/ensemble</module>
-    <module>src/ssl</module>
-    <module>src/coordination</module>
-    <module>src/discovery</module>
-    <module>src/discovery-spring-boot-starter</module>
-    <module>src/locks</module>
-    <module>src/lock-engine</module>
-    <module>src/lock-client</module>
-    <module>src/fencing-guard</module>
-    <module>src/testing</module>
+    <module>src/libraries/bom</module>
+    <module>src/core/ensemble</module>
+    <module>src/core/ssl</module>
+    <module>src/core/coordination</module>
+    <module>src/core/discovery</module>
+    <module>src/libraries/discovery-spring-boot-starter</module>
+    <module>src/core/locks</module>
+    <module>src/core/lock-engine</module>
+    <module>src/libraries/lock-client</module>
+    <module>src/libraries/fencing-guard</module>
+    <module>src/libraries/testing</module>
   </modules>
 
   <properties>
@@ -68,12 +68,12 @@
     <test.jar.phase>package</test.jar.phase>
 
     <!-- The oldest Spring Boot that Roster supports, and its Spring Cloud: users' libraries are compiled and tested with them.
-         src/applications has the newest ones. -->
+         src/core/applications has the newest ones. -->
     <spring-boot.version>4.0.10</spring-boot.version>
     <spring-cloud.version>2025.1.5</spring-cloud.version>
     <spring-cloud-zookeeper-config.version>5.0.1</spring-cloud-zookeeper-config.version>
 
-    <!-- The tests of src/acceptance with real processes: each tag has a command of its own, such as ./mvnw -Pfaults. -->
+    <!-- The tests of src/tests/acceptance with real processes: each tag has a command of its own, such as ./mvnw -Pfaults. -->
     <acceptance.skip>true</acceptance.skip>
     <!-- Whether the tests with other versions and libraries than the usual ones are left out: Spring Boot, the order of the BOMs,
          ShedLock, HTTP clients. -->
@@ -345,18 +345,18 @@
         </property>
       </activation>
       <modules>
-        <module>src/applications</module>
+        <module>src/core/applications</module>
         <module>registry-server</module>
         <module>lock-service</module>
-        <module>src/http</module>
+        <module>src/core/http</module>
         <module>src/quickstart</module>
         <module>src/command</module>
         <module>src/server</module>
         <module>demo-bikesvc</module>
         <module>demo-consumer</module>
         <module>src/samples</module>
-        <module>src/test-clients</module>
-        <module>src/acceptance</module>
+        <module>src/tests/test-clients</module>
+        <module>src/tests/acceptance</module>
       </modules>
     </profile>
     <profile>
@@ -434,8 +434,8 @@
         </property>
       </activation>
       <modules>
-        <module>src/database-tests</module>
-        <module>src/grpc-tests</module>
+        <module>src/tests/database-tests</module>
+        <module>src/tests/grpc-tests</module>
       </modules>
       <properties>
         <test.excluded>jazzer</test.excluded>
@@ -448,7 +448,7 @@
       <!-- ./mvnw -Pchecks: Error Prone and NullAway. The compiler takes three times as long. -->
       <id>checks</id>
       <modules>
-        <module>src/benchmarks</module>
+        <module>src/tests/benchmarks</module>
       </modules>
       <properties>
         <error-prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</error-prone>
@@ -689,7 +689,7 @@
 
     <!-- These commands build everything without its tests first. -->
     <profile>
-      <!-- ./mvnw -Pimages package: images of the applications. See src/applications. -->
+      <!-- ./mvnw -Pimages package: images of the applications. See src/core/applications. -->
       <id>images</id>
       <properties>
         <skipTests>true</skipTests>
@@ -710,10 +710,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Pbenchmark: measures Roster and its peers. See src/benchmarks. -->
+      <!-- ./mvnw -Pbenchmark: measures Roster and its peers. See src/tests/benchmarks. -->
       <id>benchmark</id>
       <modules>
-        <module>src/benchmarks</module>
+        <module>src/tests/benchmarks</module>
       </modules>
       <properties>
         <benchmark.skip>false</benchmark.skip>
@@ -721,7 +721,7 @@
       </properties>
     </profile>
 
-    <!-- So do these, which then run the tests of src/acceptance with one JUnit tag. -->
+    <!-- So do these, which then run the tests of src/tests/acceptance with one JUnit tag. -->
     <profile>
       <!-- ./mvnw -Pfaults: every fault of discovery. -->
       <id>faults</id>
@@ -759,7 +759,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Pconsole: the console in a browser. See src/acceptance. -->
+      <!-- ./mvnw -Pconsole: the console in a browser. See src/tests/acceptance. -->
       <id>console</id>
       <properties>
         <skipTests>true</skipTests>

@@ -31,7 +31,7 @@ updates:
         update-types: ["version-update:semver-major"]
   # Roster's own applications run on the newest one.
   - package-ecosystem: maven
-    directory: /src/applications
+    directory: /src/core/applications
     schedule:
       interval: weekly
     groups:

@@ -7,7 +7,7 @@
     <groupId>io.roster</groupId>
     <artifactId>roster-applications</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../src/applications/pom.xml</relativePath>
+    <relativePath>../src/core/applications/pom.xml</relativePath>
   </parent>
 
   <artifactId>demo-consumer</artifactId>

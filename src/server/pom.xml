@@ -7,7 +7,7 @@
     <groupId>io.roster</groupId>
     <artifactId>roster-applications</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../applications/pom.xml</relativePath>
+    <relativePath>../core/applications/pom.xml</relativePath>
   </parent>
 
   <artifactId>roster-server</artifactId>

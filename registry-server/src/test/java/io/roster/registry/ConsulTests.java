@@ -22,7 +22,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Consul's calls, as its clients were recorded to make them. The clients themselves are
- * in src/acceptance.
+ * in src/tests/acceptance.
  */
 @TestPropertySource(properties = "test.own=consul")
 class ConsulTests extends ServerTest {

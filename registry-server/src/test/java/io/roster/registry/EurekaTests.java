@@ -38,7 +38,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Eureka's calls, as its clients were recorded to make them. The clients themselves are
- * in src/acceptance.
+ * in src/tests/acceptance.
  */
 @TestPropertySource(properties = "test.own=eureka")
 class EurekaTests extends ServerTest {

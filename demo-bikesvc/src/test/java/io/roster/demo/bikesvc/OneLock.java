@@ -14,7 +14,8 @@ import com.sun.net.httpserver.HttpServer;
 
 /**
  * What the lock service would answer about one lock. The real one is an application, on
- * which no other application depends; the two are tested together in src/acceptance.
+ * which no other application depends; the two are tested together in
+ * src/tests/acceptance.
  */
 final class OneLock implements AutoCloseable {
 

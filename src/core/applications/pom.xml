@@ -1,0 +1,317 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.roster</groupId>
+    <artifactId>roster</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>roster-applications</artifactId>
+  <packaging>pom</packaging>
+  <name>Roster :: Applications</name>
+  <description>The parent of Roster's own applications, which have newer versions than the libraries</description>
+
+  <properties>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
+    <springdoc.version>3.2.0</springdoc.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
+    <playwright.version>1.60.0</playwright.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
+
+    <!-- The applications that src/server puts together set this to "package". -->
+    <library.phase>none</library.phase>
+
+    <!-- Images: ./mvnw -Pimages package. The modules that have one set jib.skip to false. -->
+    <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
+    <jib.skip>true</jib.skip>
+    <!-- A version, and not only "25-jre": a build of the same sources makes the same image. -->
+    <images.base>docker.io/library/eclipse-temurin:25.0.3_9-jre</images.base>
+    <!-- What stands before the images' names. Where it is given the images are pushed: see the profile "push". -->
+    <images.registry/>
+    <images.goal>buildTar</images.goal>
+    <images.extra-files>${project.build.directory}/image</images.extra-files>
+    <!-- What an application is asked while its AOT cache is made. -->
+    <images.warm-up>/actuator/health/readiness</images.warm-up>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId>
+        <artifactId>zookeeper</artifactId>
+        <version>${zookeeper.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId>
+        <artifactId>zookeeper-jute</artifactId>
+        <version>${zookeeper.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.roster</groupId>
+        <artifactId>roster-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.roster</groupId>
+        <artifactId>roster-http</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <!-- The messages of DNS, which registry-server can answer. -->
+      <dependency>
+        <groupId>dnsjava</groupId>
+        <artifactId>dnsjava</artifactId>
+        <version>${dnsjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springdoc</groupId>
+        <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
+        <version>${springdoc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springdoc</groupId>
+        <artifactId>springdoc-openapi-starter-common</artifactId>
+        <version>${springdoc.version}</version>
+      </dependency>
+      <!-- Reads the services' OpenAPI documents in the tests as generators of clients do. -->
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v3</artifactId>
+        <version>${swagger-parser.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.microsoft.playwright</groupId>
+        <artifactId>playwright</artifactId>
+        <version>${playwright.version}</version>
+      </dependency>
+      <!-- Brings the Node.js that Playwright drives browsers with, and no browser. -->
+      <dependency>
+        <groupId>com.microsoft.playwright</groupId>
+        <artifactId>driver</artifactId>
+        <version>${playwright.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.microsoft.playwright</groupId>
+        <artifactId>driver-bundle</artifactId>
+        <version>${playwright.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
+      </dependency>
+      <!-- It needs a newer one than ZooKeeper brings. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.20.0</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <configuration>
+            <archive>
+              <manifest>
+                <mainClass>${start-class}</mainClass>
+              </manifest>
+            </archive>
+          </configuration>
+          <executions>
+            <execution>
+              <!-- The classes of an application as a library. The application's own jar is an executable one. -->
+              <id>library</id>
+              <phase>${library.phase}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+              <configuration>
+                <classifier>library</classifier>
+                <outputDirectory>${project.build.directory}/library</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+    <plugins>
+      <plugin>
+        <!-- Before the plugins that make images, which need the repackaged jar. -->
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <version>${spring-boot.version}</version>
+        <configuration>
+          <mainClass>${start-class}</mainClass>
+          <excludes>
+            <exclude>
+              <groupId>org.projectlombok</groupId>
+              <artifactId>lombok</artifactId>
+            </exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- ./mvnw -Pimages package -Dimages.jre=PATH: with an AOT cache, made by the JRE of the base image. -->
+      <id>images-aot</id>
+      <activation>
+        <property>
+          <name>images.jre</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>aot-cache</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${jib.skip}</skip>
+                  <executable>${maven.multiModuleProjectDirectory}/src/release/aot-cache</executable>
+                  <classpathScope>runtime</classpathScope>
+                  <arguments>
+                    <argument>${images.jre}</argument>
+                    <argument>${images.extra-files}</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar.original</argument>
+                    <argument>${start-class}</argument>
+                    <classpath/>
+                    <argument>/actuator/health/readiness</argument>
+                    <argument>/actuator/prometheus</argument>
+                    <argument>${images.warm-up}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <version>${jib-maven-plugin.version}</version>
+            <configuration>
+              <extraDirectories>
+                <paths>
+                  <path>${images.extra-files}</path>
+                </paths>
+              </extraDirectories>
+              <container>
+                <jvmFlags>
+                  <jvmFlag>-XX:AOTCache=/app/aot/app.aot</jvmFlag>
+                </jvmFlags>
+              </container>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Pimages package -->
+      <id>images</id>
+      <dependencies>
+        <!-- Each image has the command. This makes Maven build it first. -->
+        <dependency>
+          <groupId>io.roster</groupId>
+          <artifactId>roster-command</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <version>${jib-maven-plugin.version}</version>
+            <configuration>
+              <from>
+                <image>${images.base}</image>
+              </from>
+              <extraDirectories>
+                <paths combine.children="append">
+                  <path>
+                    <from>${maven.multiModuleProjectDirectory}/src/command/src/main/scripts</from>
+                    <into>/usr/local/bin</into>
+                  </path>
+                  <path>
+                    <from>${maven.multiModuleProjectDirectory}/src/command/target</from>
+                    <includes>roster-command.jar</includes>
+                    <into>/usr/local/share/roster</into>
+                  </path>
+                </paths>
+                <permissions>
+                  <permission>
+                    <file>/usr/local/bin/roster</file>
+                    <mode>755</mode>
+                  </permission>
+                </permissions>
+              </extraDirectories>
+              <to>
+                <image>${images.registry}roster/${project.artifactId}:${project.version}</image>
+              </to>
+              <container>
+                <!-- By number, so that Kubernetes sees that it is not root. -->
+                <user>1000:1000</user>
+                <!-- A process without memory answers nobody, and says that it is there. -->
+                <jvmFlags combine.children="append">
+                  <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
+                </jvmFlags>
+                <!-- The class path in Maven's order, and not in that of a directory. -->
+                <expandClasspathDependencies>true</expandClasspathDependencies>
+              </container>
+              <containerizingMode>packaged</containerizingMode>
+            </configuration>
+            <executions>
+              <execution>
+                <id>image</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>${images.goal}</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Pimages package -Dimages.registry=registry.example.com/team/ -->
+      <id>push</id>
+      <activation>
+        <property>
+          <name>images.registry</name>
+        </property>
+      </activation>
+      <properties>
+        <images.goal>build</images.goal>
+        <!-- Only a registry can keep one image for several processors. -->
+        <jib.from.platforms>linux/amd64,linux/arm64</jib.from.platforms>
+      </properties>
+    </profile>
+  </profiles>
+</project>

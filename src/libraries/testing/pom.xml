@@ -1,0 +1,114 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.roster</groupId>
+    <artifactId>roster</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>roster-test</artifactId>
+  <name>Roster :: Test</name>
+  <description>An ensemble and locks for the tests of Spring Boot applications</description>
+
+  <properties>
+    <docs.javadoc.skip>false</docs.javadoc.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ensemble</artifactId>
+      <exclusions>
+        <!-- Netty's BOM manages its scope, so that an application with the lock client alone would be packaged with 6 MB of it.
+             Nothing else may be excluded here: Maven takes it out of an application that has ZooKeeper without Roster. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Locks are real ones too. An application with the lock client alone has neither of these two. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-coordination</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-lock-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <!-- An application that finds services has them. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-discovery-spring-boot-starter</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-discovery</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-lock-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- ./mvnw -Pdemo -->
+    <profile>
+      <id>demo</id>
+      <dependencies>
+        <!-- The demo runs until Ctrl-C, and needs nothing of this module: what is built after it is never built. -->
+        <dependency>
+          <groupId>io.roster</groupId>
+          <artifactId>roster-quickstart</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

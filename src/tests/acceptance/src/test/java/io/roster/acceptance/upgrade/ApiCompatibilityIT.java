@@ -1,0 +1,66 @@
+package io.roster.acceptance.upgrade;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.output.incompatible.IncompatibleErrorOutput;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * An application that compiles with the libraries of a release compiles and runs with
+ * this build's.
+ */
+@Tag("upgrade")
+class ApiCompatibilityIT {
+
+	/** The packages that src/docs/reference/compatibility.md declares public. */
+	static final List<String> PACKAGES = List.of("io.roster.coordination", "io.roster.discovery",
+			"io.roster.discovery.directory", "io.roster.discovery.registration", "io.roster.discovery.spring",
+			"io.roster.discovery.spring.registration", "io.roster.fencing", "io.roster.locks", "io.roster.locks.client",
+			"io.roster.locks.shedlock", "io.roster.locks.spring", "io.roster.testing");
+
+	private static final List<String> LIBRARIES = List.of("src/core/coordination", "src/core/discovery",
+			"src/libraries/discovery-spring-boot-starter", "src/libraries/fencing-guard", "src/core/locks",
+			"src/libraries/lock-client", "src/libraries/testing");
+
+	/**
+	 * Classes and members whose change breaks no program, although it is reported,
+	 * separated by semicolons, such as {@code io.roster.locks.client.HeldLock#isHeld()}.
+	 */
+	// Only the package can name the interface around these two.
+	private static final String HARMLESS = "io.roster.discovery.registration.NodeLocation$Curator;"
+			+ "io.roster.discovery.registration.NodeLocation$Sequential";
+
+	@ParameterizedTest
+	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	void noChangeBreaksApplications(Release release) throws IOException, InterruptedException {
+		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
+		Options options = Options.newDefault();
+		options.setErrorOnBinaryIncompatibility(true);
+		options.setErrorOnSourceIncompatibility(true);
+		options.setIgnoreMissingClasses(true);
+		options.addIncludeFromArgument(Optional.of(String.join(";", PACKAGES)), true);
+		options.addExcludeFromArgument(Optional.of(HARMLESS), false);
+		JarArchiveComparator comparator = new JarArchiveComparator(JarArchiveComparatorOptions.of(options));
+		// All libraries together, because a class may move from one to another.
+		new IncompatibleErrorOutput(options, comparator.compare(archives(Build.of(release)), archives(Build.present())),
+				comparator)
+			.generate();
+	}
+
+	private static List<JApiCmpArchive> archives(Build build) {
+		return LIBRARIES.stream()
+			.map((module) -> new JApiCmpArchive(build.jar(module).toFile(), build.name()))
+			.toList();
+	}
+
+}

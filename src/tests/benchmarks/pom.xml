@@ -1,0 +1,176 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.roster</groupId>
+    <artifactId>roster-applications</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../core/applications/pom.xml</relativePath>
+  </parent>
+
+  <artifactId>roster-benchmarks</artifactId>
+  <name>Roster :: Benchmarks</name>
+  <description>Measures Roster and its peers in the same run: ./mvnw -Pbenchmark</description>
+
+  <properties>
+    <release.skip>true</release.skip>
+    <!-- The module has no tests. -->
+    <skipTests>true</skipTests>
+    <!-- -Dbenchmark.only=mutex, or another part or some of them (class Benchmarks), measures that alone. -->
+    <benchmark.only>all</benchmark.only>
+    <!-- Sizes of the ensemble. -->
+    <benchmark.members>1,3</benchmark.members>
+    <!-- For the part "mutex": the path of etcd, or its name on the PATH. -->
+    <benchmark.etcd>etcd</benchmark.etcd>
+    <!-- true: the same rows in three minutes for each ensemble. The figures are rough, because the compilers have not finished. -->
+    <benchmark.mutex.short>false</benchmark.mutex.short>
+    <!-- For the part "sick": the time of each row, and the paths of the proxies. The part "mutex" also uses nginx. -->
+    <benchmark.sick.seconds>120</benchmark.sick.seconds>
+    <benchmark.haproxy>/usr/sbin/haproxy</benchmark.haproxy>
+    <benchmark.nginx>/usr/sbin/nginx</benchmark.nginx>
+    <!-- For the part "console". -->
+    <console.browser>/usr/bin/chromium</console.browser>
+  </properties>
+
+  <dependencies>
+    <!-- Starts the applications and ensembles that are measured. It comes without its dependencies. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-acceptance</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-lock-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-fencing-guard</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ensemble</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Certificates. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ensemble</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- Spring Cloud's load balancer with Roster behind it, as an application has it. Without Roster's own classes, the same
+         class path is that of plain Spring Cloud ZooKeeper, the peer. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-discovery-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-grpc-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- For the part "sick". Each of its applications gets only those that it needs: class SpringContender. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-restclient</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.retry</groupId>
+      <artifactId>spring-retry</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Curator's cache, mutex and service cache are peers. -->
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-x-discovery</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>benchmark</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${benchmark.skip}</skip>
+              <!-- A process group of its own lets the benchmarks end all that they started: class ProcessGroup. -->
+              <executable>sh</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-c</argument>
+                <argument>command -v setsid &gt; /dev/null &amp;&amp; exec setsid "$@"; exec "$@"</argument>
+                <argument>benchmark</argument>
+                <argument>${java.home}/bin/java</argument>
+                <argument>-Xmx1g</argument>
+                <argument>-Dconsole.browser=${console.browser}</argument>
+                <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
+                <argument>-Dbenchmark.mutex.short=${benchmark.mutex.short}</argument>
+                <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>
+                <argument>-Dbenchmark.haproxy=${benchmark.haproxy}</argument>
+                <argument>-Dbenchmark.nginx=${benchmark.nginx}</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>io.roster.benchmark.Benchmarks</argument>
+                <argument>${benchmark.only}</argument>
+                <argument>${benchmark.members}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
