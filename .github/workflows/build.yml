@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # By hand, before a release: runs .ci/release.
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,11 +17,13 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    # .ci/run installs Debian's Chromium for the browser tests.
-    container: debian:13
+    # The scripts install Debian's packages, and some tests make network namespaces.
+    container:
+      image: debian:13
+      options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 90
     steps:
-      - run: apt-get update -q && apt-get install -qy --no-install-recommends ca-certificates curl git unzip
+      - run: apt-get update -q && apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git unzip
       - uses: actions/checkout@v5
         with:
           # The API is compared with the last release's commit.
@@ -35,6 +39,9 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      # For MySQL, Consul and Gradle.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory "$PWD"
       - uses: actions/cache@v4
         with:
           # The second one has the libraries of the samples, for all releases of Spring Boot.
@@ -43,7 +50,7 @@ jobs:
             src/samples/target/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - run: ROSTER_SECOND_JDK="$JAVA_HOME_25_X64" .ci/run
+      - run: ROSTER_SECOND_JDK="$JAVA_HOME_25_X64" .ci/${{ github.event_name == 'workflow_dispatch' && 'release' || 'run' }}
         shell: bash
       - uses: actions/upload-artifact@v4
         if: failure()

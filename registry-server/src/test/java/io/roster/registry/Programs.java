@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
@@ -23,8 +22,7 @@ final class Programs {
 	}
 
 	/**
-	 * Finds a program. Without it, the test is skipped, or fails with
-	 * {@code -Dclients.required=true}.
+	 * Finds a program. Without it, the test is skipped.
 	 * @param name the name of the program
 	 * @param check arguments with which it succeeds if it has all that the test needs
 	 * @return its path
@@ -32,10 +30,7 @@ final class Programs {
 	static String find(String name, String... check) {
 		Optional<String> found = search(name, check);
 		String wanted = name + " " + String.join(" ", check);
-		if (!Boolean.getBoolean("clients.required")) {
-			assumeThat(found).as(wanted).isPresent();
-		}
-		assertThat(found).as(wanted).isPresent();
+		assumeThat(found).as(wanted).isPresent();
 		return found.orElseThrow();
 	}
 

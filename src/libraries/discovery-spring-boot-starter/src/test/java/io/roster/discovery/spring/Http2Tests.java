@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
@@ -16,12 +17,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.http.HttpMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -65,8 +66,7 @@ class Http2Tests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "JDK, REST_CLIENT", "JDK, WEB_CLIENT", "JDK, FEIGN", "APACHE, WEB_CLIENT", "JETTY, REST_CLIENT",
-			"JETTY, WEB_CLIENT", "REACTOR_NETTY, REST_CLIENT", "REACTOR_NETTY, WEB_CLIENT" })
+	@MethodSource("clients")
 	void moreRequestsThanStreamsAreNoFaultOfTheInstance(HttpLibrary library, ClientKind client) throws Exception {
 		Callers callers = connect(library, client);
 		CompletableFuture<Void> answers = this.instance.holdAnswers();
@@ -88,20 +88,15 @@ class Http2Tests {
 	 * behind a redirect.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "JDK, REST_CLIENT, GET", "JDK, WEB_CLIENT, GET", "JDK, FEIGN, GET", "APACHE, WEB_CLIENT, GET",
-			"JETTY, REST_CLIENT, GET", "JETTY, WEB_CLIENT, GET", "REACTOR_NETTY, REST_CLIENT, GET",
-			"REACTOR_NETTY, WEB_CLIENT, GET" })
-	void aRequestOnARefusedStreamGoesToTheNext(HttpLibrary library, ClientKind client, String method) throws Exception {
-		goesToTheNext(library, client, HttpMethod.valueOf(method), Http2Peer.Refusal.STREAM);
+	@MethodSource("clients")
+	void aRequestOnARefusedStreamGoesToTheNext(HttpLibrary library, ClientKind client) throws Exception {
+		goesToTheNext(library, client, HttpMethod.GET, Http2Peer.Refusal.STREAM);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "JDK, REST_CLIENT, GET", "JDK, WEB_CLIENT, GET", "JDK, FEIGN, GET", "APACHE, WEB_CLIENT, GET",
-			"JETTY, REST_CLIENT, GET", "JETTY, WEB_CLIENT, GET", "REACTOR_NETTY, REST_CLIENT, GET",
-			"REACTOR_NETTY, WEB_CLIENT, GET" })
-	void aRequestAfterTheLastStreamOfAConnectionGoesToTheNext(HttpLibrary library, ClientKind client, String method)
-			throws Exception {
-		goesToTheNext(library, client, HttpMethod.valueOf(method), Http2Peer.Refusal.CONNECTION);
+	@MethodSource("clients")
+	void aRequestAfterTheLastStreamOfAConnectionGoesToTheNext(HttpLibrary library, ClientKind client) throws Exception {
+		goesToTheNext(library, client, HttpMethod.GET, Http2Peer.Refusal.CONNECTION);
 	}
 
 	private void goesToTheNext(HttpLibrary library, ClientKind client, HttpMethod method, Http2Peer.Refusal refusal)
@@ -109,6 +104,19 @@ class Http2Tests {
 		Callers callers = connect(library, client);
 		this.instance.refuse(refusal);
 		assertThat(client.call(callers, method, this.service)).isEqualTo(this.spare.port());
+	}
+
+	/** The clients that speak HTTP/2, with the libraries that this build tests. */
+	static Stream<Arguments> clients() {
+		return HttpLibrary.tested().stream().flatMap((library) -> {
+			List<ClientKind> clients = switch (library) {
+				case JDK -> List.of(ClientKind.REST_CLIENT, ClientKind.WEB_CLIENT, ClientKind.FEIGN);
+				case JETTY, REACTOR_NETTY -> List.of(ClientKind.REST_CLIENT, ClientKind.WEB_CLIENT);
+				case APACHE -> List.of(ClientKind.WEB_CLIENT);
+				case SIMPLE -> List.of();
+			};
+			return clients.stream().map((client) -> Arguments.of(library, client));
+		});
 	}
 
 	private static Callers callers(HttpLibrary library) {
@@ -121,7 +129,6 @@ class Http2Tests {
 
 	/** All further requests go over the connection of the first. */
 	private Callers connect(HttpLibrary library, ClientKind client) throws Exception {
-		assumeThat(HttpLibrary.tested()).contains(library);
 		Callers callers = CALLERS.computeIfAbsent(library, Http2Tests::callers);
 		callers.replaceInstances(this.service, this.instance, this.spare);
 		assertThat(client.call(callers, HttpMethod.GET, this.service)).isEqualTo(this.instance.port());

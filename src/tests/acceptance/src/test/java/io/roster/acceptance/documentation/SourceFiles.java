@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Finds files, and leaves out what builds write: other modules are built meanwhile.
  */
-final class SourceFiles extends SimpleFileVisitor<Path> {
+public final class SourceFiles extends SimpleFileVisitor<Path> {
 
 	private static final Set<String> GENERATED = Set.of("target", "node_modules", ".git");
 
@@ -23,7 +23,7 @@ final class SourceFiles extends SimpleFileVisitor<Path> {
 	}
 
 	/** All files in a folder and below it. */
-	static List<Path> in(Path folder) throws IOException {
+	public static List<Path> in(Path folder) throws IOException {
 		SourceFiles found = new SourceFiles();
 		Files.walkFileTree(folder, found);
 		return found.files;

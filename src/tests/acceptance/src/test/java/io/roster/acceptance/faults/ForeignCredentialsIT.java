@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * credentials.
  */
 @Tag("faults")
+@Tag("foreign")
 @EnabledIfSystemProperty(named = "foreign.digest", matches = "true",
 		disabledReason = "no foreign program with credentials is given: -Dforeign.digest=true says that they know them")
 @TestInstance(Lifecycle.PER_CLASS)

@@ -42,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link ForeignProgram} describes.
  */
 @Tag("faults")
+@Tag("foreign")
 @EnabledIf(value = "io.roster.acceptance.faults.ForeignProgramsIT#aProgramIsGiven",
 		disabledReason = "no foreign program is given: name commands with -Dforeign.go and -Dforeign.python")
 @TestInstance(Lifecycle.PER_CLASS)

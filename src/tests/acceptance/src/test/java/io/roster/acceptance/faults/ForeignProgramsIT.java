@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * that {@link ForeignProgram} describes.
  */
 @Tag("faults")
+@Tag("foreign")
 @EnabledIf(value = "aProgramIsGiven",
 		disabledReason = "no foreign program is given: name commands with -Dforeign.go and -Dforeign.python")
 @TestInstance(Lifecycle.PER_CLASS)

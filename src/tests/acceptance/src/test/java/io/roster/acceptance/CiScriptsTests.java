@@ -1,0 +1,123 @@
+package io.roster.acceptance;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+import io.roster.acceptance.documentation.SourceFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Every test runs in one of the two scripts of {@code .ci}, or develop.md lists it as run
+ * by hand.
+ */
+class CiScriptsTests {
+
+	private static final String TAG = "@Tag\\(\"([\\w-]+)\"\\)";
+
+	private static final String PROFILE = "(?s)<profile>.*?<id>([\\w-]+)</id>";
+
+	private final Path root = Repository.root();
+
+	@Test
+	void eachTagAndProfileBelongsToAScriptOrIsRunByHand() throws IOException {
+		Set<String> names = new TreeSet<>();
+		for (Path file : files(".*/src/test/.*\\.(java|kt)|.*pom\\.xml")) {
+			names.addAll(find(file.endsWith("pom.xml") ? PROFILE : TAG, Files.readString(file)));
+		}
+		Set<String> byHand = listed("by hand");
+		Set<String> scripted = selectedBy(".ci/run");
+		scripted.addAll(selectedBy(".ci/release"));
+		assertThat(byHand).doesNotContainAnyElementsOf(scripted);
+		names.removeAll(scripted);
+		assertThat(names).as("what no script selects").isEqualTo(byHand);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ ".ci/run", ".ci/release" })
+	void thePageSaysWhatAScriptSelects(String script) throws IOException {
+		assertThat(listed("`" + script + "`")).isEqualTo(selectedBy(script));
+	}
+
+	/** The profile {@code slow} does not select such a class, whatever its tag is. */
+	@Test
+	void eachClassWithRealProcessesHasATagThatSelectsIt() throws IOException {
+		Set<String> groups = listed("by hand");
+		groups.addAll(find("tags='(.*)'", read(".ci/run") + read(".ci/release")));
+		assertThat(files(".*IT\\.java")).isNotEmpty()
+			.allSatisfy(
+					(file) -> assertThat(find("(?m)^" + TAG, Files.readString(file))).containsAnyElementsOf(groups));
+	}
+
+	@ParameterizedTest
+	@EnabledOnOs(OS.LINUX)
+	@CsvSource({ "a.SaleTests, '', 0, ''", "a.SaleTests$Nested, '', 0, ''",
+			"a.SaleTests, <skipped/>, 1, Skipped: a.SaleTests sells",
+			"a.SaleTestsOfOthers, '', 1, Did not run: shop/src/test/java/a/SaleTests.java" })
+	void aTestThatDidNotRunFailsTheScripts(String reported, String result, int code, String message,
+			@TempDir Path checkout) throws Exception {
+		Path source = Files.createDirectories(checkout.resolve("shop/src/test/java/a")).resolve("SaleTests.java");
+		Files.writeString(source, "class SaleTests {}");
+		Files.writeString(
+				Files.createDirectories(checkout.resolve("shop/target/surefire-reports")).resolve("TEST-a.xml"),
+				"<testcase name=\"sells\" classname=\"%s\">%n%s%n</testcase>".formatted(reported, result));
+		Process check = new ProcessBuilder("bash", this.root.resolve(".ci/all-ran").toString())
+			.directory(checkout.toFile())
+			.redirectInput(Files.writeString(checkout.resolve("input"), checkout.relativize(source) + "\n").toFile())
+			.redirectErrorStream(true)
+			.start();
+		assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains(message);
+		assertThat(check.waitFor()).isEqualTo(code);
+	}
+
+	private Set<String> selectedBy(String script) throws IOException {
+		Set<String> names = find("(?:tags='| -P)([\\w,|-]+)", read(script));
+		// Properties activate these.
+		if (!read(script).contains("-Dlibraries")) {
+			names.add("applications");
+		}
+		if (read(script).contains("-Dother-versions.skip=false")) {
+			names.addAll(List.of("other-versions", "shedlock"));
+		}
+		return names;
+	}
+
+	/** The names in the last cell of a row. */
+	private Set<String> listed(String row) throws IOException {
+		String line = read("src/docs/how-to/develop.md").lines()
+			.filter((each) -> each.startsWith("| " + row + " |"))
+			.findFirst()
+			.orElseThrow();
+		return find("`([\\w-]+)`", line.substring(line.lastIndexOf(" | ")));
+	}
+
+	private List<Path> files(String path) throws IOException {
+		return SourceFiles.in(this.root).stream().filter((file) -> file.toUri().getPath().matches(path)).toList();
+	}
+
+	private String read(String file) throws IOException {
+		return Files.readString(this.root.resolve(file));
+	}
+
+	private static Set<String> find(String pattern, String text) {
+		Set<String> names = new TreeSet<>();
+		Pattern.compile(pattern)
+			.matcher(text)
+			.results()
+			.forEach((match) -> names.addAll(List.of(match.group(1).split("[,|]"))));
+		return names;
+	}
+
+}
