@@ -152,6 +152,10 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 
 		@Override
 		public void write(byte[] bytes, int offset, int length) throws IOException {
+			if (this.capacity == 0) {
+				// Tomcat takes the buffers away when it closes a connection.
+				throw new IOException("The connection is closed");
+			}
 			int written = 0;
 			while (written < length) {
 				int part = Math.min(length - written, this.capacity - this.buffered);
