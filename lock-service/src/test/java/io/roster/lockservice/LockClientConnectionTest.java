@@ -134,7 +134,7 @@ class LockClientConnectionTest {
 
 	@Test
 	void aConnectionThatIsSilentIsGivenUp() throws Exception {
-		HeldLock held = connected();
+		HeldLock held = connectedWithoutHttp();
 		CompletableFuture<Optional<HeldLock>> next = this.client.tryAcquireAsync(this.lock, PATIENT);
 		awaitWaiters(1);
 		// Neither side is told.
@@ -150,7 +150,7 @@ class LockClientConnectionTest {
 	/** No other call finds out that the connection is dead. */
 	@Test
 	void aCallThatWaitsAloneLeavesASilentConnection() throws Exception {
-		connected().close();
+		connectedWithoutHttp().close();
 		try (LockClient other = LockClient.builder().url(replica.url()).build()) {
 			HeldLock held = other.acquire(this.lock);
 			CompletableFuture<Optional<HeldLock>> next = this.client.tryAcquireAsync(this.lock, PATIENT);
@@ -306,6 +306,22 @@ class LockClientConnectionTest {
 			assertThat(first.isHeld()).isTrue();
 		}
 		return this.client.acquire(this.lock);
+	}
+
+	/**
+	 * Calls that went by HTTP leave idle connections. If these fall silent too, a call
+	 * that is repeated on one of them waits for its timeout: HTTP has no ping.
+	 */
+	private HeldLock connectedWithoutHttp() throws InterruptedException {
+		HeldLock held = connected();
+		for (int tries = 0; tries < 20 && this.proxy.connections() > 1; tries++) {
+			held.close();
+			close();
+			connect();
+			held = connected();
+		}
+		assertThat(this.proxy.connections()).isOne();
+		return held;
 	}
 
 	private static void awaitConnections(int count) {

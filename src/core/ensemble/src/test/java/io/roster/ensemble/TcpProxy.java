@@ -98,6 +98,11 @@ public final class TcpProxy implements AutoCloseable {
 		return open.size();
 	}
 
+	/** How many connections there are. */
+	public int connections() {
+		return this.lines.size();
+	}
+
 	/** Ends all connections. New ones work. */
 	public void breakConnections() {
 		this.lines.forEach(Line::close);
