@@ -114,6 +114,13 @@ public final class RunningApplication implements AutoCloseable {
 			List<String> properties) {
 		List<String> command = new ArrayList<>(host.command());
 		command.addAll(List.of(Java.executable(), "-Djava.net.preferIPv4Stack=true"));
+		// By default, these two ask the lock service of a demo. Arguments win over this.
+		if (name.contains("registry-server")) {
+			command.add("-Droster.console.lock-service=http://127.0.0.1:" + FreePorts.next());
+		}
+		if (name.contains("demo-bikesvc")) {
+			command.add("-Droster.locks.client.urls=http://127.0.0.1:" + FreePorts.next());
+		}
 		command.addAll(java);
 		command.add("--server.port=" + port);
 		if (!host.equals(Host.LOOPBACK)) {
