@@ -1,5 +1,6 @@
 /**
- * The lock service: locks over REST, with leases and fencing tokens.
+ * The lock service: locks over REST, with leases and fencing tokens. Begin with
+ * {@code LockServiceApplication}.
  */
 @NullMarked
 package io.roster.lockservice;

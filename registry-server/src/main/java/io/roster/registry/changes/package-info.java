@@ -1,5 +1,5 @@
 /**
- * What operators change over the API, who does it, and why.
+ * What operators change over the API, who does it, and why. Begin with {@code ChangeLog}.
  */
 @NullMarked
 package io.roster.registry.changes;

@@ -1,5 +1,6 @@
 /**
- * What the web console needs besides the API. Its pages are in {@code static/}.
+ * What the web console needs besides the API. Its pages are in {@code static/}. Begin
+ * with {@code ConsoleStreamController}.
  * <p>
  * <b>The console shows the new status.</b>
  * <ol>

@@ -1,5 +1,6 @@
 /**
- * The ensemble over HTTP: its members, elections and settings.
+ * The ensemble over HTTP: its members, elections and settings. Begin with
+ * {@code EnsembleController}.
  */
 @NullMarked
 package io.roster.registry.ensemble;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.roster.discovery.lane.Lanes;
-import io.roster.http.access.BundleHttpClient;
+import io.roster.http.client.BundleHttpClient;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -14,7 +14,7 @@ import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.reserve.ReserveFormat;
-import io.roster.http.access.BundleHttpClient;
+import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.ClientStates.ClientState;

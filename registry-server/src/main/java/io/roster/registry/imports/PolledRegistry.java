@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.roster.discovery.InstanceData;
-import io.roster.http.access.BundleHttpClient;
+import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.BoundedCall;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;

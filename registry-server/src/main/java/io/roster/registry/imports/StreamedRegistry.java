@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.Subscription;
 import io.roster.discovery.InstanceData;
-import io.roster.http.access.BundleHttpClient;
+import io.roster.http.client.BundleHttpClient;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -1,6 +1,6 @@
 /**
  * Shows services of other registry-servers here: for teams that have a registry each, and
- * as the reserve from another data centre.
+ * as the reserve from another data centre. Begin with {@code ImportedServices}.
  * <p>
  * <b>An instance of another centre becomes the reserve.</b>
  * <ol>

@@ -1,6 +1,6 @@
 /**
  * Shows the lanes, and keeps their shares. Gateways read the shares from ZooKeeper
- * themselves.
+ * themselves. Begin with {@code LaneShares}.
  */
 @NullMarked
 package io.roster.registry.lane;

@@ -1,5 +1,6 @@
 /**
  * What the OpenAPI document says beyond the annotations of the controllers: examples.
+ * Begin with {@code OpenApiConfiguration}.
  */
 @NullMarked
 package io.roster.registry.openapi;

@@ -1,5 +1,5 @@
 /**
- * The instances as Prometheus finds its targets.
+ * The instances as Prometheus finds its targets. Begin with {@code TargetController}.
  */
 @NullMarked
 package io.roster.registry.prometheus;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import io.roster.http.access.IssuerConnection;
+import io.roster.http.client.IssuerConnection;
 
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties;

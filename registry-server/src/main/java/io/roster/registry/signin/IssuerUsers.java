@@ -3,8 +3,8 @@ package io.roster.registry.signin;
 import java.util.Map;
 import java.util.Objects;
 
-import io.roster.http.access.IssuerConnection;
 import io.roster.http.access.Sessions;
+import io.roster.http.client.IssuerConnection;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.converter.FormHttpMessageConverter;

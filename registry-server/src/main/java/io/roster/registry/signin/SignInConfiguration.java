@@ -1,8 +1,8 @@
 package io.roster.registry.signin;
 
-import io.roster.http.access.IssuerConnection;
 import io.roster.http.access.Sessions;
 import io.roster.http.access.SignOuts;
+import io.roster.http.client.IssuerConnection;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -16,6 +16,9 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -8,6 +8,14 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.config.ConfigEdit;
+import io.roster.command.config.ConfigTables;
+import io.roster.command.config.UsageWait;
+import io.roster.command.config.ValueUsage;
+import io.roster.command.config.WriteOptions;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

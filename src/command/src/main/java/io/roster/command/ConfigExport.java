@@ -6,6 +6,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.config.ConfigFormat;
+import io.roster.command.config.ValueUsage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -7,6 +7,8 @@ import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -12,6 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.command.api.Api;
+import io.roster.command.api.Server;
+import io.roster.command.api.TrustedCertificates;
+import io.roster.command.job.GuardedProcess;
+import io.roster.command.job.StopSignal;
+import io.roster.command.terminal.DurationConverter;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
@@ -40,9 +48,6 @@ import picocli.CommandLine.Parameters;
 		exitCodeList = { "*:that of the command", "64:the command line is wrong", "69:no lock service answers",
 				"74:the lock was lost before the command ended", "75:the lock was not free within --wait" })
 final class LockCommand implements Callable<Integer> {
-
-	/** The lock was lost. */
-	static final int LOST = 74;
 
 	private static final int NOT_FOUND = 404;
 
@@ -214,7 +219,7 @@ final class LockCommand implements Callable<Integer> {
 
 	private synchronized GuardedProcess start(HeldLock held) {
 		if (!held.isHeld()) {
-			throw new Failure(LOST, "the lock %s was lost before the command began".formatted(this.lock));
+			throw new Failure(Failure.LOST, "the lock %s was lost before the command began".formatted(this.lock));
 		}
 		try {
 			this.process = new GuardedProcess(this.command, held, this::report);

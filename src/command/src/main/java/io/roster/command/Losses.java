@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.roster.command.api.InstanceEvent;
+import io.roster.command.terminal.Terminal;
+
 /**
  * Finds what the list of services does not show: services that have lost all instances,
  * and instances that come and go. The numbers are those of the console's overview.

@@ -3,6 +3,7 @@ package io.roster.command;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
+import io.roster.command.api.Api;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -6,6 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.config.ValueUsage;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 
 /**
  * What {@code roster status} says of other data centres.

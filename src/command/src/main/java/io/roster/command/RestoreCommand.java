@@ -13,6 +13,9 @@ import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -7,6 +7,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.api.AuditTrail;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -9,6 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Server;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -14,6 +14,12 @@ import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.api.InstanceEvent;
+import io.roster.command.api.Instances;
+import io.roster.command.config.ValueUsage;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Command;
 
 /**

@@ -3,6 +3,7 @@ package io.roster.command;
 import java.io.IOException;
 import java.io.OutputStream;
 
+import io.roster.command.terminal.Terminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;

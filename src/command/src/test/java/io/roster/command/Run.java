@@ -7,6 +7,7 @@ import java.util.List;
 import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
 import com.grack.nanojson.JsonParserException;
+import io.roster.command.terminal.Terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
 package io.roster.command;
 
+import io.roster.command.terminal.Failure;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

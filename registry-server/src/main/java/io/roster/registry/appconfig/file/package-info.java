@@ -1,6 +1,6 @@
 /**
  * Reads YAML and properties files with the loaders of Spring Boot. Nothing here knows
- * ZooKeeper.
+ * ZooKeeper. Begin with {@code ConfigFile}.
  */
 @NullMarked
 package io.roster.registry.appconfig.file;

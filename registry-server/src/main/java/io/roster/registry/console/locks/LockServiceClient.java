@@ -14,7 +14,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.roster.http.access.BundleHttpClient;
+import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.BoundedBody;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

@@ -14,6 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.roster.coordination.connection.ConnectionCheck;
+import io.roster.coordination.connection.ConnectionLog;
+import io.roster.coordination.connection.Elections;
+import io.roster.coordination.connection.LoginCheck;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.imps.CuratorFrameworkState;
@@ -252,7 +256,9 @@ public final class Coordination implements AutoCloseable {
 	 * @return the state, and counts since the start
 	 */
 	public Status status() {
-		return this.log.status(this.elections);
+		ConnectionLog.Summary now = this.log.summary();
+		return new Status(now.connected(), now.since(), now.reconnects(), now.sessionsLost(), this.elections.count(),
+				this.elections.epoch());
 	}
 
 	/**

@@ -1,7 +1,8 @@
 /**
  * The connection to a ZooKeeper ensemble, and the {@link io.roster.coordination.Mirror},
  * an in-memory copy of one subtree of znodes. Service discovery and locks use both. This
- * package must not depend on services, locks or Spring.
+ * package must not depend on services, locks or Spring. Begin with {@code Coordination}
+ * and {@code SubtreeWatch}.
  * <p>
  * A watch event passes through three classes: {@code SubtreeWatch} takes it,
  * {@code ChangeQueue} reads the node and keeps the order, and {@code SubtreeMirror}

@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.time.Duration;
 import java.util.List;
 
+import io.roster.coordination.connection.Elections;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;

@@ -2,7 +2,7 @@
  * Service discovery without Spring. The
  * {@link io.roster.discovery.registration.Registrar} keeps the instances of this
  * application registered. The {@link io.roster.discovery.directory.Directory} contains
- * the instances of all services.
+ * the instances of all services. Begin with {@code Instance} and {@code InstanceParser}.
  * <p>
  * Both read the znodes below the discovery root from one
  * {@link io.roster.coordination.Mirror}. Any program can write these znodes, so their

@@ -1,6 +1,8 @@
 package io.roster.acceptance;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,10 +69,10 @@ class ArchitectureTests {
 
 	/** The classes that may use internals or reflection, each with its reason. */
 	private static final Map<String, String> USERS_OF_INTERNALS = Map.ofEntries(
-			entry("command.StopSignal", "Java has no public API for signals"),
+			entry("command.job.StopSignal", "Java has no public API for signals"),
 			entry("coordination.ClientTls", "finds out whether ZooKeeper's client takes an SSLContext"),
 			entry("coordination.DigestCredentials", "an ACL needs the digest that the server computes"),
-			entry("coordination.Elections", "a handle shows its last zxid only to subclasses"),
+			entry("coordination.connection.Elections", "a handle shows its last zxid only to subclasses"),
 			entry("coordination.TlsClientConfig", "names the client's socket and its settings for TLS"),
 			entry("coordination.handle.JaasLogin", "only ZooKeeper's client knows its default of the FIPS mode"),
 			entry("discovery.spring.config.BeanUses", "asks whether Spring Boot can make a user's class"),
@@ -161,7 +163,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void packagesUseOnlyWhatContributingAllows() throws IOException {
+	void packagesUseOnlyWhatTheirListAllows() throws IOException {
 		Map<String, Set<String>> allowed = packageTable();
 		Map<String, Set<String>> unknown = new TreeMap<>();
 		for (JavaClass type : product) {
@@ -175,7 +177,7 @@ class ArchitectureTests {
 				unknown.put(type.getName(), used);
 			}
 		}
-		assertThat(unknown).as("the table Packages in CONTRIBUTING.md does not allow this").isEmpty();
+		assertThat(unknown).as("package-uses.txt does not allow this").isEmpty();
 		assertThat(allowed.keySet())
 			.isEqualTo(product.stream().map(JavaClass::getPackageName).collect(Collectors.toSet()));
 	}
@@ -183,14 +185,12 @@ class ArchitectureTests {
 	/** By package, the packages that it may use. */
 	private static Map<String, Set<String>> packageTable() throws IOException {
 		Map<String, Set<String>> table = new TreeMap<>();
-		String text = Files.readString(Repository.root().resolve("CONTRIBUTING.md"));
-		text.substring(text.indexOf("\n## Packages"))
-			.lines()
-			.dropWhile((line) -> !line.startsWith("|---"))
-			.skip(1)
-			.takeWhile((line) -> line.startsWith("|"))
-			.map((line) -> line.split("\\|", -1))
-			.forEach((cells) -> table.put(names(cells[1]).iterator().next(), names(cells[4])));
+		try (InputStream list = ArchitectureTests.class.getResourceAsStream("package-uses.txt")) {
+			new String(list.readAllBytes(), StandardCharsets.UTF_8).lines()
+				.filter((line) -> !line.startsWith("#"))
+				.map((line) -> line.split(":", 2))
+				.forEach((parts) -> table.put(ROOT + parts[0], names(parts[1])));
+		}
 		return table;
 	}
 
@@ -216,11 +216,11 @@ class ArchitectureTests {
 		return texts.toString();
 	}
 
-	private static Set<String> names(String cell) {
-		return Pattern.compile("`([^`]+)`")
-			.matcher(cell)
+	private static Set<String> names(String words) {
+		return Pattern.compile("\\S+")
+			.matcher(words)
 			.results()
-			.map((name) -> ROOT + name.group(1))
+			.map((name) -> ROOT + name.group())
 			.collect(Collectors.toSet());
 	}
 

@@ -1,5 +1,6 @@
 /**
- * Makes ZooKeeper's handles. Not for applications.
+ * Makes ZooKeeper's handles. Not for applications. Begin with {@code HandleFactory} and
+ * {@code JaasLogin}.
  */
 @NullMarked
 package io.roster.coordination.handle;

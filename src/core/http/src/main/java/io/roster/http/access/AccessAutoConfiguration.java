@@ -4,6 +4,10 @@ import java.time.Clock;
 import java.util.List;
 
 import io.roster.coordination.Coordination;
+import io.roster.http.client.IssuerConnection;
+import io.roster.http.guard.AllowedHosts;
+import io.roster.http.guard.ForeignSiteFilter;
+import io.roster.http.guard.PathFirewall;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;

@@ -2,6 +2,8 @@ package io.roster.http.access;
 
 import java.util.List;
 
+import io.roster.http.guard.ForeignSiteFilter;
+import io.roster.http.guard.PathFirewall;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;

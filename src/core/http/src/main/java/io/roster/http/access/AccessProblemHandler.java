@@ -2,6 +2,9 @@ package io.roster.http.access;
 
 import java.io.IOException;
 
+import io.roster.http.client.IssuerUnreachableException;
+import io.roster.http.guard.AccessProblem;
+import io.roster.http.guard.PathFirewall;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;

@@ -2,6 +2,7 @@ package io.roster.http.access;
 
 import java.io.IOException;
 
+import io.roster.http.guard.ForeignSiteFilter;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.FilterChain;

@@ -2,6 +2,7 @@ package io.roster.http.access;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.roster.http.client.IssuerUnreachableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,6 +3,8 @@ package io.roster.http.access;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
+import io.roster.http.guard.AccessProblem;
+import io.roster.http.guard.LimitedBody;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,5 +1,7 @@
 package io.roster.http.access;
 
+import io.roster.http.guard.AllowedHosts;
+import io.roster.http.guard.ForeignSiteFilter;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -2,6 +2,8 @@ package io.roster.http.access;
 
 import java.util.Objects;
 
+import io.roster.http.guard.ForeignSiteFilter;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextType;

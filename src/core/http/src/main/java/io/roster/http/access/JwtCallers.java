@@ -3,6 +3,8 @@ package io.roster.http.access;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.roster.http.client.IssuerUnreachableException;
+
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;

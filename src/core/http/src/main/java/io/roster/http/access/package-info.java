@@ -4,7 +4,8 @@
  * application says with {@link io.roster.http.access.AccessRules} which of its calls need
  * which role, and asks its requests, as in any servlet, for
  * {@code getUserPrincipal().getName()} and {@code isUserInRole("operator")}. Nothing in
- * here knows what the calls do.
+ * here knows what the calls do. Begin with {@code AccessAutoConfiguration} and
+ * {@code AccessRules}.
  */
 @NullMarked
 package io.roster.http.access;

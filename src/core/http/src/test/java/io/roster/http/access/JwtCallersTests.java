@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import io.roster.http.client.IssuerUnreachableException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

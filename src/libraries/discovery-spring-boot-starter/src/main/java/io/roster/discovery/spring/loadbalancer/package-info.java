@@ -1,6 +1,6 @@
 /**
  * Chooses an instance for each request, and repeats a request at another instance if the
- * connection fails.
+ * connection fails. Begin with {@code LeastRequestsLoadBalancer}.
  */
 @NullMarked
 package io.roster.discovery.spring.loadbalancer;

@@ -1,6 +1,6 @@
 /**
  * Registers the application, keeps its status equal to its health, and takes it out of
- * service before it stops.
+ * service before it stops. Begin with {@code RosterRegistrationAutoConfiguration}.
  * <p>
  * <b>An application registers.</b>
  * <ol>

@@ -1,0 +1,75 @@
+package io.roster.command.api;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+import com.grack.nanojson.JsonObject;
+
+/**
+ * Something that happened to an instance.
+ *
+ * @param at when, by the clock of a server
+ * @param service the name of the service
+ * @param address the address with the port, which stays the same after a restart
+ * @param change JOINED, UPDATED or LEFT
+ * @param cause why it left, or its new status
+ */
+public record InstanceEvent(Instant at, String service, String address, String change, String cause) {
+
+	/**
+	 * Reads the history, the oldest event first.
+	 * @param since older events are left out
+	 * @throws Failure if the server refuses, or none answers
+	 */
+	public static List<InstanceEvent> read(Api api, Instant since) {
+		List<InstanceEvent> events = new ArrayList<>();
+		String after = "0";
+		JsonObject page;
+		do {
+			page = api.get("/events?limit=1000&after=" + after);
+			for (Object each : page.getArray("events")) {
+				JsonObject event = (JsonObject) each;
+				after = event.getString("revision");
+				Instant at = Instant.parse(event.getString("at"));
+				if (!at.isBefore(since)) {
+					events.add(of(at, event));
+				}
+			}
+		}
+		while (page.getBoolean("more"));
+		return events;
+	}
+
+	private static InstanceEvent of(Instant at, JsonObject event) {
+		String change = event.getString("change");
+		String address = (event.getString("address") != null) ? Instances.address(event) : event.getString("instance");
+		return new InstanceEvent(at, event.getString("service"), address, change,
+				event.getString(change.equals("UPDATED") ? "status" : "cause", "unknown"));
+	}
+
+	public boolean hasLeft() {
+		return this.change.equals("LEFT");
+	}
+
+	/** Whether the instance has left without a normal stop. */
+	public boolean isLoss() {
+		return hasLeft() && !this.cause.equals("CLOSED");
+	}
+
+	/** In the words of the console. */
+	public String text() {
+		if (!hasLeft()) {
+			return this.change.equals("JOINED") ? "registered" : "changed, status " + this.cause;
+		}
+		return switch (this.cause) {
+			case "CLOSED" -> "stopped normally";
+			case "EXPIRED" -> "session expired";
+			case "REMOVED" -> "znode deleted";
+			case "UNSEEN" -> "left while no registry server was connected";
+			default -> this.cause.toLowerCase(Locale.ROOT);
+		};
+	}
+
+}

@@ -1,0 +1,54 @@
+package io.roster.command.api;
+
+import java.util.List;
+import java.util.Locale;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.terminal.Failure;
+
+/**
+ * The instances of a service, as people name them.
+ */
+public final class Instances {
+
+	private Instances() {
+	}
+
+	/** Such as {@code 10.1.2.3:8080}; an IPv6 address is in brackets. */
+	public static String address(JsonObject instance) {
+		String address = instance.getString("address");
+		if (address == null) {
+			return instance.getString("id");
+		}
+		return (address.contains(":") ? "[" + address + "]" : address) + ":" + instance.getInt("port");
+	}
+
+	/**
+	 * Finds an instance by its id, its address with the port, or its address alone.
+	 * @throws Failure if none or several match
+	 */
+	public static JsonObject find(Api api, String service, String instance) {
+		List<JsonObject> all = api.get(Api.path("/services/%s", service))
+			.getArray("instances")
+			.stream()
+			.map(JsonObject.class::cast)
+			.toList();
+		if (all.isEmpty()) {
+			throw new Failure(Failure.REFUSED, "the service " + service + " has no instances. See: roster services");
+		}
+		String wanted = instance.strip().toLowerCase(Locale.ROOT);
+		List<JsonObject> found = all.stream()
+			.filter((one) -> wanted.equals(one.getString("id").toLowerCase(Locale.ROOT))
+					|| wanted.equals(address(one).toLowerCase(Locale.ROOT))
+					|| wanted.equals(String.valueOf(one.getString("address")).toLowerCase(Locale.ROOT)))
+			.toList();
+		if (found.size() != 1) {
+			throw new Failure(Failure.REFUSED,
+					"%s of the instances of %s %s '%s'. They are: %s".formatted(found.isEmpty() ? "none" : "several",
+							service, found.isEmpty() ? "is" : "are", instance,
+							String.join(", ", all.stream().map(Instances::address).sorted().limit(10).toList())));
+		}
+		return found.get(0);
+	}
+
+}

@@ -1,0 +1,119 @@
+package io.roster.command.api;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.InputFile;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/**
+ * Where the server is, and what the caller shows it.
+ */
+public final class Server {
+
+	/** The address of a server on this machine. */
+	static final String HERE = "http://127.0.0.1:8760";
+
+	@Option(names = "--url", scope = ScopeType.INHERIT, paramLabel = "URL",
+			description = "The address of registry-server or roster.jar. Several addresses are separated by commas. "
+					+ "By default $ROSTER_URL, or " + HERE + ".")
+	public @Nullable String url;
+
+	@Option(names = "--key-file", scope = ScopeType.INHERIT, paramLabel = "FILE",
+			description = "The file with the API key. By default, the key is $ROSTER_KEY.")
+	public @Nullable Path keyFile;
+
+	@Option(names = "--cacert", scope = ScopeType.INHERIT, paramLabel = "FILE",
+			description = "The PEM file with the certificates to trust for https addresses. "
+					+ "By default $ROSTER_CACERT, or the certificates that Java trusts.")
+	public @Nullable Path cacert;
+
+	private final InputFile keyContent = new InputFile();
+
+	private final InputFile cacertContent = new InputFile();
+
+	public Api api() {
+		return api(urls());
+	}
+
+	public Api api(List<URI> urls) {
+		return new Api(urls, key(), trusted(urls));
+	}
+
+	/** {@code null} if no file is named, or no address needs it. */
+	public @Nullable TrustedCertificates trusted(List<URI> urls) {
+		String variable = System.getenv().getOrDefault("ROSTER_CACERT", "");
+		if ((this.cacert == null && variable.isBlank())
+				|| urls.stream().noneMatch((each) -> each.getScheme().equalsIgnoreCase("https"))) {
+			return null;
+		}
+		return (this.cacert != null) ? new TrustedCertificates(this.cacert, this.cacertContent, "--cacert")
+				: new TrustedCertificates(Path.of(variable), this.cacertContent, "$ROSTER_CACERT");
+	}
+
+	public List<URI> urls() {
+		String told = (this.url != null) ? this.url : System.getenv().getOrDefault("ROSTER_URL", "");
+		return parse(told.isBlank() ? HERE : told);
+	}
+
+	/** Reads addresses that are separated by commas. */
+	public static List<URI> parse(String text) {
+		List<URI> urls = Stream.of(text.split(","))
+			.map(String::strip)
+			.filter((one) -> !one.isEmpty())
+			.map(Server::parseOne)
+			.toList();
+		if (urls.isEmpty()) {
+			throw new Failure(Failure.USAGE, "'" + text + "' names no server");
+		}
+		return urls;
+	}
+
+	private static URI parseOne(String text) {
+		String url = text.contains("://") ? text : "http://" + text;
+		try {
+			URI parsed = URI.create(url.replaceAll("/+$", ""));
+			if (parsed.getHost() != null && parsed.getScheme().matches("(?i)https?")) {
+				return (parsed.getPort() < 0 && !text.contains("://"))
+						? URI.create("http://" + parsed.getRawAuthority() + ":8760" + parsed.getRawPath()) : parsed;
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			// The message below is clearer.
+		}
+		throw new Failure(Failure.USAGE, "'" + text + "' is no address of a server, such as " + HERE);
+	}
+
+	/** The API key, or a JSON Web Token; {@code null} for none. */
+	public @Nullable String key() {
+		try {
+			String key = ((this.keyFile != null)
+					? new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8)
+					: InputFile.withoutMark(System.getenv().getOrDefault("ROSTER_KEY", "")))
+				.strip();
+			if (key.lines().count() > 1) {
+				throw new Failure(Failure.USAGE, "the API key has more than one line");
+			}
+			// Java would print the whole header in its error.
+			for (int i = 0; i < key.length(); i++) {
+				char character = key.charAt(i);
+				if (character < ' ' || character > '~') {
+					throw new Failure(Failure.USAGE, "the API key has the character U+%04X. A key is printable ASCII"
+						.formatted((int) character));
+				}
+			}
+			return key.isEmpty() ? null : key;
+		}
+		catch (IOException ex) {
+			throw new Failure(Failure.USAGE, "the file with the API key cannot be read: " + ex);
+		}
+	}
+
+}

@@ -1,0 +1,88 @@
+package io.roster.command.api;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.Collection;
+
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.InputFile;
+
+/**
+ * The certificates of a PEM file, which replace those that Java trusts. Only a command
+ * with such a file uses this class, because TLS takes long to start.
+ */
+public final class TrustedCertificates {
+
+	private final SSLContext context;
+
+	/** Java reuses a connection only with the same factory. */
+	private final SSLSocketFactory sockets;
+
+	/**
+	 * Reads a file.
+	 * @param source the option or the variable that names the file
+	 * @throws Failure if the file has no certificates
+	 */
+	TrustedCertificates(Path file, InputFile content, String source) {
+		try {
+			KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+			store.load(null, null);
+			for (Certificate certificate : read(file, content, "the file " + file + " of " + source)) {
+				store.setCertificateEntry("trusted-" + store.size(), certificate);
+			}
+			TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+			trust.init(store);
+			this.context = SSLContext.getInstance("TLS");
+			this.context.init(null, trust.getTrustManagers(), null);
+			this.sockets = this.context.getSocketFactory();
+		}
+		catch (GeneralSecurityException | IOException ex) {
+			throw new IllegalStateException("TLS cannot be prepared: " + ex, ex);
+		}
+	}
+
+	private static Collection<? extends Certificate> read(Path file, InputFile content, String name) {
+		String expected = name + " has no certificates in PEM, which begin with -----BEGIN CERTIFICATE-----";
+		if (!Files.isReadable(file) || Files.isDirectory(file)) {
+			throw new Failure(Failure.USAGE, name + (Files.exists(file) ? " cannot be read" : " does not exist"));
+		}
+		try (InputStream in = new ByteArrayInputStream(content.read(file))) {
+			Collection<? extends Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in);
+			if (found.isEmpty()) {
+				throw new Failure(Failure.USAGE, expected);
+			}
+			return found;
+		}
+		catch (CertificateException ex) {
+			throw new Failure(Failure.USAGE, expected + ", or has something else too: " + ex.getMessage());
+		}
+		catch (IOException ex) {
+			throw new Failure(Failure.USAGE, name + " cannot be read: " + ex.getMessage());
+		}
+	}
+
+	public SSLContext context() {
+		return this.context;
+	}
+
+	void applyTo(HttpURLConnection connection) {
+		if (connection instanceof HttpsURLConnection secure) {
+			secure.setSSLSocketFactory(this.sockets);
+		}
+	}
+
+}

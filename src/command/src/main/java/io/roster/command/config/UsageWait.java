@@ -1,0 +1,159 @@
+package io.roster.command.config;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
+
+/**
+ * Waits until the running instances have answered a change, and says what they do with
+ * it.
+ */
+public final class UsageWait {
+
+	private static final Duration PAUSE = Duration.ofMillis(250);
+
+	/**
+	 * Earlier versions of the starter report only a refusal, and do so within this time.
+	 */
+	private static final Duration SILENCE = Duration.ofMillis(1_500);
+
+	private static final int MOST_NAMED = 10;
+
+	private final Terminal terminal;
+
+	private final Api api;
+
+	private final WriteOptions options;
+
+	private final Map<String, JsonObject> applications = new LinkedHashMap<>();
+
+	private final Map<ConfigEdit, ValueUsage> usages = new LinkedHashMap<>();
+
+	/** Why nothing is known about a property. */
+	private final List<String> doubts = new ArrayList<>();
+
+	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
+		this.terminal = terminal;
+		this.api = api;
+		this.options = options;
+	}
+
+	/** Whether a server that has given this view of an application knows who uses it. */
+	public static boolean isSupported(JsonObject application) {
+		return application.has("instances");
+	}
+
+	public void await(List<ConfigEdit> edits) {
+		long began = System.nanoTime();
+		try {
+			read(edits);
+			while (isOpen(Duration.ofNanos(System.nanoTime() - began))) {
+				Thread.sleep(PAUSE.toMillis());
+				read(edits);
+			}
+		}
+		catch (Failure ex) {
+			// The change is written, so this is no failure of the command.
+			this.usages.clear();
+			this.doubts.add("who uses the change is not known: " + ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private boolean isOpen(Duration waited) {
+		return waited.compareTo(this.options.wait) < 0
+				&& (has("PENDING") || (has("UNKNOWN") && waited.compareTo(SILENCE) < 0));
+	}
+
+	private boolean has(String state) {
+		return this.usages.values().stream().anyMatch((usage) -> usage.has(state));
+	}
+
+	private void read(List<ConfigEdit> edits) {
+		this.applications.clear();
+		this.usages.clear();
+		this.doubts.clear();
+		for (ConfigEdit edit : edits) {
+			JsonObject application = this.applications.computeIfAbsent(edit.application(),
+					(name) -> this.api.get(Api.path("/config/%s", name)));
+			JsonObject property = application.getObject("properties").getObject(edit.key());
+			JsonObject usage = (property != null) ? property.getObject("usage")
+					: application.getObject("deleted", new JsonObject()).getObject(edit.key());
+			if (!Objects.equals((property != null) ? property.getString("value") : null, edit.value())) {
+				this.doubts.add("somebody else has changed %s since.".formatted(edit.key()));
+			}
+			else if (usage != null) {
+				this.usages.put(edit, new ValueUsage(usage));
+			}
+		}
+	}
+
+	/** What is known of one property; empty if nothing is. */
+	public JsonObject json(ConfigEdit edit) {
+		ValueUsage usage = this.usages.get(edit);
+		return (usage != null) ? usage.json() : new JsonObject();
+	}
+
+	/** Prints the answers, in one line if all properties have the same good one. */
+	public void print() {
+		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
+		if (this.doubts.isEmpty() && summaries.size() == 1
+				&& this.usages.values().stream().allMatch((usage) -> usage.details(false).isEmpty())) {
+			this.terminal
+				.print(Character.toUpperCase(summaries.get(0).charAt(0)) + summaries.get(0).substring(1) + ".");
+			return;
+		}
+		this.usages.entrySet()
+			.stream()
+			.sorted(Comparator.comparingInt((each) -> rank(each.getValue())))
+			.limit(MOST_NAMED)
+			.forEach((each) -> print(each.getKey(), each.getValue()));
+		if (this.usages.size() > MOST_NAMED) {
+			this.terminal.print("For the other properties, see: roster config get APPLICATION");
+		}
+	}
+
+	private static int rank(ValueUsage usage) {
+		return usage.has(ValueUsage.REFUSED) ? 0 : !usage.isUsedByAll() ? 1 : usage.has("UNREAD") ? 2 : 3;
+	}
+
+	private void print(ConfigEdit edit, ValueUsage usage) {
+		String line = Terminal.shown(((edit.value() == null) ? "The deletion of " : "") + edit.key()
+				+ ((this.applications.size() > 1) ? " of " + edit.application() : "") + ": " + usage.summary() + ".");
+		this.terminal.print(usage.isUsedByAll() ? line : this.terminal.warn(line));
+		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.shown(detail)));
+	}
+
+	/**
+	 * Prints the hints to the standard error.
+	 * @return the exit code
+	 */
+	public int end(List<ConfigEdit> edits) {
+		this.applications.values()
+			.stream()
+			.filter((application) -> application.getInt("instances", -1) == 0)
+			.forEach((application) -> this.terminal.printError(ValueUsage.hint(application)));
+		this.doubts.stream().limit(MOST_NAMED).forEach(this.terminal::printError);
+		boolean isUsed = !edits.isEmpty() && this.usages.size() == edits.size()
+				&& this.usages.values().stream().allMatch(ValueUsage::isUsedByAll);
+		if (!this.options.requireUse || isUsed) {
+			return 0;
+		}
+		boolean isRefused = has(ValueUsage.REFUSED);
+		this.terminal.printError(isRefused ? "the change is stored, and instances refuse it."
+				: "the change is stored, but it is not known to be in use by all instances.");
+		return isRefused ? Failure.REFUSED : Failure.LATER;
+	}
+
+}

@@ -1,0 +1,91 @@
+package io.roster.command.config;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import com.grack.nanojson.JsonArray;
+import com.grack.nanojson.JsonObject;
+
+/**
+ * What the running instances do with a value, in words.
+ *
+ * @param json the field {@code usage} of a property
+ */
+public record ValueUsage(JsonObject json) {
+
+	static final String IN_USE = "IN_USE";
+
+	public static final String REFUSED = "REFUSED";
+
+	static final String UNKNOWN_WORDS = "unknown for";
+
+	private static final Map<String, String> WORDS = Map.of(IN_USE, "in use by", REFUSED, "refused by", "RESTART",
+			"taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from", "UNREAD",
+			"read by no known bean in");
+
+	/** For an application of which no instance runs. */
+	public static String hint(JsonObject application) {
+		String nearest = application.getString("nearest");
+		return "no running instance imports the configuration of %s.%s".formatted(application.getString("application"),
+				(nearest != null) ? " Did you mean " + nearest + "?" : "");
+	}
+
+	public boolean has(String state) {
+		return groups().stream().anyMatch((group) -> state.equals(group.getString("state")));
+	}
+
+	/** A value that no bean is known to read may be read all the same. */
+	boolean isUsedByAll() {
+		return !groups().isEmpty() && groups().stream()
+			.allMatch((group) -> List.of(IN_USE, "UNREAD").contains(group.getString("state", "")));
+	}
+
+	/** One line, such as {@code refused by 1 of 3, in use by 2 of 3}. */
+	public String summary() {
+		return groups().isEmpty() ? "no instance runs"
+				: groups().stream().map(this::counted).collect(Collectors.joining(", "));
+	}
+
+	/** A line for each state and reason, with the names of the instances. */
+	public List<String> details(boolean withUsers) {
+		List<String> lines = new ArrayList<>();
+		for (JsonObject group : groups()) {
+			if (withUsers || !IN_USE.equals(group.getString("state"))) {
+				addDetails(group, lines);
+			}
+		}
+		return lines;
+	}
+
+	private static void addDetails(JsonObject group, List<String> lines) {
+		List<JsonObject> examples = objects(group, "examples");
+		Map<String, List<String>> byReason = new LinkedHashMap<>();
+		examples.forEach((one) -> byReason.computeIfAbsent(one.getString("reason", ""), (reason) -> new ArrayList<>())
+			.add(one.getString("instance", "an instance without a name")));
+		byReason.forEach((reason, names) -> lines
+			.add(words(group) + " " + String.join(", ", names) + (reason.isEmpty() ? "" : ": " + reason)));
+		if (!examples.isEmpty() && group.getInt("count") > examples.size()) {
+			lines.add("%s %d more".formatted(words(group), group.getInt("count") - examples.size()));
+		}
+	}
+
+	private String counted(JsonObject group) {
+		return "%s %d of %d".formatted(words(group), group.getInt("count"), this.json.getInt("instances"));
+	}
+
+	private static String words(JsonObject group) {
+		return WORDS.getOrDefault(group.getString("state", ""), UNKNOWN_WORDS);
+	}
+
+	private List<JsonObject> groups() {
+		return objects(this.json, "states");
+	}
+
+	public static List<JsonObject> objects(JsonObject from, String field) {
+		return from.getArray(field, new JsonArray()).stream().map(JsonObject.class::cast).toList();
+	}
+
+}

@@ -1,0 +1,84 @@
+package io.roster.command.job;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * A shell that ends a job if this Java process is killed or suspended. The shell waits
+ * for heartbeats. If they stop, the shell ends the job before the lock can pass on.
+ */
+final class Watchdog implements AutoCloseable {
+
+	/**
+	 * Arguments: the pattern of the mark, the silence and the grace in seconds. A
+	 * heartbeat is a line with the known processes. {@code search} does what
+	 * {@link JobProcesses#search()} does. The shell ignores the signals that ask the job
+	 * to stop, because the job may work on for a while.
+	 */
+	private static final String SCRIPT = """
+			trap '' HUP INT TERM PIPE
+			mark=$0 silence=$1 grace=$2
+			pids() { grep -lsE "$1" /proc/[0-9]*/"$2" | cut -d/ -f3; }
+			search() {
+			  job="$job $(pids "$mark" limits) $(pids "$mark" environ)" before=
+			  until [ "$job" = "$before" ]; do
+			    before=$job
+			    job=$(pids "^P?Pid:.($(echo $job | tr ' ' '|'))$" status)
+			  done
+			}
+			while line=$(timeout -s KILL "$silence" sh -c 'trap "" HUP INT TERM; read -r line && echo "$line"'); do
+			  job=$line
+			done
+			echo fired
+			search; kill -s TERM $job
+			sleep "$grace"
+			killed=
+			while search; [ "$job" != "$killed" ]; do kill -s KILL $job; killed=$job; done
+			""";
+
+	private final Process shell;
+
+	/**
+	 * Starts the shell in a session of its own, where the signals of the terminal and of
+	 * the caller's process group do not arrive.
+	 * @param silence how long the shell waits for a heartbeat, in whole seconds
+	 * @param grace the time between SIGTERM and SIGKILL, in whole seconds
+	 */
+	Watchdog(String markPattern, Duration silence, Duration grace) throws IOException {
+		ProcessBuilder builder = new ProcessBuilder("/usr/bin/setsid", "/bin/sh", "-c", SCRIPT, markPattern,
+				Long.toString(silence.toSeconds()), Long.toString(grace.toSeconds()))
+			.redirectError(ProcessBuilder.Redirect.DISCARD);
+		builder.environment().clear();
+		builder.environment().put("PATH", "/usr/bin:/bin");
+		this.shell = builder.start();
+	}
+
+	void heartbeat(String pids) {
+		try {
+			OutputStream out = this.shell.getOutputStream();
+			out.write((pids + "\n").getBytes(StandardCharsets.US_ASCII));
+			out.flush();
+		}
+		catch (IOException ex) {
+			// The shell has ended, which isWatching() reports.
+		}
+	}
+
+	/** {@code false} before the shell sends its first signal, and if it was killed. */
+	boolean isWatching() {
+		try {
+			return this.shell.getInputStream().available() == 0 && this.shell.isAlive();
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	@Override
+	public void close() {
+		this.shell.destroyForcibly();
+	}
+
+}

@@ -1,0 +1,82 @@
+package io.roster.command.terminal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A small file that an option names. It may be a pipe, or text as editors and shells of
+ * Windows write it: with a byte order mark, or in UTF-16.
+ */
+public final class InputFile {
+
+	/** More than all certificates that a system trusts. */
+	private static final int MOST_BYTES = 4 * 1024 * 1024;
+
+	private static final String MARK = "\ufeff";
+
+	/** A pipe can be read only once. Guarded by this. */
+	private byte @Nullable [] piped;
+
+	/**
+	 * Reads the file. A regular file is read each time, because a token in it may change.
+	 * @return text in UTF-8 without a byte order mark, or other data as it is
+	 */
+	public synchronized byte[] read(Path file) throws IOException {
+		if (this.piped != null) {
+			return this.piped;
+		}
+		try (InputStream in = Files.newInputStream(file)) {
+			byte[] content = read(in);
+			this.piped = Files.isRegularFile(file) ? null : content;
+			return content;
+		}
+	}
+
+	/** Reads a stream to its end, as {@link #read(Path)} reads a file. */
+	public static byte[] read(InputStream in) throws IOException {
+		byte[] bytes = in.readNBytes(MOST_BYTES);
+		if (in.read() >= 0) {
+			throw new IOException("it has more than 4 MB");
+		}
+		return decoded(bytes);
+	}
+
+	private static byte[] decoded(byte[] bytes) {
+		Charset charset = charset(bytes);
+		return (charset != null) ? withoutMark(new String(bytes, charset)).getBytes(StandardCharsets.UTF_8) : bytes;
+	}
+
+	/**
+	 * Without a mark, UTF-16 shows by the zero byte of its first character, which is
+	 * ASCII.
+	 */
+	private static @Nullable Charset charset(byte[] bytes) {
+		if (startsWithMark(bytes, StandardCharsets.UTF_8)) {
+			return StandardCharsets.UTF_8;
+		}
+		if (startsWithMark(bytes, StandardCharsets.UTF_16BE) || (bytes.length > 1 && bytes[0] == 0)) {
+			return StandardCharsets.UTF_16BE;
+		}
+		if (startsWithMark(bytes, StandardCharsets.UTF_16LE) || (bytes.length > 1 && bytes[1] == 0)) {
+			return StandardCharsets.UTF_16LE;
+		}
+		return null;
+	}
+
+	private static boolean startsWithMark(byte[] bytes, Charset charset) {
+		byte[] mark = MARK.getBytes(charset);
+		return Arrays.equals(Arrays.copyOf(bytes, mark.length), mark);
+	}
+
+	public static String withoutMark(String text) {
+		return text.startsWith(MARK) ? text.substring(1) : text;
+	}
+
+}

@@ -1,0 +1,170 @@
+package io.roster.command.terminal;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.grack.nanojson.JsonWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes for people and for programs, always in UTF-8. Has colours only on a terminal.
+ */
+public final class Terminal {
+
+	public final PrintStream out;
+
+	public final PrintStream err;
+
+	/** The start script knows whether the output goes to a terminal. Java does not. */
+	public final boolean isTerminal = Boolean.getBoolean("roster.terminal");
+
+	private final boolean hasColors = this.isTerminal && System.getenv("NO_COLOR") == null;
+
+	/** Writes to the standard output and the standard error of this process. */
+	public Terminal() {
+		this(new FileOutputStream(FileDescriptor.out), new FileOutputStream(FileDescriptor.err));
+	}
+
+	public Terminal(OutputStream out, OutputStream err) {
+		this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
+		this.err = new PrintStream(err, true, StandardCharsets.UTF_8);
+	}
+
+	public void print(String line) {
+		this.out.println(line);
+	}
+
+	/**
+	 * A pipe gets the exact text. A terminal gets no control characters but line feeds
+	 * and tabs.
+	 */
+	public void printValue(String text) {
+		print(this.isTerminal ? Pattern.compile("[^\n\t]+")
+			.matcher(text)
+			.replaceAll((part) -> Matcher.quoteReplacement(shown(part.group()))) : text);
+	}
+
+	/** Writes a line to the standard error. */
+	public void printError(@Nullable String message) {
+		this.err.println("roster: " + shown(String.valueOf(message)));
+	}
+
+	public void warnOfStaleData() {
+		printError("ZooKeeper does not answer the server. This is the last known state.");
+	}
+
+	public void printJson(Object value) {
+		this.out.println(JsonWriter.indent("  ").string().value(value).done());
+	}
+
+	/**
+	 * Prints lines whose cells stand below each other.
+	 * @param rows the first one is the head
+	 */
+	public void printTable(List<List<String>> rows) {
+		int[] widths = new int[rows.get(0).size()];
+		for (List<String> row : rows) {
+			for (int i = 0; i < widths.length; i++) {
+				widths[i] = Math.max(widths[i], width(row.get(i)));
+			}
+		}
+		for (List<String> row : rows) {
+			StringBuilder line = new StringBuilder();
+			for (int i = 0; i < widths.length; i++) {
+				String cell = shown(row.get(i));
+				line.append(cell).append(" ".repeat(widths[i] - width(cell) + 2));
+			}
+			String text = line.toString().stripTrailing();
+			print((row == rows.get(0)) ? paint("1", text) : text);
+		}
+	}
+
+	/** What others have written cannot steer the terminal. */
+	public static String shown(String text) {
+		StringBuilder shown = new StringBuilder();
+		text.codePoints().forEach((character) -> {
+			if (Character.isISOControl(character) || Character.getType(character) == Character.FORMAT) {
+				shown.append(String.format("\\u%04x", character));
+			}
+			else {
+				shown.appendCodePoint(character);
+			}
+		});
+		return shown.toString();
+	}
+
+	/** The number of columns: characters of Chinese, Japanese and Korean need two. */
+	static int width(String text) {
+		return shown(text).codePoints().map((character) -> {
+			int type = Character.getType(character);
+			boolean isMark = type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK;
+			boolean isWide = Character.isIdeographic(character) || (character >= 0x1100 && character <= 0x115f)
+					|| (character >= 0x2e80 && character <= 0xa4cf) || (character >= 0xac00 && character <= 0xd7a3)
+					|| (character >= 0xfe30 && character <= 0xfe6f) || (character >= 0xff00 && character <= 0xff60)
+					|| (character >= 0x1f300 && character <= 0x1faff);
+			return isMark ? 0 : isWide ? 2 : 1;
+		}).sum();
+	}
+
+	public String good(String text) {
+		return paint("32", text);
+	}
+
+	public String warn(String text) {
+		return paint("33", text);
+	}
+
+	public String bad(String text) {
+		return paint("31", text);
+	}
+
+	private String paint(String color, String text) {
+		return this.hasColors ? "\u001b[" + color + "m" + text + "\u001b[0m" : text;
+	}
+
+	/** A number with its noun, such as {@code 1 instance} and {@code 2 instances}. */
+	public static String counted(int count, String noun) {
+		return count + " " + noun + ((count == 1) ? "" : "s");
+	}
+
+	/** When something was: of today, the time is enough. */
+	public static String time(@Nullable String instant) {
+		return (instant != null) ? time(Instant.parse(instant)) : "";
+	}
+
+	public static String time(Instant instant) {
+		var at = instant.atZone(ZoneId.systemDefault());
+		boolean isToday = at.toLocalDate().equals(Instant.now().atZone(ZoneId.systemDefault()).toLocalDate());
+		return DateTimeFormatter.ofPattern(isToday ? "HH:mm:ss" : "yyyy-MM-dd HH:mm", Locale.ROOT).format(at);
+	}
+
+	/** A length of time in its two largest units, such as {@code 2h 5m}. */
+	public static String span(Duration time) {
+		long seconds = Math.max(0, time.toSeconds());
+		long[] units = { seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60 };
+		String names = "dhms";
+		List<String> parts = new ArrayList<>();
+		for (int i = 0; i < units.length && parts.size() < 2; i++) {
+			if (units[i] > 0) {
+				parts.add(units[i] + names.substring(i, i + 1));
+			}
+			else if (!parts.isEmpty()) {
+				break;
+			}
+		}
+		return parts.isEmpty() ? "0s" : String.join(" ", parts);
+	}
+
+}

@@ -1,0 +1,95 @@
+package io.roster.coordination.connection;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks for the cause while there is no connection, and logs each cause once. Does
+ * nothing while there is one.
+ */
+public final class ConnectionCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(ConnectionLog.LOGGER_NAME);
+
+	/** A client needs less time to find another server. */
+	private static final long PATIENCE = Duration.ofMillis(1_500).toNanos();
+
+	private static final long PAUSE = Duration.ofSeconds(20).toNanos();
+
+	private final LongSupplier ticker;
+
+	private final Supplier<@Nullable String> search;
+
+	private boolean connected;
+
+	private boolean running;
+
+	private long next;
+
+	private volatile @Nullable String found;
+
+	public ConnectionCheck(LongSupplier ticker, Supplier<@Nullable String> search) {
+		this.ticker = ticker;
+		this.search = search;
+		this.next = ticker.getAsLong() + PATIENCE;
+	}
+
+	public @Nullable String found() {
+		return this.found;
+	}
+
+	public synchronized void changed(boolean nowConnected) {
+		this.connected = nowConnected;
+		this.next = this.ticker.getAsLong() + PATIENCE;
+		if (nowConnected) {
+			this.found = null;
+		}
+	}
+
+	public synchronized void tick() {
+		if (this.connected || this.running || this.ticker.getAsLong() - this.next < 0) {
+			return;
+		}
+		Thread thread = new Thread(this::check, "roster-connection-check");
+		thread.setDaemon(true);
+		this.running = true;
+		try {
+			thread.start();
+		}
+		catch (OutOfMemoryError ex) {
+			// No thread can be started now. The tick must go on.
+			end(null);
+		}
+	}
+
+	private void check() {
+		String problem = null;
+		try {
+			problem = this.search.get();
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The cause could not be looked for", ex);
+		}
+		finally {
+			end(problem);
+		}
+	}
+
+	private synchronized void end(@Nullable String problem) {
+		this.running = false;
+		this.next = this.ticker.getAsLong() + PAUSE;
+		if (!this.connected) {
+			if (problem != null && !Objects.equals(problem, this.found)) {
+				logger.warn("{}", problem);
+			}
+			this.found = problem;
+		}
+	}
+
+}

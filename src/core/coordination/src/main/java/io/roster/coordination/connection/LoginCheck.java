@@ -1,0 +1,53 @@
+package io.roster.coordination.connection;
+
+import io.roster.coordination.handle.JaasLogin;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs once that a {@link JaasLogin} is left out, or has failed. After a failure,
+ * ZooKeeper's client never connects again, and Curator reports no lost connection.
+ */
+public final class LoginCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(ConnectionLog.LOGGER_NAME);
+
+	private boolean looked;
+
+	private volatile @Nullable String found;
+
+	/** Why the client has given up; {@code null} if no login is the cause. */
+	public @Nullable String found() {
+		return this.found;
+	}
+
+	/** Always called by the same thread. */
+	public void look(@Nullable ZooKeeper handle) {
+		if (handle == null) {
+			return;
+		}
+		ZKClientConfig config = handle.getClientConfig();
+		if (!this.looked && !config.isSaslClientEnabled() && JaasLogin.isUnusable(new ZKClientConfig())) {
+			logger.warn("Connects to ZooKeeper without the JAAS section 'Client': ZooKeeper's client cannot log in "
+					+ "with a password in its FIPS mode. If the section is for another system, such as Kafka, add "
+					+ "-Dzookeeper.sasl.client=false to the options of the JVM. To log in with it, add "
+					+ "-Dzookeeper.fips-mode=false");
+		}
+		this.looked = true;
+		if (handle.getState() != ZooKeeper.States.AUTH_FAILED) {
+			this.found = null;
+		}
+		else if (this.found == null && config.isSaslClientEnabled() && !JaasLogin.modules(config).isEmpty()) {
+			String failure = "The login at ZooKeeper with the JAAS section '" + JaasLogin.section(config)
+					+ "' has failed, and this process does not connect again. If the section is for another system, "
+					+ "such as Kafka, add -Dzookeeper.sasl.client=false to the options of the JVM. Otherwise correct "
+					+ "the section. A login with a password also needs -Dzookeeper.fips-mode=false";
+			this.found = failure;
+			logger.error("{}", failure);
+		}
+	}
+
+}
