@@ -25,7 +25,7 @@ class AcceptedInputsIT {
 	/** Inputs that several releases have are tested once. */
 	static Set<Inputs> inputs() throws IOException {
 		Set<Inputs> inputs = new LinkedHashSet<>();
-		for (Release release : Release.all()) {
+		for (Release release : Release.tested()) {
 			List<String> calls = Files.readAllLines(release.folder().resolve("calls.txt"));
 			List<String> settings = Files.readAllLines(release.folder().resolve("settings.txt"));
 			settings.forEach((each) -> inputs.add(new Inputs(each, each.equals(settings.get(0)) ? calls : List.of())));

@@ -41,7 +41,7 @@ class ApiCompatibilityIT {
 			+ "io.roster.discovery.registration.NodeLocation$Sequential";
 
 	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
 	void noChangeBreaksApplications(Release release) throws IOException, InterruptedException {
 		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
 		Options options = Options.newDefault();

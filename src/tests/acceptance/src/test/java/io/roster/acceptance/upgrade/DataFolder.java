@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -70,12 +71,34 @@ record DataFolder(Path folder) {
 		return this.folder.resolve("ensemble");
 	}
 
-	/** Starts the server of a build with the data. */
+	private Path imports() {
+		return this.folder.resolve("imports.properties");
+	}
+
+	/** Lets the server keep a reserve of another data centre. */
+	DataFolder withReserve() throws IOException {
+		Files.write(imports(), List.of("roster.imports[0].services=*", "roster.imports[0].reserve=west"));
+		return this;
+	}
+
+	/** The properties of a server, which finds the other data centre at an address. */
+	String[] serverProperties(String otherCentre, String... others) throws IOException {
+		List<String> all = new ArrayList<>(List.of(properties(others)));
+		if (Files.exists(imports())) {
+			all.addAll(Files.readAllLines(imports()));
+			all.add("roster.imports[0].url=" + otherCentre);
+		}
+		return all.toArray(String[]::new);
+	}
+
+	/** Starts the server of a build with the data. The other data centre is away. */
 	RunningApplication serve(Build build, Path logs) throws IOException {
-		return RunningApplication.launchJar(build.jar("src/server"), FreePorts.next(), logs,
-				properties("roster.embedded.client-port=" + FreePorts.next(), "roster.embedded.data-dir=" + ensemble(),
-						// However old the archive is
-						"roster.history.retention=36500d"))
+		return RunningApplication
+			.launchJar(build.jar("src/server"), FreePorts.next(), logs,
+					serverProperties("http://127.0.0.1:" + FreePorts.next(),
+							"roster.embedded.client-port=" + FreePorts.next(), "roster.embedded.data-dir=" + ensemble(),
+							// However old the archive is
+							"roster.history.retention=36500d"))
 			.awaitReady();
 	}
 

@@ -13,7 +13,7 @@ import io.roster.http.openapi.ReleasedLines;
 final class HelpLines {
 
 	/** The name of a command, the rest of its synopsis, and the rest of its help. */
-	private static final Pattern HELP = Pattern.compile("(?ms)^Usage: (roster(?: [a-z]+)*)(.*?)^(\\S.*?)^\\.fi$");
+	private static final Pattern HELP = Pattern.compile("(?ms)^Usage: (roster(?: [a-z][a-z-]*)*)(.*?)^(\\S.*?)^\\.fi$");
 
 	private static final Pattern OPTION = Pattern.compile("(?m)^ {2}(?:(-\\w), | {4})(--[a-z-]+)(=?)");
 

@@ -88,8 +88,9 @@ final class Members implements AutoCloseable {
 	}
 
 	private int exitCode(Build build, String action, int id) throws IOException, InterruptedException {
-		return new ProcessBuilder(Java.executable(), "-jar", build.jar("src/quickstart").toString(), "member", action,
-				String.valueOf(id), "--dir", this.folder.toString())
+		return new ProcessBuilder(Java.executable(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar",
+				build.jar("src/quickstart").toString(), "member", action, String.valueOf(id), "--dir",
+				this.folder.toString())
 			.redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(this.folder.resolve(OUTPUT).toFile()))
 			.start()

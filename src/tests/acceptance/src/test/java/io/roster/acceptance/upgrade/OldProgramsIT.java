@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -52,11 +51,14 @@ class OldProgramsIT {
 
 	/** The build of src/samples tests the samples that have not changed. */
 	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
 	void theSamplesPassTheirTests(Release release) throws IOException, InterruptedException {
 		checkOut(release);
 		List<String> samples = changedSamples();
-		assumeFalse(samples.isEmpty(), "No sample has changed");
+		if (samples.isEmpty()) {
+			// Each file equals the one that src/samples has tested.
+			return;
+		}
 		Path pom = this.sources.resolve("src/samples/samples.xml");
 		String modules = samples.stream().map((name) -> "<module>" + name + "</module>").collect(Collectors.joining());
 		Files.writeString(pom,
@@ -104,7 +106,7 @@ class OldProgramsIT {
 	}
 
 	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
 	void theDemosCompile(Release release) throws IOException, InterruptedException {
 		checkOut(release);
 		build("-pl", "demo-bikesvc,demo-consumer", "-DskipChecks", "-Dspring-javaformat.skip", "compile");

@@ -41,21 +41,24 @@ class RecordReleaseIT {
 	@Test
 	void writesTheDataOfAnInstallation() throws Exception {
 		Build released = Build.of(Release.last());
-		DataFolder data = DataFolder.withUser(this.temporary.resolve("data"));
+		DataFolder data = DataFolder.withUser(this.temporary.resolve("data")).withReserve();
 		List<String> calls;
 		Path members = Files.createDirectories(this.temporary.resolve("members"));
-		try (Members ensemble = new Members(members)) {
+		try (Members ensemble = new Members(members);
+				RunningApplication west = DataFolder.withUser(this.temporary.resolve("west"))
+					.serve(released, this.temporary)) {
 			for (int id = 1; id <= Members.COUNT; id++) {
 				ensemble.start(released, id);
 			}
 			ensemble.awaitAll();
 			try (RunningApplication server = RunningApplication.launchJar(released.jar("src/server"), FreePorts.next(),
-					this.temporary,
-					data.properties("spring.cloud.zookeeper.connect-string=" + ensemble.connectString()))) {
+					this.temporary, data.serverProperties(west.uri("").toString(),
+							"spring.cloud.zookeeper.connect-string=" + ensemble.connectString()))) {
+				new RosterCommand(released, west.uri(""), this.temporary).output("backup", "west.snapshot");
 				RosterCommand roster = new RosterCommand(released, server.awaitReady().uri(""), this.temporary);
 				// Raises the floor of the fencing tokens.
-				roster.output("restore", backupOfAnotherEnsemble(released), "--yes");
-				calls = StoredData.write(released, server, ensemble.connectString(), data, this.temporary);
+				roster.output("restore", "west.snapshot", "--yes");
+				calls = StoredData.write(released, server, west, ensemble.connectString(), data, this.temporary);
 				roster.output("backup", folder().resolve(DataFolder.BACKUP).toString());
 				for (int id = 1; id <= Members.COUNT; id++) {
 					ensemble.restart(released, id);
@@ -78,15 +81,6 @@ class RecordReleaseIT {
 		Path archive = folder().resolve(DataFolder.ARCHIVE);
 		Archive.pack(data.folder(), archive);
 		assertThat(Files.size(archive)).isLessThan(MAX_BYTES);
-	}
-
-	private String backupOfAnotherEnsemble(Build released) throws IOException, InterruptedException {
-		String backup = this.temporary.resolve("other.snapshot").toString();
-		try (RunningApplication other = DataFolder.withUser(this.temporary.resolve("other"))
-			.serve(released, this.temporary)) {
-			new RosterCommand(released, other.uri(""), this.temporary).output("backup", backup);
-		}
-		return backup;
 	}
 
 	@Test

@@ -28,6 +28,16 @@ public record Release(String name, String commit) {
 		}
 	}
 
+	/** The releases for which the tests start processes. */
+	static List<Release> tested() {
+		String choice = System.getProperty("upgrade.releases", "all");
+		return switch (choice) {
+			case "all" -> all();
+			case "last" -> List.of(last());
+			default -> throw new IllegalArgumentException("upgrade.releases is all or last, not '" + choice + "'");
+		};
+	}
+
 	static List<Release> parse(String list) {
 		return list.lines().filter((line) -> !line.isBlank() && !line.startsWith("#")).map((line) -> {
 			String[] words = line.split(" ");

@@ -1,6 +1,7 @@
 package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,9 @@ final class ScriptLines {
 			"teams remove blue --yes --json", "backup script.snapshot --json", "config unset maps zoom --json",
 			"restore script.snapshot --yes --json", "events --since 1h --json", "locks --json", "locks held --json",
 			"lock free -- printenv ROSTER_FENCING_TOKEN", "lock free -- test 1 -eq x", "lock held --wait 0s -- true",
-			"lock free --ttl 1s -- true", "revoke held --why hangs --json");
+			"lock free --ttl 1s -- true", "revoke held --why hangs --json", "lanes share canary 5% --json",
+			"lanes --json", "config export maps", "config import maps maps.properties --json",
+			"inspect script.snapshot --json", "raise-tokens --why loss --json");
 
 	private final SortedSet<String> lines = new TreeSet<>();
 
@@ -52,6 +55,7 @@ final class ScriptLines {
 			throws IOException, InterruptedException {
 		ScriptLines script = new ScriptLines(roster, server);
 		script.registerAndAcquire();
+		Files.writeString(roster.folder().resolve("maps.properties"), "zoom=3\nstyle=dark\n");
 		for (String command : COMMANDS) {
 			script.run(command);
 		}

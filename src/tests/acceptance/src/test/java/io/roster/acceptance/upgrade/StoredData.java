@@ -18,6 +18,8 @@ import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Writes everything that Roster stores, as its users do: over HTTP, and with
  * applications.
@@ -25,6 +27,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class StoredData {
 
 	static final String TEAM = "green";
+
+	static final String LANES = "/api/v1/lanes";
+
+	static final String RESERVES = "/api/v1/reserves";
 
 	/** A lease and an instance stay for so long without a sign of life. */
 	private static final String TTL = "24h";
@@ -44,18 +50,22 @@ final class StoredData {
 	 * Writes the data.
 	 * @param build the release
 	 * @param server its server
+	 * @param west the server of the data centre that it imports
 	 * @param connectString the server's ZooKeeper
 	 * @param folder where an application saves its lists
 	 * @param logs where the logs of the applications go
 	 * @return the calls whose answers show the data
 	 */
-	static List<String> write(Build build, RunningApplication server, String connectString, DataFolder folder,
-			Path logs) throws IOException {
+	static List<String> write(Build build, RunningApplication server, RunningApplication west, String connectString,
+			DataFolder folder, Path logs) throws IOException {
 		StoredData data = new StoredData(server);
 		data.writeConfiguration();
+		data.writeStep();
 		data.writeInstances();
 		data.writeLocks();
 		data.writeTeam();
+		data.writeLanes();
+		data.writeReserves(new StoredData(west));
 		data.runApplications(build, connectString, folder, logs);
 		return data.reads;
 	}
@@ -71,6 +81,31 @@ final class StoredData {
 		send("DELETE", "/api/v1/config/bikesvc/old.key?reason=unused", "");
 		this.reads.addAll(List.of("/api/v1/config/bikesvc", "/api/v1/config/application", "/api/v1/config/bikesvc,dev",
 				"/api/v1/config/bikesvc/ride.price/versions", "/api/v1/config/bikesvc/old.key/versions"));
+	}
+
+	private void writeStep() {
+		send("POST", "/api/v1/config/maps", """
+				{"changes":[{"key":"zoom","value":"3"},{"key":"style","value":"dark"}],"reason":"night"}""");
+		this.reads.addAll(List.of("/api/v1/config/maps", "/api/v1/config/maps/zoom/versions",
+				"/api/v1/config/maps/style/versions"));
+	}
+
+	/** The instance is an application's: see {@link #runApplications}. */
+	private void writeLanes() {
+		send("PUT", LANES + "/canary/share", "{\"percent\":2.5,\"reason\":\"new version\"}");
+		this.reads.add(LANES);
+	}
+
+	/** One service also runs at home, and the other lives on its reserve. */
+	private void writeReserves(StoredData west) {
+		for (String service : List.of("plain", "rentals")) {
+			west.register(service, "{\"address\":\"10.1.0.7\",\"port\":8080,\"ttl\":\"" + TTL + "\"}");
+		}
+		Awaitility.await("the reserves")
+			.atMost(Duration.ofMinutes(1))
+			.until(() -> DataFolder.read(this.server, RESERVES).at("/centres/0/services").size() >= 2
+					&& !DataFolder.read(this.server, "/api/v1/services/rentals").path("instances").isEmpty());
+		this.reads.addAll(List.of(RESERVES, "/api/v1/services/rentals"));
 	}
 
 	private void writeTeam() {
@@ -113,6 +148,7 @@ final class StoredData {
 	}
 
 	private void writeLocks() {
+		assertThat(children("/locks").toString()).as("the floor of the tokens").contains(" fencing-base-");
 		send("PUT", "/api/v1/locks/printers", "{\"kind\":\"SEMAPHORE\",\"permits\":2}");
 		send("PUT", "/api/v1/locks/stock", "{\"kind\":\"READ_WRITE\"}");
 		send("PUT", "/api/v1/locks/plain", "{\"kind\":\"MUTEX\"}");
@@ -146,7 +182,7 @@ final class StoredData {
 	}
 
 	/**
-	 * The instance and the refusals of an application end with its session. So their data
+	 * The instance and the report of an application end with its session. So their data
 	 * is stored in znodes that stay.
 	 */
 	private void runApplications(Build build, String connectString, DataFolder folder, Path logs) throws IOException {
@@ -159,22 +195,34 @@ final class StoredData {
 			bikes.awaitReady();
 			Awaitility.await("the instance").until(() -> !instances("bikesvc").isEmpty());
 			setStatus("bikesvc", instances("bikesvc").get(0).path("id").asString(), "DRAINING");
+			String inLane;
 			try (RunningApplication consumer = RunningApplication.launchJar(build.jar("demo-consumer"),
 					FreePorts.next(), logs,
-					folder.properties(zookeeper, "roster.discovery.snapshot-file=" + snapshot))) {
+					folder.properties(zookeeper, "roster.lane=canary", "spring.application.name=rider",
+							"spring.cloud.zookeeper.discovery.register=true",
+							"roster.discovery.snapshot-file=" + snapshot))) {
 				consumer.awaitReady();
 				// An application saves only the services for which it has asked.
 				Http.get(consumer.uri("/servers"));
 				Awaitility.await("the snapshot file")
 					.atMost(Duration.ofMinutes(1))
 					.until(() -> Files.exists(snapshot) && Files.readString(snapshot).contains("bikesvc"));
+				inLane = data(Awaitility.await("the instance in the lane")
+					.until(() -> instances("rider@canary"), (found) -> !found.isEmpty())
+					.get(0)
+					.path("path")
+					.asString());
+				consumer.stop();
 			}
 			String sequential = data(instances("bikesvc").get(0).path("path").asString());
 			String id = children("/services/bikesvc").get(0).asString();
 			String byService = data("/services/bikesvc/" + id);
-			Awaitility.await("the refusal").until(() -> !children("/roster/refusals").isEmpty());
+			Awaitility.await("the refusal")
+				.until(() -> send("GET", "/api/v1/config", "").at("/refused/count").asInt() > 0);
 			String refusal = data("/roster/refusals/" + children("/roster/refusals").get(0).asString());
+			assertThat(refusal).contains("max-wait", "revision", "contexts");
 			bikes.stop();
+			create("/servers/rider@canary", "PERSISTENT_SEQUENTIAL", inLane);
 			create("/roster/refusals/stored", "PERSISTENT", refusal);
 			create("/servers/bikesvc", "PERSISTENT_SEQUENTIAL", sequential);
 			create("/services/bikesvc/" + id, "PERSISTENT", byService);

@@ -30,7 +30,7 @@ class StoredDataIT {
 	private Path temporary;
 
 	static List<Release> releases() {
-		return Release.all();
+		return Release.tested();
 	}
 
 	@ParameterizedTest
@@ -89,6 +89,11 @@ class StoredDataIT {
 			assertRestored(server, before, "/api/v1/config/application", "/properties/greeting/value");
 			assertRestored(server, before, "/api/v1/locks/printers", "/permits");
 			assertRestored(server, before, TEAMS, "/teams/0/maxZnodes");
+			if (before.has(StoredData.LANES)) {
+				assertRestored(server, before, StoredData.LANES, "/lanes/0/percent");
+				assertRestored(server, before, "/api/v1/config/maps", "/properties/zoom/value");
+				assertRestored(server, before, "/api/v1/config/maps", "/properties/style/value");
+			}
 			String lease = "/api/v1/locks/invoice/leases/" + StoredData.lease(5);
 			assertThat(Http.put(server.uri(lease), "{}").json().path("fencingToken").asLong())
 				.isGreaterThan(before.required(lease).required("fencingToken").asLong());

@@ -51,6 +51,7 @@ class UpgradeIT {
 	@TempDir
 	private Path folder;
 
+	/** The release with which each server begins. */
 	private final List<Build> released = new ArrayList<>();
 
 	/** The releases, and this build. */
@@ -79,11 +80,15 @@ class UpgradeIT {
 
 	@BeforeEach
 	void install() throws Exception {
-		for (Release release : Release.all()) {
+		for (Release release : Release.tested()) {
 			this.released.add(Build.of(release));
 		}
 		this.present = Build.present();
 		this.builds = Stream.concat(this.released.stream(), Stream.of(this.present)).toList();
+		if (this.released.size() == 1) {
+			// One server must answer while the other is replaced.
+			this.released.add(this.released.get(0));
+		}
 		this.members = open(new Members(Files.createDirectories(this.folder.resolve("members"))));
 		for (int id = 1; id <= Members.COUNT; id++) {
 			this.members.start(releaseOfMember(id), id);
