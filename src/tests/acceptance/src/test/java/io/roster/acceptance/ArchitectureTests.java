@@ -91,8 +91,9 @@ class ArchitectureTests {
 					"Tomcat neither sees that a waiting client has left, nor closes idle connections to make room"),
 			entry("http.stream.StreamConnection",
 					"a stream without the buffers of a request needs an upgraded connection"),
-			entry("locks.spring.NameTemplate", "checks that a user's class has the field that a template names"),
-			entry("locks.spring.WithLockPostProcessor", "finds a user's private methods, to refuse them"),
+			entry("locks.spring.withlock.NameTemplate",
+					"checks that a user's class has the field that a template names"),
+			entry("locks.spring.withlock.WithLockPostProcessor", "finds a user's private methods, to refuse them"),
 			entry("lockservice.QuickReconnects", "the client's pause before a reconnect has no setting"),
 			entry("quickstart.DemoTether", "starts a main class by its name, and handles signals"),
 			entry("registry.backup.MemberArchive", "reads a member's snapshots with the server's own code"),
@@ -275,6 +276,14 @@ class ArchitectureTests {
 					.concat(unit.getMethodCallsFromSelf().stream(), unit.getMethodReferencesFromSelf().stream())
 					.flatMap((used) -> used.getTarget().resolveMember().stream())
 					.anyMatch((used) -> catchesErrors(used, depth - 1)));
+	}
+
+	@Test
+	void aPackageHasAtMost35Files() {
+		assertThat(product.stream()
+			.filter(JavaClass::isTopLevelClass)
+			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting())))
+			.allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.roster.locks.spring;
 
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.spring.withlock.LockedCall;
 
 /**
  * The lock of the {@link WithLock} method that runs on this thread. Operators of a

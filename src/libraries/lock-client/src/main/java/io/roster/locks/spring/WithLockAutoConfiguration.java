@@ -1,9 +1,13 @@
 package io.roster.locks.spring;
 
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.withlock.LockInterceptor;
+import io.roster.locks.spring.withlock.RunningCalls;
+import io.roster.locks.spring.withlock.WithLockPostProcessor;
 
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -28,8 +32,9 @@ public final class WithLockAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static DefaultPointcutAdvisor withLockAdvisor(BeanFactory beans, Environment environment) {
-		DefaultPointcutAdvisor advisor = new DefaultPointcutAdvisor(WithLockPostProcessor.METHODS,
-				new LockInterceptor(beans, environment));
+		DefaultPointcutAdvisor advisor = new DefaultPointcutAdvisor(
+				new AnnotationMatchingPointcut(null, WithLock.class, true),
+				new LockInterceptor(WithLock.class, beans, environment));
 		// Inside of method security, and outside of transactions.
 		advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
 		return advisor;
@@ -38,7 +43,7 @@ public final class WithLockAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static WithLockPostProcessor withLockPostProcessor(Environment environment) {
-		return new WithLockPostProcessor(environment);
+		return new WithLockPostProcessor(WithLock.class, environment);
 	}
 
 	/** Here, because it is also for a client that the application has made. */

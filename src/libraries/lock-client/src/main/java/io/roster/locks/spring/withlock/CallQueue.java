@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
  * Lets the calls inside of one call or transaction use its lock, one after another. They
  * could overlap otherwise, because futures and publishers go on after their methods.
  */
-final class Turns {
+final class CallQueue {
 
 	/**
 	 * A call takes its turns at all its locks in one step, so no two wait for each other.
 	 */
 	static final Object ORDER = new Object();
 
-	final Hold hold;
+	final CountedLock hold;
 
 	private CompletableFuture<?> last;
 
@@ -21,7 +21,7 @@ final class Turns {
 	 * Shares a lock.
 	 * @param first the first call may begin when this has completed
 	 */
-	Turns(Hold hold, CompletableFuture<?> first) {
+	CallQueue(CountedLock hold, CompletableFuture<?> first) {
 		this.hold = hold;
 		this.last = first;
 	}

@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +26,10 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a {@link LockedMethod}, from the wait for its locks to their release. It
+ * One call of a {@code LockedMethod}, from the wait for its locks to their release. It
  * shares the locks that its callers hold, and acquires the others.
  */
-final class LockedCall {
+public final class LockedCall {
 
 	private static final String WAIT_OBSERVATION = "roster.locks.client.wait";
 
@@ -48,7 +48,7 @@ final class LockedCall {
 	private final ObservationRegistry observations;
 
 	/** By the name of the lock. Complete before the method runs. */
-	private final Map<String, Turns> locks = new ConcurrentHashMap<>();
+	private final Map<String, CallQueue> locks = new ConcurrentHashMap<>();
 
 	/** Completes when the work has ended, or the call has given up. */
 	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -74,7 +74,7 @@ final class LockedCall {
 		return CURRENT.get();
 	}
 
-	static LockedCall current() {
+	public static LockedCall current() {
 		LockedCall call = CURRENT.get();
 		if (call == null) {
 			throw new IllegalStateException(
@@ -91,7 +91,7 @@ final class LockedCall {
 	 * @return whether the method may run; {@code false} if it is skipped
 	 */
 	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
-			Function<String, @Nullable Turns> ofTransactions) {
+			Function<String, @Nullable CallQueue> ofTransactions) {
 		// A subscriber may have cancelled already.
 		if (this.ended.isDone() || (this.method.isScheduled() && this.running.client.isStandingBy())) {
 			return this.granted;
@@ -100,7 +100,7 @@ final class LockedCall {
 		this.owner = (caller != null) ? caller.owner : this.owner;
 		AcquireOptions options = this.method.options(this.running.client.defaults(), this.owner);
 		List<String> missing = new ArrayList<>();
-		List<Turns> shared = new ArrayList<>();
+		List<CallQueue> shared = new ArrayList<>();
 		for (String name : this.names) {
 			if (!share(name, (caller != null) ? caller.find(name) : null, shared)
 					&& !share(name, ofTransactions.apply(name), shared)) {
@@ -119,39 +119,39 @@ final class LockedCall {
 			});
 	}
 
-	private @Nullable Turns find(String name) {
-		Turns own = this.ended.isDone() ? null : this.locks.get(name);
+	private @Nullable CallQueue find(String name) {
+		CallQueue own = this.ended.isDone() ? null : this.locks.get(name);
 		return (own != null || this.outer == null) ? own : this.outer.find(name);
 	}
 
-	private boolean share(String name, @Nullable Turns turns, List<Turns> shared) {
-		if (turns == null || !turns.hold.client.equals(this.running.client) || !turns.hold.retain()) {
+	private boolean share(String name, @Nullable CallQueue queue, List<CallQueue> shared) {
+		if (queue == null || !queue.hold.client.equals(this.running.client) || !queue.hold.retain()) {
 			return false;
 		}
-		use(name, turns.hold);
-		if (turns.hold.options.mode() == Mode.SHARED && this.method.mode() == Mode.EXCLUSIVE) {
+		use(name, queue.hold);
+		if (queue.hold.options.mode() == Mode.SHARED && this.method.mode() == Mode.EXCLUSIVE) {
 			throw new IllegalStateException(
 					"%s needs lock %s exclusively, and its caller holds it shared".formatted(this.method, name));
 		}
-		turns.hold.requireHeld(this.method + " does not run");
-		if (turns.hold.options.mode() == Mode.EXCLUSIVE) {
-			shared.add(turns);
+		queue.hold.requireHeld(this.method + " does not run");
+		if (queue.hold.options.mode() == Mode.EXCLUSIVE) {
+			shared.add(queue);
 		}
 		return true;
 	}
 
-	private void use(String name, Hold hold) {
-		this.locks.put(name, new Turns(hold, CompletableFuture.completedFuture(true)));
+	private void use(String name, CountedLock hold) {
+		this.locks.put(name, new CallQueue(hold, CompletableFuture.completedFuture(true)));
 	}
 
-	private CompletableFuture<Boolean> awaitTurn(List<Turns> shared, Duration maxWait) {
+	private CompletableFuture<Boolean> awaitTurn(List<CallQueue> shared, Duration maxWait) {
 		if (shared.isEmpty()) {
 			return CompletableFuture.completedFuture(true);
 		}
 		CompletableFuture<?> turn;
-		synchronized (Turns.ORDER) {
+		synchronized (CallQueue.ORDER) {
 			turn = CompletableFuture
-				.allOf(shared.stream().map((turns) -> turns.take(this.ended)).toArray(CompletableFuture<?>[]::new));
+				.allOf(shared.stream().map((queue) -> queue.take(this.ended)).toArray(CompletableFuture<?>[]::new));
 		}
 		// On another thread: a long queue would otherwise run on one stack.
 		return turn.isDone() ? CompletableFuture.completedFuture(true)
@@ -173,7 +173,7 @@ final class LockedCall {
 				}
 				throw new CompletionException(failure);
 			}
-			lock.ifPresent((held) -> keep(missing, new Hold(client, held, options, hold.start())));
+			lock.ifPresent((held) -> keep(missing, new CountedLock(client, held, options, hold.start())));
 			wait.lowCardinalityKeyValue("outcome", lock.isPresent() ? "granted" : "busy").stop();
 			return lock.isPresent();
 		});
@@ -186,7 +186,7 @@ final class LockedCall {
 	}
 
 	/** Each name counts as a user of the hold. */
-	private void keep(List<String> acquired, Hold hold) {
+	private void keep(List<String> acquired, CountedLock hold) {
 		acquired.forEach((name) -> use(name, hold));
 		this.running.add(hold);
 		acquired.stream().skip(1).forEach((name) -> hold.retain());
@@ -210,23 +210,23 @@ final class LockedCall {
 		}
 	}
 
-	HeldLock firstLock() {
+	public HeldLock firstLock() {
 		return Objects.requireNonNull(this.locks.get(this.names.get(0))).hold.lock;
 	}
 
 	/** Ordered by name, so that two transactions lock their rows in the same order. */
-	Map<String, Hold> holds() {
-		Map<String, Hold> holds = new TreeMap<>();
-		this.locks.forEach((name, turns) -> holds.put(name, turns.hold));
+	Map<String, CountedLock> holds() {
+		Map<String, CountedLock> holds = new TreeMap<>();
+		this.locks.forEach((name, queue) -> holds.put(name, queue.hold));
 		return holds;
 	}
 
 	/**
 	 * Keeps a lock of this call for a transaction, whose next call comes after this one.
 	 */
-	Turns keepForTransaction(Hold hold) {
+	CallQueue keepForTransaction(CountedLock hold) {
 		hold.retain();
-		return new Turns(hold, this.ended);
+		return new CallQueue(hold, this.ended);
 	}
 
 	/**
@@ -239,7 +239,7 @@ final class LockedCall {
 		if (!this.acquisition.isDone()) {
 			this.acquisition.cancel(true);
 		}
-		return this.granted.handle((mayRun, failure) -> this.locks.values()).thenCompose(Hold::releaseAll);
+		return this.granted.handle((mayRun, failure) -> this.locks.values()).thenCompose(CountedLock::releaseAll);
 	}
 
 }

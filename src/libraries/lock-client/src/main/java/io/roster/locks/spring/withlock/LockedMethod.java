@@ -1,5 +1,6 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationAttributes;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
@@ -36,7 +38,7 @@ import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
-/** What {@link WithLock} says of one method. Checked when its bean is made. */
+/** What {@code @WithLock} says of one method. Checked when its bean is made. */
 final class LockedMethod {
 
 	static final String WITHOUT_PROXY = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
@@ -49,7 +51,7 @@ final class LockedMethod {
 
 	private final Method method;
 
-	private final WithLock annotation;
+	private final AnnotationAttributes annotation;
 
 	private final List<NameTemplate> templates;
 
@@ -64,33 +66,32 @@ final class LockedMethod {
 	/** For each cron expression, the time from now to its next run. */
 	private final List<Supplier<Duration>> schedules = new ArrayList<>();
 
-	private LockedMethod(Method method, WithLock annotation, Environment environment) {
+	private LockedMethod(Method method, Class<? extends Annotation> annotationType, Environment environment) {
 		this.method = method;
-		this.annotation = annotation;
-		this.templates = Stream.of(annotation.value())
+		this.annotation = Objects
+			.requireNonNull(AnnotatedElementUtils.findMergedAnnotationAttributes(method, annotationType, false, false));
+		this.templates = Stream.of(this.annotation.getStringArray("value"))
 			.map((template) -> new NameTemplate(environment.resolveRequiredPlaceholders(template), method))
 			.toList();
 		Set<Scheduled> scheduled = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
 		scheduled.forEach((schedule) -> addCron(environment.resolvePlaceholders(schedule.cron()),
 				environment.resolvePlaceholders(schedule.zone())));
 		this.isScheduled = !scheduled.isEmpty();
-		this.skips = annotation.ifBusy() == WithLock.IfBusy.SKIP
-				|| (annotation.ifBusy() == WithLock.IfBusy.DEFAULT && this.isScheduled);
-		Duration configured = duration("maxWait", annotation.maxWait(), environment);
+		String ifBusy = this.annotation.getEnum("ifBusy").name();
+		this.skips = ifBusy.equals("SKIP") || (ifBusy.equals("DEFAULT") && this.isScheduled);
+		Duration configured = duration("maxWait", this.annotation.getString("maxWait"), environment);
 		this.maxWait = (configured == null && this.isScheduled) ? Duration.ZERO : configured;
-		this.keepAtLeast = duration("keepAtLeast", annotation.keepAtLeast(), environment);
-		check();
+		this.keepAtLeast = duration("keepAtLeast", this.annotation.getString("keepAtLeast"), environment);
+		check(annotationType);
 	}
 
 	/**
 	 * Reads the annotation.
 	 * @throws IllegalStateException if it cannot work
 	 */
-	static LockedMethod of(Method method, Environment environment) {
-		WithLock annotation = Objects
-			.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class));
+	static LockedMethod of(Method method, Class<? extends Annotation> annotationType, Environment environment) {
 		try {
-			return new LockedMethod(method, annotation, environment);
+			return new LockedMethod(method, annotationType, environment);
 		}
 		catch (RuntimeException ex) {
 			throw new IllegalStateException("@WithLock on %s cannot work: %s"
@@ -105,7 +106,7 @@ final class LockedMethod {
 	private void addCron(String cron, String zone) {
 		if (cron.contains("#{")) {
 			// Only the scheduler evaluates it.
-			require(!this.annotation.keepAtLeast().isEmpty(), "the cron is an expression. Set keepAtLeast");
+			require(!this.annotation.getString("keepAtLeast").isEmpty(), "the cron is an expression. Set keepAtLeast");
 		}
 		else if (CronExpression.isValidExpression(cron)) {
 			CronExpression expression = CronExpression.parse(cron);
@@ -128,17 +129,17 @@ final class LockedMethod {
 		return duration;
 	}
 
-	private void check() {
+	private void check(Class<? extends Annotation> annotationType) {
 		int modifiers = this.method.getModifiers();
 		Class<?> result = this.method.getReturnType();
-		boolean shared = this.annotation.mode() == Mode.SHARED;
+		boolean shared = mode() == Mode.SHARED;
 		require(!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers) && !Modifier.isFinal(modifiers),
 				"no proxy reaches a method that is private, static or final");
 		MergedAnnotations annotations = MergedAnnotations.from(this.method);
 		require(!annotations.isPresent("jakarta.annotation.PostConstruct")
 				&& !annotations.isPresent("jakarta.annotation.PreDestroy")
 				&& !this.method.getName().equals("afterPropertiesSet"), WITHOUT_PROXY);
-		require(annotations.stream(WithLock.class).count() <= 1, "it has several. Name all locks in one");
+		require(annotations.stream(annotationType).count() <= 1, "it has several. Name all locks in one");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
 		require(!shared || this.templates.size() == 1, "several locks at once are always exclusive");
@@ -209,7 +210,7 @@ final class LockedMethod {
 	}
 
 	Mode mode() {
-		return this.annotation.mode();
+		return this.annotation.getEnum("mode");
 	}
 
 	boolean isScheduled() {
@@ -221,12 +222,12 @@ final class LockedMethod {
 	}
 
 	boolean isFenced() {
-		return this.annotation.fenced();
+		return this.annotation.getBoolean("fenced");
 	}
 
 	/** The templates as they are written: a tag that has few values. */
 	String tag() {
-		return String.join(",", this.annotation.value());
+		return String.join(",", this.annotation.getStringArray("value"));
 	}
 
 	@Override

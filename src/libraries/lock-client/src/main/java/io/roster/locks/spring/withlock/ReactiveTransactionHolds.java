@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +13,10 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 /** The locks of one reactive transaction, as {@link TransactionHolds} has them. */
 final class ReactiveTransactionHolds implements TransactionSynchronization {
 
-	private final Map<String, Turns> holds = new ConcurrentHashMap<>();
+	private final Map<String, CallQueue> holds = new ConcurrentHashMap<>();
 
 	/** The locks that the subscriber's transaction keeps, by their names. */
-	static Mono<Map<String, Turns>> find() {
+	static Mono<Map<String, CallQueue>> find() {
 		return transaction().flatMap((transaction) -> Mono.justOrEmpty(of(transaction)))
 			.map((kept) -> kept.holds)
 			.defaultIfEmpty(Map.of());
@@ -49,12 +49,12 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	@Override
 	public Mono<Void> beforeCommit(boolean readOnly) {
 		return Mono.fromRunnable(() -> this.holds.values()
-			.forEach((turns) -> turns.hold.requireHeld("the transaction does not commit")));
+			.forEach((queue) -> queue.hold.requireHeld("the transaction does not commit")));
 	}
 
 	@Override
 	public Mono<Void> afterCompletion(int status) {
-		return Mono.fromFuture(() -> Hold.releaseAll(this.holds.values()), true);
+		return Mono.fromFuture(() -> CountedLock.releaseAll(this.holds.values()), true);
 	}
 
 }

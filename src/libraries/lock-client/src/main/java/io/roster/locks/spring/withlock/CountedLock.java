@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.util.Collection;
 import java.util.Map;
@@ -16,7 +16,7 @@ import io.roster.locks.client.LockClient;
  * A lock that calls and transactions share. The last of them releases it. Safe for use by
  * many threads.
  */
-final class Hold {
+final class CountedLock {
 
 	final LockClient client;
 
@@ -34,7 +34,7 @@ final class Hold {
 
 	private final AtomicInteger users = new AtomicInteger(1);
 
-	Hold(LockClient client, HeldLock lock, AcquireOptions options, Observation observation) {
+	CountedLock(LockClient client, HeldLock lock, AcquireOptions options, Observation observation) {
 		this.client = client;
 		this.lock = lock;
 		this.options = options;
@@ -46,9 +46,9 @@ final class Hold {
 		return this.users.getAndUpdate((count) -> (count > 0) ? count + 1 : 0) > 0;
 	}
 
-	static CompletableFuture<Void> releaseAll(Collection<Turns> locks) {
+	static CompletableFuture<Void> releaseAll(Collection<CallQueue> locks) {
 		return CompletableFuture
-			.allOf(locks.stream().map((turns) -> turns.hold.release()).toArray(CompletableFuture<?>[]::new));
+			.allOf(locks.stream().map((queue) -> queue.hold.release()).toArray(CompletableFuture<?>[]::new));
 	}
 
 	private CompletableFuture<?> release() {

@@ -1,5 +1,6 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
+import java.lang.annotation.Annotation;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,10 +26,12 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Takes the locks of a {@link WithLock} method, outside of the method's transaction. */
-final class LockInterceptor implements MethodInterceptor {
+/** Takes the locks of a {@code @WithLock} method, outside of the method's transaction. */
+public final class LockInterceptor implements MethodInterceptor {
 
 	private final Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
+
+	private final Class<? extends Annotation> annotationType;
 
 	private final BeanFactory beans;
 
@@ -39,8 +42,9 @@ final class LockInterceptor implements MethodInterceptor {
 
 	private final Supplier<ObservationRegistry> observations;
 
-	LockInterceptor(BeanFactory beans, Environment environment) {
+	public LockInterceptor(Class<? extends Annotation> annotationType, BeanFactory beans, Environment environment) {
 		this.beans = beans;
+		this.annotationType = annotationType;
 		this.environment = environment;
 		this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
 		this.observations = SingletonSupplier.of(() -> beans.getBeanProvider(ObservationRegistry.class)
@@ -52,7 +56,7 @@ final class LockInterceptor implements MethodInterceptor {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		LockedMethod method = this.methods.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
 				(key) -> LockedMethod.of(AopUtils.getMostSpecificMethod(invocation.getMethod(), type),
-						this.environment));
+						this.annotationType, this.environment));
 		Supplier<LockedCall> calls = () -> new LockedCall(method, method.names(invocation.getArguments(), this.beans),
 				this.running.get(), this.observations.get());
 		if (method.isReactive()) {

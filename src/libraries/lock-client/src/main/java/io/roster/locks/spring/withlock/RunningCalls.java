@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.time.Duration;
 import java.util.Set;
@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locks that {@link WithLock} methods hold. This bean is closed before the client,
+ * The locks that {@code @WithLock} methods hold. This bean is closed before the client,
  * which would release them while their work still runs.
  */
-final class RunningCalls implements AutoCloseable {
+public final class RunningCalls implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(RunningCalls.class);
 
@@ -22,13 +22,13 @@ final class RunningCalls implements AutoCloseable {
 
 	final LockClient client;
 
-	private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
+	private final Set<CountedLock> holds = ConcurrentHashMap.newKeySet();
 
-	RunningCalls(LockClient client) {
+	public RunningCalls(LockClient client) {
 		this.client = client;
 	}
 
-	void add(Hold hold) {
+	void add(CountedLock hold) {
 		this.holds.add(hold);
 		CompletableFuture<?> unused = hold.ended.thenRun(() -> this.holds.remove(hold));
 	}
@@ -38,7 +38,7 @@ final class RunningCalls implements AutoCloseable {
 		CompletableFuture.allOf(this.holds.stream().map((hold) -> hold.ended).toArray(CompletableFuture<?>[]::new))
 			.completeOnTimeout(null, LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
-		for (Hold hold : this.holds) {
+		for (CountedLock hold : this.holds) {
 			log.warn("The application stops while the work under lock {} goes on. The lock stays for {}",
 					hold.lock.lock(), hold.lock.ttl());
 			hold.lock.keepAtLeast(hold.lock.ttl());

@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ final class TransactionHolds implements MethodInterceptor {
 	}
 
 	/** Finds a lock that a transaction of this thread keeps. */
-	static @Nullable Turns find(String name) {
+	static @Nullable CallQueue find(String name) {
 		return HAS_TRANSACTIONS ? Kept.find(name) : null;
 	}
 
@@ -56,7 +56,7 @@ final class TransactionHolds implements MethodInterceptor {
 	/** The locks of one transaction. */
 	private static final class Kept implements TransactionSynchronization {
 
-		private final Map<String, Turns> holds = new HashMap<>();
+		private final Map<String, CallQueue> holds = new HashMap<>();
 
 		private boolean suspended;
 
@@ -72,7 +72,7 @@ final class TransactionHolds implements MethodInterceptor {
 			return kept;
 		}
 
-		static @Nullable Turns find(String name) {
+		static @Nullable CallQueue find(String name) {
 			return OPEN.get()
 				.stream()
 				.flatMap((open) -> Stream.ofNullable(open.holds.get(name)))
@@ -90,7 +90,7 @@ final class TransactionHolds implements MethodInterceptor {
 		}
 
 		/** Each call checks: a rollback to a savepoint undoes the check before. */
-		private void fence(String name, Hold hold, LockedMethod method) {
+		private void fence(String name, CountedLock hold, LockedMethod method) {
 			if (!hold.fencedBy.computeIfAbsent(name, (key) -> this).equals(this)) {
 				throw new IllegalStateException(("%s would wait for ever: another open transaction of its caller "
 						+ "has checked the token of lock %s")
@@ -111,14 +111,14 @@ final class TransactionHolds implements MethodInterceptor {
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			this.holds.values().forEach((turns) -> turns.hold.requireHeld("the transaction does not commit"));
+			this.holds.values().forEach((queue) -> queue.hold.requireHeld("the transaction does not commit"));
 		}
 
 		@Override
 		public void afterCompletion(int status) {
 			OPEN.get().remove(this);
-			this.holds.forEach((name, turns) -> turns.hold.fencedBy.remove(name, this));
-			Hold.releaseAll(this.holds.values()).join();
+			this.holds.forEach((name, queue) -> queue.hold.fencedBy.remove(name, this));
+			CountedLock.releaseAll(this.holds.values()).join();
 		}
 
 	}

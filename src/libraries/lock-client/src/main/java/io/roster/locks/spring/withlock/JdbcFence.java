@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.sql.Connection;
 import java.sql.SQLException;

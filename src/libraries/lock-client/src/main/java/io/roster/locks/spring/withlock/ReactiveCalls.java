@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class ReactiveCalls {
 
 	private static Flux<Object> run(LockedCall call, ContextView context, ProxyMethodInvocation invocation) {
 		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.onThisThread());
-		Mono<Map<String, Turns>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
+		Mono<Map<String, CallQueue>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
 				: Mono.just(Map.of());
 		return kept
 			.flatMap(

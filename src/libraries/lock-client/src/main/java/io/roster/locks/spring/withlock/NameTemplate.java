@@ -1,4 +1,4 @@
-package io.roster.locks.spring;
+package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
-/** The name of a lock in {@link WithLock}, with expressions over the arguments. */
+/** The name of a lock in {@code @WithLock}, with expressions over the arguments. */
 final class NameTemplate {
 
 	private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
