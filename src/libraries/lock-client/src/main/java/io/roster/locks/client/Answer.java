@@ -24,6 +24,8 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 
 	static final int WAITING = 202;
 
+	static final int INVALID = 400;
+
 	static final int UNAUTHORIZED = 401;
 
 	static final int FORBIDDEN = 403;
@@ -63,11 +65,12 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 				throw new CompletionException(new IOException("it answered " + status + " without JSON", ex));
 			}
 		}
-		if (body.equals(Json.MISSING) && (status == OK || status == WAITING)) {
-			// A web server that stops can end a request so. It has renewed nothing.
-			throw new CompletionException(new IOException("it answered " + status + " without a body"));
-		}
 		return new Answer(status, body, sentAt, isSeconds ? Integer.parseInt(retryAfter) : 0);
+	}
+
+	/** A replica that stops can end a call so. It has granted and renewed nothing. */
+	boolean isEmpty() {
+		return this.body.equals(Json.MISSING) && (this.status == OK || this.status == WAITING);
 	}
 
 	/** Whether the service cannot answer at the moment. */

@@ -124,8 +124,9 @@ final class Replicas {
 			}
 			return;
 		}
-		if (answer.isOutage()) {
-			failed(asked, "answered " + answer.status(), null, answer.retryAfter());
+		if (answer.isOutage() || answer.isEmpty()) {
+			failed(asked, "answered " + answer.status() + (answer.isEmpty() ? " without a body" : ""), null,
+					answer.retryAfter());
 			return;
 		}
 		if (this.reachable.compareAndSet(false, true)) {
