@@ -135,8 +135,8 @@ final class LockHandler implements HttpHandler {
 			if (result instanceof AcquireResult.Gone) {
 				return problem(410, "lease-gone", result);
 			}
-			if (result instanceof AcquireResult.Refused) {
-				return problem(409, "lock-held", result);
+			if (result instanceof AcquireResult.Refused refused) {
+				return new Answer(409, Map.of("type", "urn:roster:problem:lock-held", "holders", refused.holders()));
 			}
 			return problem(409, (result instanceof AcquireResult.Deadlocked) ? "deadlock" : "conflict", result);
 		}

@@ -13,10 +13,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @EmbeddedRoster
 class SubscriptionsTests {
 
-	/** A second payment for the same subscription would violate the primary key. */
+	/** A test calls the task directly, and the task runs under its lock. */
 	@Test
-	void areChargedOnceThoughTwoSchedulesAreDue(@Autowired Subscriptions subscriptions, @Autowired Invoices invoices) {
-		subscriptions.charge();
+	void areChargedWithAFencingToken(@Autowired Subscriptions subscriptions, @Autowired Invoices invoices) {
 		subscriptions.charge();
 		long formerToken = 1;
 		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> invoices.write("invoice-1", formerToken));

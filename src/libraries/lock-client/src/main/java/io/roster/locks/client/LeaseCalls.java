@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.roster.locks.LockNames;
-import io.roster.locks.OnDeadlock;
 import io.roster.locks.Mode;
+import io.roster.locks.OnDeadlock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -297,10 +297,12 @@ final class LeaseCalls {
 	}
 
 	private String path(String action) {
-		String name = URLEncoder.encode(LockNames.stored(this.locks.get(0)), StandardCharsets.UTF_8)
-			.replace("+", "%20");
-		String leases = this.several ? SEVERAL : "/api/v1/locks/" + name + "/leases";
-		return leases + "/" + this.lease + action;
+		return (this.several ? SEVERAL : leasesOf(this.locks.get(0))) + "/" + this.lease + action;
+	}
+
+	static String leasesOf(String lock) {
+		String name = URLEncoder.encode(LockNames.stored(lock), StandardCharsets.UTF_8).replace("+", "%20");
+		return "/api/v1/locks/" + name + "/leases";
 	}
 
 }

@@ -29,6 +29,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * The lock is reentrant in one thread, and in one subscription. Futures and publishers
  * that share it in this way run one after another. As with {@code @Transactional}, a call
  * from the same bean takes no lock. {@link CurrentLock} has the fencing token.
+ * <p>
+ * With {@code @Scheduled} and a cron or a fixed rate, one instance claims each occurrence
+ * by its due time. The other instances skip this occurrence.
  */
 @Documented
 @Reflective
@@ -73,8 +76,7 @@ public @interface WithLock {
 
 	/**
 	 * How long others are kept out after the grant, even if the work ends earlier. By
-	 * default not at all. With {@code @Scheduled(cron = ...)}, the default is half the
-	 * time to the next run, and at most the TTL, because the clocks of instances differ.
+	 * default not at all.
 	 * @return a duration or a property
 	 */
 	String keepAtLeast() default "";
@@ -82,7 +84,7 @@ public @interface WithLock {
 	/** What happens if the lock is not free. */
 	enum IfBusy {
 
-		/** {@link #SKIP} with {@code @Scheduled}, otherwise {@link #FAIL}. */
+		/** {@link #SKIP} if the scheduler calls the method, otherwise {@link #FAIL}. */
 		DEFAULT,
 
 		/** The call fails with a {@link LockTimeoutException}. */

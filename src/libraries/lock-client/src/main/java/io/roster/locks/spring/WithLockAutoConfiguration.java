@@ -1,6 +1,9 @@
 package io.roster.locks.spring;
 
+import java.util.Objects;
+
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.withlock.DueTimeScheduler;
 import io.roster.locks.spring.withlock.LockInterceptor;
 import io.roster.locks.spring.withlock.RunningCalls;
 import io.roster.locks.spring.withlock.WithLockPostProcessor;
@@ -20,6 +23,7 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for {@link WithLock}. It has no condition:
@@ -42,8 +46,14 @@ public final class WithLockAutoConfiguration {
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static WithLockPostProcessor withLockPostProcessor(Environment environment) {
-		return new WithLockPostProcessor(WithLock.class, environment);
+	static WithLockPostProcessor withLockPostProcessor(BeanFactory beans, Environment environment) {
+		return new WithLockPostProcessor(WithLock.class, beans, environment);
+	}
+
+	/** It runs after the application's configurers, which may set a scheduler. */
+	@Bean
+	SchedulingConfigurer withLockDueTimes() {
+		return (tasks) -> tasks.setTaskScheduler(new DueTimeScheduler(Objects.requireNonNull(tasks.getScheduler())));
 	}
 
 	/** Here, because it is also for a client that the application has made. */

@@ -13,9 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -38,7 +41,12 @@ class WithLockStartTest {
 				Arguments.of(SkippedNumber.class, "no long to return"),
 				Arguments.of(SharedFence.class, "cannot be fenced"),
 				Arguments.of(AtTheStart.class, "without the proxy"), Arguments.of(LazyStream.class, "Return a List"),
-				Arguments.of(WithInitMethod.class, "without the proxy"),
+				Arguments.of(WithInitMethod.class, "without the proxy"), Arguments.of(CacheStyle.class, "order-#{#id}"),
+				Arguments.of(CacheStyleProperty.class, "#{#order.id}"),
+				Arguments.of(ListArgument.class, "Name each lock"), Arguments.of(ArrayArgument.class, "Name each lock"),
+				Arguments.of(OtherMethod.class, "no method 'nr'"), Arguments.of(OuterSpace.class, "no lock can have"),
+				Arguments.of(Reserved.class, "no lock can have"), Arguments.of(OtherBean.class, "no bean 'tenant'"),
+				Arguments.of(WithoutText.class, "without toString()"),
 				Arguments.of(PlainFuture.class, "Return a CompletableFuture"));
 	}
 
@@ -50,6 +58,19 @@ class WithLockStartTest {
 				.hasStackTraceContaining("@WithLock on")
 				.hasStackTraceContaining(".work cannot work")
 				.hasStackTraceContaining(advice));
+	}
+
+	@Test
+	void unusualNamesStart() {
+		this.runner.withBean(Unusual.class).run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void aTaskThatTheSchedulerWouldCallWithoutItsProxyFailsTheStart() {
+		this.runner.withAllowCircularReferences(true)
+			.withBean(Orders.class)
+			.withBean(Payments.class)
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("cycle of injections"));
 	}
 
 	@Test
@@ -188,6 +209,111 @@ class WithLockStartTest {
 		@WithLock("a")
 		void work() {
 		}
+
+	}
+
+	static class CacheStyle {
+
+		@WithLock("order-#id")
+		void work(long id) {
+		}
+
+	}
+
+	static class CacheStyleProperty {
+
+		@WithLock("#order.id")
+		void work(Order order) {
+		}
+
+	}
+
+	static class ListArgument {
+
+		@WithLock("#{#ids}")
+		void work(List<Long> ids) {
+		}
+
+	}
+
+	static class ArrayArgument {
+
+		@WithLock("#{#ids}")
+		void work(long[] ids) {
+		}
+
+	}
+
+	static class OtherMethod {
+
+		@WithLock("#{#order.nr()}")
+		void work(Order order) {
+		}
+
+	}
+
+	static class OuterSpace {
+
+		@WithLock("order-#{#id} ")
+		void work(long id) {
+		}
+
+	}
+
+	static class Reserved {
+
+		@WithLock("zookeeper")
+		void work() {
+		}
+
+	}
+
+	static class OtherBean {
+
+		@WithLock("#{@tenant.id}")
+		void work() {
+		}
+
+	}
+
+	static class WithoutText {
+
+		@WithLock("#{#key}")
+		void work(Key key) {
+		}
+
+	}
+
+	static final class Key {
+
+	}
+
+	static class Unusual {
+
+		@WithLock({ "room#1", "#identity", "#{#ids[0]} #{#ids.size()}", "#{#id.toString()}",
+				"#{@environment.getProperty('a')}" })
+		void work(long id, List<Long> ids) {
+		}
+
+	}
+
+	static class Orders {
+
+		@Autowired
+		@Nullable Payments payments;
+
+		@Scheduled(cron = "@daily")
+		@WithLock("a")
+		void work() {
+		}
+
+	}
+
+	@EnableScheduling
+	static class Payments {
+
+		@Autowired
+		@Nullable Orders orders;
 
 	}
 

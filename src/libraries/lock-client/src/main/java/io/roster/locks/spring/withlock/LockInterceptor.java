@@ -1,6 +1,7 @@
 package io.roster.locks.spring.withlock;
 
 import java.lang.annotation.Annotation;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -56,17 +58,15 @@ public final class LockInterceptor implements MethodInterceptor {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		LockedMethod method = this.methods.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
 				(key) -> LockedMethod.of(AopUtils.getMostSpecificMethod(invocation.getMethod(), type),
-						this.annotationType, this.environment));
-		Supplier<LockedCall> calls = () -> new LockedCall(method, method.names(invocation.getArguments(), this.beans),
-				this.running.get(), this.observations.get());
+						this.annotationType, this.environment, this.beans));
 		if (method.isReactive()) {
-			return ReactiveCalls.locked(calls, (ProxyMethodInvocation) invocation);
+			return ReactiveCalls.locked(() -> callOf(method, invocation), (ProxyMethodInvocation) invocation);
 		}
 		if (method.resultType() != CompletableFuture.class && method.resultType() != CompletionStage.class) {
-			return run(calls.get(), invocation);
+			return run(method, invocation);
 		}
 		try {
-			Object result = run(calls.get(), invocation);
+			Object result = run(method, invocation);
 			return (result != null) ? result : CompletableFuture.completedFuture(null);
 		}
 		catch (LockException ex) {
@@ -74,11 +74,35 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
-	private static @Nullable Object run(LockedCall call, MethodInvocation invocation) throws Throwable {
+	/** Returns {@code null} if the call is a task that another instance runs. */
+	private @Nullable LockedCall callOf(LockedMethod method, MethodInvocation invocation) throws InterruptedException {
+		List<String> names = method.names(invocation.getArguments());
+		LockClient client = this.running.get().client;
+		Occurrence occurrence = Occurrence.of(invocation);
+		if (client.isStandingBy() && (method.isScheduled() || (occurrence != null && method.skips(false)))) {
+			if (occurrence == null && !method.skips(false)) {
+				throw new IllegalStateException(method + " is a task, and this instance stands by. "
+						+ "To run tasks in a lane, set roster.locks.client.lead-in-lane=true");
+			}
+			return null;
+		}
+		boolean isDue = occurrence != null && method.isScheduled() && occurrence.isFirstAttempt(method);
+		if (occurrence != null && method.isScheduled() && !occurrence.claim(method, names, client)) {
+			return null;
+		}
+		return new LockedCall(method, names, method.skips(isDue), this.running.get(), this.observations.get());
+	}
+
+	private @Nullable Object run(LockedMethod method, MethodInvocation invocation) throws Throwable {
+		Object skipped = (method.resultType() == Optional.class) ? Optional.empty() : null;
+		LockedCall call = callOf(method, invocation);
+		if (call == null) {
+			return skipped;
+		}
 		boolean goesOn = false;
 		try {
 			if (!await(call.begin(LockedCall.onThisThread(), TransactionHolds::find), call.method)) {
-				return (call.method.resultType() == Optional.class) ? Optional.empty() : null;
+				return skipped;
 			}
 			Object result = call.proceed(invocation);
 			if (result instanceof CompletionStage<?> stage

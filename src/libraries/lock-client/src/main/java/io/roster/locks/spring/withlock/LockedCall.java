@@ -43,6 +43,8 @@ public final class LockedCall {
 
 	private final List<String> names;
 
+	private final boolean skips;
+
 	private final RunningCalls running;
 
 	private final ObservationRegistry observations;
@@ -62,9 +64,11 @@ public final class LockedCall {
 
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
-	LockedCall(LockedMethod method, List<String> names, RunningCalls running, ObservationRegistry observations) {
+	LockedCall(LockedMethod method, List<String> names, boolean skips, RunningCalls running,
+			ObservationRegistry observations) {
 		this.method = method;
 		this.names = names;
+		this.skips = skips;
 		this.running = running;
 		this.observations = observations;
 		this.owner = running.client.owner() + "/" + method.method().getName() + "#" + OWNERS.incrementAndGet();
@@ -93,7 +97,7 @@ public final class LockedCall {
 	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
 			Function<String, @Nullable CallQueue> ofTransactions) {
 		// A subscriber may have cancelled already.
-		if (this.ended.isDone() || (this.method.isScheduled() && this.running.client.isStandingBy())) {
+		if (this.ended.isDone()) {
 			return this.granted;
 		}
 		this.outer = caller;
@@ -111,7 +115,7 @@ public final class LockedCall {
 		return this.granted.thenCompose(
 				(isHeld) -> isHeld ? awaitTurn(shared, options.maxWait()) : CompletableFuture.completedFuture(false))
 			.thenApply((mayRun) -> {
-				if (!mayRun && !this.method.skips() && !this.ended.isDone()) {
+				if (!mayRun && !this.skips && !this.ended.isDone()) {
 					throw new LockTimeoutException("lock %s of %s was not free within %s"
 						.formatted(String.join(", ", this.names), this.method, options.maxWait()));
 				}
@@ -190,7 +194,7 @@ public final class LockedCall {
 		acquired.forEach((name) -> use(name, hold));
 		this.running.add(hold);
 		acquired.stream().skip(1).forEach((name) -> hold.retain());
-		hold.lock.keepAtLeast(this.method.keepAtLeast(hold.options.ttl()));
+		hold.lock.keepAtLeast(this.method.keepAtLeast());
 	}
 
 	/** Runs the method, as the current call of this thread. */

@@ -4,18 +4,11 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
@@ -34,9 +27,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /** What {@code @WithLock} says of one method. Checked when its bean is made. */
 final class LockedMethod {
@@ -46,9 +37,6 @@ final class LockedMethod {
 	private static final boolean HAS_GUARD = isPresent("io.roster.fencing.FencingGuard")
 			&& isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
 
-	/** A scheduler may fire a moment before the time. */
-	private static final Duration EARLY = Duration.ofMillis(500);
-
 	private final Method method;
 
 	private final AnnotationAttributes annotation;
@@ -57,28 +45,22 @@ final class LockedMethod {
 
 	private final boolean isScheduled;
 
-	private final boolean skips;
+	private final String ifBusy;
 
 	private final @Nullable Duration maxWait;
 
 	private final @Nullable Duration keepAtLeast;
 
-	/** For each cron expression, the time from now to its next run. */
-	private final List<Supplier<Duration>> schedules = new ArrayList<>();
-
-	private LockedMethod(Method method, Class<? extends Annotation> annotationType, Environment environment) {
+	private LockedMethod(Method method, Class<? extends Annotation> annotationType, Environment environment,
+			BeanFactory beans) {
 		this.method = method;
 		this.annotation = Objects
 			.requireNonNull(AnnotatedElementUtils.findMergedAnnotationAttributes(method, annotationType, false, false));
 		this.templates = Stream.of(this.annotation.getStringArray("value"))
-			.map((template) -> new NameTemplate(environment.resolveRequiredPlaceholders(template), method))
+			.map((template) -> new NameTemplate(environment.resolveRequiredPlaceholders(template), method, beans))
 			.toList();
-		Set<Scheduled> scheduled = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
-		scheduled.forEach((schedule) -> addCron(environment.resolvePlaceholders(schedule.cron()),
-				environment.resolvePlaceholders(schedule.zone())));
-		this.isScheduled = !scheduled.isEmpty();
-		String ifBusy = this.annotation.getEnum("ifBusy").name();
-		this.skips = ifBusy.equals("SKIP") || (ifBusy.equals("DEFAULT") && this.isScheduled);
+		this.isScheduled = !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class).isEmpty();
+		this.ifBusy = this.annotation.getEnum("ifBusy").name();
 		Duration configured = duration("maxWait", this.annotation.getString("maxWait"), environment);
 		this.maxWait = (configured == null && this.isScheduled) ? Duration.ZERO : configured;
 		this.keepAtLeast = duration("keepAtLeast", this.annotation.getString("keepAtLeast"), environment);
@@ -89,9 +71,10 @@ final class LockedMethod {
 	 * Reads the annotation.
 	 * @throws IllegalStateException if it cannot work
 	 */
-	static LockedMethod of(Method method, Class<? extends Annotation> annotationType, Environment environment) {
+	static LockedMethod of(Method method, Class<? extends Annotation> annotationType, Environment environment,
+			BeanFactory beans) {
 		try {
-			return new LockedMethod(method, annotationType, environment);
+			return new LockedMethod(method, annotationType, environment, beans);
 		}
 		catch (RuntimeException ex) {
 			throw new IllegalStateException("@WithLock on %s cannot work: %s"
@@ -101,21 +84,6 @@ final class LockedMethod {
 
 	static boolean isPresent(String className) {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
-	}
-
-	private void addCron(String cron, String zone) {
-		if (cron.contains("#{")) {
-			// Only the scheduler evaluates it.
-			require(!this.annotation.getString("keepAtLeast").isEmpty(), "the cron is an expression. Set keepAtLeast");
-		}
-		else if (CronExpression.isValidExpression(cron)) {
-			CronExpression expression = CronExpression.parse(cron);
-			ZoneId id = zone.isEmpty() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
-			this.schedules.add(() -> {
-				ZonedDateTime now = ZonedDateTime.now(id);
-				return Duration.between(now, Objects.requireNonNullElse(expression.next(now.plus(EARLY)), now));
-			});
-		}
 	}
 
 	private static @Nullable Duration duration(String attribute, String text, Environment environment) {
@@ -143,7 +111,7 @@ final class LockedMethod {
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
 		require(!shared || this.templates.size() == 1, "several locks at once are always exclusive");
-		require(!this.skips || !result.isPrimitive() || result == void.class,
+		require(!skips(this.isScheduled) || !result.isPrimitive() || result == void.class,
 				"a skipped call has no " + result + " to return");
 		require(!Future.class.isAssignableFrom(result) || result == CompletableFuture.class || isAsync(),
 				"the end of a " + result.getSimpleName() + " cannot be seen. Return a CompletableFuture");
@@ -161,15 +129,15 @@ final class LockedMethod {
 				|| AnnotatedElementUtils.hasAnnotation(this.method.getDeclaringClass(), Async.class);
 	}
 
-	private static void require(boolean condition, String otherwise) {
+	static void require(boolean condition, String otherwise) {
 		if (!condition) {
 			throw new IllegalArgumentException(otherwise);
 		}
 	}
 
 	/** The names for a call, each once. */
-	List<String> names(@Nullable Object[] arguments, BeanFactory beans) {
-		return this.templates.stream().map((template) -> template.name(arguments, beans)).distinct().toList();
+	List<String> names(@Nullable Object[] arguments) {
+		return this.templates.stream().map((template) -> template.name(arguments)).distinct().toList();
 	}
 
 	/** The lease is always renewed, and its TTL is at least the time to keep it. */
@@ -180,14 +148,8 @@ final class LockedMethod {
 				owner, defaults.metadata(), defaults.onDeadlock());
 	}
 
-	Duration keepAtLeast(Duration ttl) {
-		if (this.keepAtLeast != null) {
-			return this.keepAtLeast;
-		}
-		return this.schedules.stream()
-			.map((toNextRun) -> Collections.min(List.of(toNextRun.get().dividedBy(2), ttl)))
-			.min(Comparator.naturalOrder())
-			.orElse(Duration.ZERO);
+	Duration keepAtLeast() {
+		return Objects.requireNonNullElse(this.keepAtLeast, Duration.ZERO);
 	}
 
 	boolean isReactive() {
@@ -217,8 +179,9 @@ final class LockedMethod {
 		return this.isScheduled;
 	}
 
-	boolean skips() {
-		return this.skips;
+	/** By default, a busy lock skips only the scheduler's first attempt. */
+	boolean skips(boolean isDue) {
+		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isDue);
 	}
 
 	boolean isFenced() {

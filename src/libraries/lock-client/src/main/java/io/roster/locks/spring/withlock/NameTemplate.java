@@ -1,12 +1,15 @@
 package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.roster.locks.LockNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -20,7 +23,9 @@ import org.springframework.expression.Expression;
 import org.springframework.expression.ParserContext;
 import org.springframework.expression.common.CompositeStringExpression;
 import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.MethodReference;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
@@ -29,10 +34,22 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
+import static io.roster.locks.spring.withlock.LockedMethod.require;
+
 /** The name of a lock in {@code @WithLock}, with expressions over the arguments. */
 final class NameTemplate {
 
 	private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
+
+	/** An argument as {@code @Cacheable} names it. */
+	private static final Pattern BARE_ARGUMENT = Pattern.compile("#(\\w+)(\\.\\w+(\\(\\))?)*");
+
+	private static final Pattern NO_NAME = Pattern
+		.compile("^ | $|^(\\.\\.?|zookeeper)$|[\\p{Cc}\\p{Cf}\\x{10000}-\\x{10FFFF}]");
+
+	private static final String COLLECTION = "is a collection. Name each lock, or use LockClient.acquireAll";
+
+	private final BeanFactory beans;
 
 	private final String text;
 
@@ -44,28 +61,44 @@ final class NameTemplate {
 	 * Parses a template whose properties are resolved.
 	 * @throws RuntimeException if it cannot work for any arguments
 	 */
-	NameTemplate(String text, Method method) {
-		if (text.isBlank()) {
-			throw new IllegalArgumentException("the name of the lock is empty");
-		}
+	NameTemplate(String text, Method method, BeanFactory beans) {
+		require(!text.isBlank(), "the name of the lock is empty");
 		this.text = text;
+		this.beans = beans;
 		this.method = method;
 		Expression parsed = new SpelExpressionParser().parseExpression(text, ParserContext.TEMPLATE_EXPRESSION);
 		this.parts = (parsed instanceof CompositeStringExpression composite) ? List.of(composite.getExpressions())
 				: List.of(parsed);
+		StringBuilder shortest = new StringBuilder();
 		for (Expression part : this.parts) {
 			if (part instanceof SpelExpression expression) {
 				checkBeginning(expression.getAST());
 				checkVariables(expression.getAST());
+				checkText(expression.getAST());
 			}
+			shortest.append((part instanceof SpelExpression) ? "?" : part.getExpressionString());
 		}
+		BARE_ARGUMENT.matcher(shortest)
+			.results()
+			.forEach((bare) -> require(parameter(bare.group(1)) == null,
+					"all calls would share one lock. Write " + text.replace(bare.group(), "#{" + bare.group() + "}")));
+		require(!NO_NAME.matcher(shortest).find()
+				&& LockNames.stored(shortest.toString()).length() <= LockNames.MAX_LENGTH,
+				"no lock can have the name '" + text + "'. Use up to 200 characters, without outer spaces or emoji");
+	}
+
+	private void checkText(SpelNode node) {
+		Class<?> type = (node instanceof VariableReference) ? typeOf(node) : Object.class;
+		require(!type.isArray() && !Collection.class.isAssignableFrom(type), node.toStringAST() + " " + COLLECTION);
+		require(type.isPrimitive() || !Modifier.isFinal(type.getModifiers())
+				|| ClassUtils.getMethod(type, "toString", new Class<?>[0]).getDeclaringClass() != Object.class,
+				node.toStringAST() + " is a " + type.getSimpleName() + " without toString(). Name its id");
 	}
 
 	private static void checkBeginning(SpelNode node) {
 		SpelNode first = (node instanceof CompoundExpression) ? node.getChild(0) : node;
-		if (first instanceof PropertyOrFieldReference) {
-			throw new IllegalArgumentException("write an argument with '#': #{#" + node.toStringAST() + "}");
-		}
+		require(!(first instanceof PropertyOrFieldReference),
+				"write an argument with '#': #{#" + node.toStringAST() + "}");
 	}
 
 	private void checkVariables(SpelNode node) {
@@ -76,13 +109,23 @@ final class NameTemplate {
 				&& node.getChild(1) instanceof PropertyOrFieldReference property) {
 			checkProperty(typeOf(node.getChild(0)), property.getName());
 		}
+		if (node instanceof CompoundExpression && node.getChild(0) instanceof VariableReference
+				&& node.getChild(1) instanceof MethodReference call && !call.isNullSafe()) {
+			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(typeOf(node.getChild(0)));
+			require(!Modifier.isFinal(type.getModifiers())
+					|| ClassUtils.hasAtLeastOneMethodWithName(type, call.getName()),
+					type.getSimpleName() + " has no method '" + call.getName() + "'");
+		}
+		if (node instanceof BeanReference) {
+			String bean = node.toStringAST().replaceAll("[@']", "");
+			require(this.beans.containsBean(bean), "there is no bean '" + bean + "'");
+		}
 		for (int i = 0; i < node.getChildCount(); i++) {
 			checkVariables(node.getChild(i));
 		}
 	}
 
-	private Class<?> typeOf(SpelNode variable) {
-		String name = variable.toStringAST().substring(1);
+	private @Nullable Class<?> parameter(String name) {
 		String[] names = PARAMETERS.getParameterNames(this.method);
 		for (int i = 0; i < this.method.getParameterCount(); i++) {
 			if (name.equals("p" + i) || name.equals("a" + i)
@@ -90,9 +133,16 @@ final class NameTemplate {
 				return this.method.getParameterTypes()[i];
 			}
 		}
-		if (name.equals("this")) {
-			return Object.class;
+		return name.equals("this") ? Object.class : null;
+	}
+
+	private Class<?> typeOf(SpelNode variable) {
+		String name = variable.toStringAST().substring(1);
+		Class<?> type = parameter(name);
+		if (type != null) {
+			return type;
 		}
+		String[] names = PARAMETERS.getParameterNames(this.method);
 		throw new IllegalArgumentException("there is no parameter '" + name + "'. " + ((names != null)
 				? "The method has " + Arrays.toString(names) : "Compile with -parameters, or write #p0"));
 	}
@@ -102,19 +152,18 @@ final class NameTemplate {
 		boolean exists = ReflectionUtils.findField(type, name) != null
 				|| Stream.of(name, "get" + capitalized, "is" + capitalized)
 					.anyMatch((accessor) -> ClassUtils.hasMethod(type, accessor));
-		if (!exists && type != Object.class && !type.isArray()) {
-			throw new IllegalArgumentException(type.getSimpleName() + " has no property '" + name + "'");
-		}
+		require(exists || type == Object.class || type.isArray(),
+				type.getSimpleName() + " has no property '" + name + "'");
 	}
 
 	/**
 	 * Makes the name for a call.
 	 * @throws IllegalArgumentException if a part has no text that all processes share
 	 */
-	String name(@Nullable Object[] arguments, BeanFactory beans) {
+	String name(@Nullable Object[] arguments) {
 		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(null, this.method, arguments,
 				PARAMETERS);
-		context.setBeanResolver(new BeanFactoryResolver(beans));
+		context.setBeanResolver(new BeanFactoryResolver(this.beans));
 		StringBuilder name = new StringBuilder();
 		for (Expression part : this.parts) {
 			name.append((part instanceof SpelExpression) ? evaluate(part, context) : part.getExpressionString());
@@ -135,7 +184,7 @@ final class NameTemplate {
 			throw refused(part, (value != null) ? "is empty" : "is null", null);
 		}
 		if (value instanceof Collection) {
-			throw refused(part, "is a collection. Name each lock, or use LockClient.acquireAll", null);
+			throw refused(part, COLLECTION, null);
 		}
 		if (value.toString().equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()))) {
 			throw refused(part, "is a " + value.getClass().getSimpleName() + " without toString(). Name its id", null);

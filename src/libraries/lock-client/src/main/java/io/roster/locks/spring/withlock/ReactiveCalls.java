@@ -3,9 +3,10 @@ package io.roster.locks.spring.withlock;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
 
 import io.roster.locks.client.HeldLock;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
@@ -27,9 +28,9 @@ final class ReactiveCalls {
 	}
 
 	/** The outer advice. A Callable makes the call at once, so no cancel can lose it. */
-	static Object locked(Supplier<LockedCall> calls, ProxyMethodInvocation invocation) {
+	static Object locked(Callable<@Nullable LockedCall> calls, ProxyMethodInvocation invocation) {
 		return asResult(invocation.getMethod(),
-				Flux.usingWhen(Mono.fromCallable(calls::get),
+				Flux.usingWhen(Mono.fromCallable(calls),
 						(call) -> Flux.deferContextual((context) -> run(call, context, invocation)),
 						(call) -> Mono.fromFuture(call.end(), true)));
 	}

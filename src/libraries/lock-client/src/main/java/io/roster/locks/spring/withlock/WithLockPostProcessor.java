@@ -1,16 +1,22 @@
 package io.roster.locks.spring.withlock;
 
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import org.aopalliance.intercept.MethodInterceptor;
+
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -32,9 +38,13 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	private final transient Environment environment;
 
-	private final transient Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
+	private final transient BeanFactory beans;
 
-	public WithLockPostProcessor(Class<? extends Annotation> annotationType, Environment environment) {
+	private final transient Map<Class<?>, List<LockedMethod>> checked = new ConcurrentHashMap<>();
+
+	public WithLockPostProcessor(Class<? extends Annotation> annotationType, BeanFactory beans,
+			Environment environment) {
+		this.beans = beans;
 		this.annotationType = annotationType;
 		this.environment = environment;
 		this.advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, annotationType, true),
@@ -43,16 +53,31 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-		if (!this.checked.contains(type) && AnnotationUtils.isCandidateClass(type, this.annotationType)) {
-			ReflectionUtils.doWithMethods(type,
-					(method) -> LockedMethod.of(AopUtils.getMostSpecificMethod(method, type), this.annotationType,
-							this.environment),
-					ReflectionUtils.USER_DECLARED_METHODS
-						.and((method) -> AnnotatedElementUtils.hasAnnotation(method, this.annotationType)));
-			this.checked.add(type);
+		List<LockedMethod> methods = this.checked.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean), this::check);
+		for (LockedMethod method : methods) {
+			if (method.isScheduled() && !AopUtils.isAopProxy(bean)) {
+				throw new IllegalStateException("@WithLock on " + method + " cannot work: the scheduler would call it "
+						+ "without the proxy. If the bean is in a cycle of injections, break the cycle with @Lazy");
+			}
+		}
+		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
+			proxy.addAdvisor(0,
+					new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, this.annotationType, true),
+							(MethodInterceptor) Occurrence::attach));
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
+	}
+
+	private List<LockedMethod> check(Class<?> type) {
+		List<LockedMethod> methods = new ArrayList<>();
+		if (AnnotationUtils.isCandidateClass(type, this.annotationType)) {
+			ReflectionUtils.doWithMethods(type,
+					(method) -> methods.add(LockedMethod.of(AopUtils.getMostSpecificMethod(method, type),
+							this.annotationType, this.environment, this.beans)),
+					ReflectionUtils.USER_DECLARED_METHODS
+						.and((method) -> AnnotatedElementUtils.hasAnnotation(method, this.annotationType)));
+		}
+		return methods;
 	}
 
 	@Override

@@ -4,6 +4,7 @@
  * direction.
  * <ol>
  * <li>{@code WithLockPostProcessor} checks each {@code LockedMethod} at the start.
+ * <li>{@code DueTimeScheduler} gives a task its {@code Occurrence}, to claim it.
  * <li>{@code LockInterceptor} makes a {@code LockedCall}, which acquires the locks.
  * <li>{@code TransactionHolds} keeps the locks until the transaction has ended.
  * </ol>

@@ -1,0 +1,50 @@
+package io.roster.testing;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ScheduledFuture;
+
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.support.SimpleTriggerContext;
+
+/** A scheduler whose tasks run when the test says so, however late that is. */
+@SuppressWarnings("serial")
+final class ManualScheduler extends ThreadPoolTaskScheduler {
+
+	private final Map<String, Runnable> tasks = new HashMap<>();
+
+	ManualScheduler(Instant start) {
+		setClock(Clock.fixed(start, ZoneOffset.UTC));
+	}
+
+	/** Runs the next occurrence of a method, on this thread. */
+	void fire(String method) {
+		this.tasks.get(method).run();
+	}
+
+	@Override
+	public ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
+		SimpleTriggerContext context = new SimpleTriggerContext(getClock());
+		return add(task, () -> {
+			Instant due = trigger.nextExecution(context);
+			context.update(due, due, due);
+			task.run();
+		});
+	}
+
+	@Override
+	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
+		return add(task, task);
+	}
+
+	private ScheduledFuture<?> add(Runnable task, Runnable next) {
+		this.tasks.put(task.toString().replaceAll(".*\\.", ""), next);
+		return schedule(task, getClock().instant().plus(Duration.ofDays(1)));
+	}
+
+}
