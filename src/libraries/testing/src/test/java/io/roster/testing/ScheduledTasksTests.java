@@ -1,5 +1,6 @@
 package io.roster.testing;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import io.roster.locks.spring.LockClientAutoConfiguration;
 import io.roster.locks.spring.WithLock;
 import io.roster.locks.spring.WithLockAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +27,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.Async;
@@ -66,6 +71,7 @@ class ScheduledTasksTests {
 	}
 
 	/** Each instance has its own clock, falls behind at random, and may restart. */
+	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
 	void lateSchedulersSkewedClocksAndRestartsLeaveOneRunForEachOccurrence(int seed) {
@@ -129,6 +135,20 @@ class ScheduledTasksTests {
 		fire(start(START.minusSeconds(1), "cron=0 0 0 * * *"), "cron");
 		fire(start(START, "cron=*/2 * * * * *"), "cron");
 		assertThat(this.runs).hasValue(2);
+	}
+
+	@Test
+	void aRefreshedBeanRunsByItsNewCronOnARealScheduler() {
+		try (var instance = new AnnotationConfigApplicationContext()) {
+			TestPropertyValues.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "cron=@yearly")
+				.applyTo(instance);
+			instance.register(RefreshScope.class, Export.class, LockClientAutoConfiguration.class,
+					WithLockAutoConfiguration.class);
+			instance.refresh();
+			TestPropertyValues.of("cron=* * * * * *").applyTo(instance);
+			instance.getBean(RefreshScope.class).refreshAll();
+			await().atMost(Duration.ofSeconds(30)).until(() -> instance.getBean(Export.class).runs() >= 2);
+		}
 	}
 
 	@Test
@@ -206,6 +226,24 @@ class ScheduledTasksTests {
 		@Scheduled(cron = "@daily")
 		void delegate() {
 			this.jobs.skipping();
+		}
+
+	}
+
+	@EnableScheduling
+	@Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
+	static class Export {
+
+		private final AtomicInteger runs = new AtomicInteger();
+
+		@Scheduled(cron = "${cron}")
+		@WithLock("${job}")
+		public void run() {
+			this.runs.incrementAndGet();
+		}
+
+		public int runs() {
+			return this.runs.get();
 		}
 
 	}

@@ -258,6 +258,8 @@ class ArchitectureTests {
 	@Test
 	void noErrorEndsARepeatedTask() {
 		List<JavaCodeUnit> starts = product.stream()
+			// It starts no task. The application's scheduler must see the errors.
+			.filter((type) -> !type.getSimpleName().equals("DueTimeScheduler"))
 			.flatMap((type) -> type.getCodeUnits().stream())
 			.filter((unit) -> unit.getMethodCallsFromSelf()
 				.stream()
