@@ -64,13 +64,24 @@ class OldProgramsIT {
 		Files.writeString(pom,
 				Files.readString(pom).replaceFirst("(?s)<modules>.*", "<modules>" + modules + "</modules></project>"));
 		// Such a short process ends before the second compiler has paid.
-		build("-f", pom.toString(), "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", "package");
+		build("-f", pom.toString(), "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+				"-Dsurefire.excludesFile=" + correctedTests(), "package");
 		samples.forEach((name) -> assertThat(pom.resolveSibling(name).resolve("target/classes")).isDirectory());
 		for (String sample : samples) {
 			if (Files.exists(pom.resolveSibling(sample).resolve("src/test"))) {
 				assertTestedWithThisBuild(pom.resolveSibling(sample));
 			}
 		}
+	}
+
+	/** A file with the tests of releases that expect a wrong result. */
+	private Path correctedTests() throws IOException {
+		List<String> tests = Files.readAllLines(Repository.root().resolve("src/release/corrections.txt"))
+			.stream()
+			.filter((line) -> line.startsWith("test "))
+			.map((line) -> line.substring("test ".length()))
+			.toList();
+		return Files.write(this.sources.resolve("corrected-tests.txt"), tests);
 	}
 
 	private List<String> changedSamples() throws IOException, InterruptedException {
