@@ -49,6 +49,8 @@ public final class FencingGuard {
 	/** The row that has the lowest token with which a row may be made. */
 	private static final String FLOOR = "";
 
+	private static final String SHARE_LOCK = " lock in share mode";
+
 	private final FencedRow row;
 
 	/**
@@ -124,7 +126,8 @@ public final class FencingGuard {
 	 */
 	public void check(Connection connection, String resource, long token) throws SQLException {
 		if (isMySql(connection)) {
-			checkInMySql(connection, resource, token);
+			raiseInMySql(connection, resource, token);
+			requireGreatest(connection, resource, token, SHARE_LOCK);
 			return;
 		}
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -145,7 +148,7 @@ public final class FencingGuard {
 	 * An update of a row that is missing locks its gap, and two first writes in one gap
 	 * are then a deadlock. An insert locks only its row.
 	 */
-	private void checkInMySql(Connection connection, String resource, long token) throws SQLException {
+	private void raiseInMySql(Connection connection, String resource, long token) throws SQLException {
 		FencingTokens.check(token);
 		FencedRow.requireTransaction(connection);
 		try (PreparedStatement raise = connection.prepareStatement("insert into " + this.row.table()
@@ -155,7 +158,26 @@ public final class FencingGuard {
 			raise.setLong(3, token);
 			raise.executeUpdate();
 		}
-		requireGreatest(connection, resource, token, " lock in share mode");
+	}
+
+	/**
+	 * Checks that a transaction sees what the last writer of a resource has committed.
+	 * Call it before {@link #check}, if the transaction began before its lock. It blocks
+	 * as {@code check} does. Only MySQL and MariaDB need it: in PostgreSQL, {@code check}
+	 * fails on an old snapshot.
+	 * @param connection a connection with an open transaction
+	 * @param resource the name of the protected resource
+	 * @throws SQLException if the database reports an error, or if the snapshot is old
+	 * (SQLSTATE 40001): repeat the transaction
+	 */
+	public void requireCurrentSnapshot(Connection connection, String resource) throws SQLException {
+		if (isMySql(connection)) {
+			// Locks the row and leaves it unchanged, so a plain read shows the snapshot.
+			raiseInMySql(connection, resource, 0);
+			if (!lastToken(connection, resource).equals(this.row.lastToken(connection, resource, SHARE_LOCK))) {
+				throw new SQLTransactionRollbackException(resource + " was written after the snapshot", "40001");
+			}
+		}
 	}
 
 	/** Compares a token with the row of the resource, and with the floor. */

@@ -1,5 +1,9 @@
 package io.roster.databasetests;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 
@@ -13,5 +17,8 @@ class Counter {
 	long total;
 
 	long lastToken;
+
+	@ElementCollection
+	List<String> notes = new ArrayList<>();
 
 }

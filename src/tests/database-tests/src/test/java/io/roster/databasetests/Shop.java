@@ -25,12 +25,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** One instance of an application. It has each kind of locked method. */
@@ -69,6 +72,15 @@ class Shop {
 	@Bean
 	ObservationRegistry observations() {
 		return ObservationRegistry.create();
+	}
+
+	/** The transactions of a second database. */
+	@Bean(defaultCandidate = false)
+	JdbcTransactionManager ledger() {
+		return new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:ledger"));
+	}
+
+	record Sold(String id, Function<HeldLock, Long> work) {
 	}
 
 	/** The work gets the lock of its method. */
@@ -128,6 +140,18 @@ class Shop {
 		@WithLock(NAME)
 		Flow.Publisher<Long> publisher(String id) {
 			return JdkFlowAdapter.publisherToFlowPublisher(Mono.just(1L));
+		}
+
+		@WithLock(NAME)
+		@Transactional("ledger")
+		void book(String id) {
+		}
+
+		@WithLock("counter-#{#event.id}")
+		@TransactionalEventListener
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		void on(Sold event) {
+			Long unused = event.work().apply(CurrentLock.get());
 		}
 
 		@WithLock(NAME)

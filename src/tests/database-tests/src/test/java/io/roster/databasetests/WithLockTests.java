@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,6 +23,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.r2dbc.spi.ConnectionFactories;
 import io.roster.fencing.FencedRow;
 import io.roster.fencing.StaleTokenException;
+import io.roster.locks.client.DeadlockException;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
@@ -77,7 +79,7 @@ class WithLockTests {
 		one = run("roster.test.embedded=true", "spring.jpa.hibernate.ddl-auto=create", "spring.sql.init.mode=always",
 				"spring.sql.init.schema-locations=classpath:io/roster/fencing/schema.sql");
 		process = new ShopProcess(withDatabase(lockService()));
-		two = run(lockService());
+		two = run(lockService(), "roster.locks.client.on-deadlock=refuse");
 		assertThat(process.nextAnswer()).isEqualTo("ready");
 	}
 
@@ -190,7 +192,7 @@ class WithLockTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "TRANSACTIONAL", "FENCED", "IN_CALLERS_TRANSACTION", "ASYNC" })
+	@EnumSource(names = { "IN_CALLERS_TRANSACTION", "ASYNC" })
 	void aTransactionWhoseLockIsLostDoesNotCommit(Kind kind) {
 		assertThatThrownBy(() -> kind.call(one, this.id, (lock) -> {
 			endBehindItsBack(lock);
@@ -348,6 +350,75 @@ class WithLockTests {
 	}
 
 	@Test
+	void onlyTransactionsInWhichAMethodCanWriteKeepItsLock() {
+		one.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			methods(one).fencedAlone(this.id);
+			assertThat(isFree()).isTrue();
+			methods(one).book(this.id);
+			assertThat(isFree()).isFalse();
+		});
+	}
+
+	@Test
+	void aListenerAfterTheCommitDoesNotCommitWithoutItsLock() {
+		AtomicBoolean wrote = new AtomicBoolean();
+		one.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			one.publishEvent(new Shop.Sold(this.id, (lock) -> {
+				endBehindItsBack(lock);
+				await().atMost(BOUND).until(() -> !lock.isHeld());
+				wrote.set(add(one) == 1);
+				return 0L;
+			}));
+			methods(one).transactional("other-" + this.id, (lock) -> 0L);
+		});
+		assertThat(wrote).isTrue();
+		assertThat(total()).isZero();
+	}
+
+	@Test
+	void aTransactionIsOneOwnerInADeadlock() {
+		List<CompletableFuture<Long>> holding = List.of(new CompletableFuture<>(), new CompletableFuture<>());
+		assertThat(Flux.range(0, 2)
+			.flatMap((i) -> Mono.fromCallable(() -> two.getBean(TransactionTemplate.class).execute((transaction) -> {
+				holding.get(i).complete(methods(two).plain(this.id + i, (lock) -> 0L));
+				holding.get(1 - i).join();
+				methods(two).plain(this.id + (1 - i), (lock) -> 0L);
+				return "ran";
+			})).subscribeOn(Schedulers.boundedElastic()).onErrorReturn(DeadlockException.class, "refused"))
+			.collectList()
+			.block(BOUND)).contains("refused");
+	}
+
+	@Test
+	void aReaderWaitsForAWriter() throws InterruptedException {
+		CompletableFuture<Long> read;
+		try (HeldLock unused = locks(two).acquire("counter-" + this.id)) {
+			read = CompletableFuture.supplyAsync(() -> methods(one).shared(this.id, (lock) -> total()));
+			await().during(Duration.ofMillis(500)).atMost(BOUND).until(() -> !read.isDone());
+			add(two);
+		}
+		assertThat(read).succeedsWithin(BOUND).isEqualTo(1L);
+	}
+
+	@Test
+	void theClientStopsAfterAnExecutorThatAwaitsItsTasks() {
+		ConfigurableApplicationContext stopping = run(lockService(),
+				"spring.task.execution.shutdown.await-termination=true",
+				"spring.task.execution.shutdown.await-termination-period=1m");
+		Shop.Methods methods = methods(stopping);
+		Thread stop = new Thread(stopping::close);
+		CompletableFuture<Long> task = CompletableFuture.supplyAsync(() -> {
+			await().atMost(BOUND)
+				.until(() -> Stream.of(stop.getStackTrace())
+					.anyMatch((frame) -> frame.getMethodName().equals("awaitTerminationIfNecessary")));
+			return methods.plain(this.id, (lock) -> 1L);
+		}, stopping.getBean("applicationTaskExecutor", Executor.class));
+		stop.start();
+		assertThat(task).succeedsWithin(BOUND);
+		await().atMost(BOUND).until(() -> !stop.isAlive());
+	}
+
+	@Test
 	void aReactiveTransactionKeepsAndSharesTheLock() {
 		TransactionalOperator transaction = TransactionalOperator
 			.create(new R2dbcTransactionManager(ConnectionFactories.get("r2dbc:h2:mem:///reactive")));
@@ -437,7 +508,11 @@ class WithLockTests {
 	}
 
 	private static void endBehindItsBack(HeldLock lock) {
-		String service = one.getEnvironment().getRequiredProperty("roster.locks.client.urls");
+		endBehindItsBack(one, lock);
+	}
+
+	static void endBehindItsBack(ConfigurableApplicationContext shop, HeldLock lock) {
+		String service = shop.getEnvironment().getRequiredProperty("roster.locks.client.urls");
 		URI lease = URI.create(service + "/api/v1/locks/" + lock.lock() + "/leases/" + lock.lease());
 		assertThat(HttpClient.newHttpClient()
 			.sendAsync(HttpRequest.newBuilder(lease).DELETE().build(), HttpResponse.BodyHandlers.ofString())

@@ -1,11 +1,13 @@
 package io.roster.locks.spring;
 
 import java.util.Objects;
+import java.util.concurrent.Executor;
 
 import io.roster.locks.client.LockClient;
 import io.roster.locks.spring.withlock.DueTimeScheduler;
 import io.roster.locks.spring.withlock.LockInterceptor;
 import io.roster.locks.spring.withlock.RunningCalls;
+import io.roster.locks.spring.withlock.TransactionManagerPostProcessor;
 import io.roster.locks.spring.withlock.WithLockPostProcessor;
 
 import org.springframework.aop.config.AopConfigUtils;
@@ -13,13 +15,18 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
@@ -66,6 +73,29 @@ public final class WithLockAutoConfiguration {
 	@Lazy
 	RunningCalls withLockCalls(LockClient client) {
 		return new RunningCalls(client);
+	}
+
+	/**
+	 * An executor awaits its tasks when it is destroyed, and the tasks need their locks.
+	 */
+	@Bean
+	ApplicationListener<ContextClosedEvent> lockClientStopOrder(ConfigurableListableBeanFactory beans) {
+		return (event) -> {
+			if (beans.getBeanProvider(LockClient.class).getIfUnique() != null) {
+				// A queued task may make the first call, when Spring creates no more
+				// beans.
+				beans.getBean(RunningCalls.class);
+				for (String executor : beans.getBeanNamesForType(Executor.class, false, false)) {
+					beans.registerDependentBean("withLockCalls", executor);
+				}
+			}
+		};
+	}
+
+	@Bean
+	@ConditionalOnClass(name = "org.springframework.transaction.TransactionExecutionListener")
+	static BeanPostProcessor withLockTransactionManagerPostProcessor() {
+		return new TransactionManagerPostProcessor();
 	}
 
 	/** Also with {@code spring.aop.auto=false}, as for transactions. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.micrometer.observation.Observation;
 import io.roster.locks.client.AcquireOptions;
@@ -17,6 +18,11 @@ import io.roster.locks.client.LockClient;
  * many threads.
  */
 final class CountedLock {
+
+	static final AtomicLong GRANTS = new AtomicLong();
+
+	/** Numbers the grants of this process from 1, to order them with transactions. */
+	final long grant = GRANTS.incrementAndGet();
 
 	final LockClient client;
 

@@ -23,11 +23,11 @@ final class JdbcFence {
 	}
 
 	/** Inside of the transactions of several databases, each of them checks. */
-	static void check(String lock, long token) {
+	static void check(String lock, long token, boolean beganEarlier) {
 		boolean checked = false;
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
 			if (resource instanceof DataSource database) {
-				checked |= check(database, lock, token);
+				checked |= check(database, lock, token, beganEarlier);
 			}
 		}
 		if (!checked) {
@@ -35,19 +35,26 @@ final class JdbcFence {
 		}
 	}
 
-	private static boolean check(DataSource database, String lock, long token) {
+	private static boolean check(DataSource database, String lock, long token, boolean beganEarlier) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			if (connection.getAutoCommit()) {
 				return false;
+			}
+			if (beganEarlier) {
+				GUARD.requireCurrentSnapshot(connection, lock);
 			}
 			GUARD.check(connection, lock, token);
 			return true;
 		}
 		catch (SQLException ex) {
 			String task = "The check of lock " + lock + " in the table roster_fencing_token (see FencingGuard.ddl)";
-			throw Objects.requireNonNullElseGet(new SQLExceptionSubclassTranslator().translate(task, null, ex),
-					() -> new UncategorizedSQLException(task, null, ex));
+			if (beganEarlier && "40001".equals(ex.getSQLState())) {
+				task = "The transaction is older than the lock " + lock
+						+ ". Repeat the transaction, take the lock before it begins, or use READ_COMMITTED";
+			}
+			throw Objects.requireNonNullElse(new SQLExceptionSubclassTranslator().translate(task, null, ex),
+					new UncategorizedSQLException(task, null, ex));
 		}
 		finally {
 			DataSourceUtils.releaseConnection(connection, database);

@@ -101,7 +101,7 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 		boolean goesOn = false;
 		try {
-			if (!await(call.begin(LockedCall.onThisThread(), TransactionHolds::find), call.method)) {
+			if (!await(call.begin(LockedCall.onThisThread(), TransactionHolds.kept()), call.method)) {
 				return skipped;
 			}
 			Object result = call.proceed(invocation);

@@ -1,5 +1,6 @@
 package io.roster.locks.spring.withlock;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -21,6 +22,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockRefusedException;
 import io.roster.locks.client.LockTimeoutException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +59,10 @@ public final class LockedCall {
 
 	private @Nullable LockedCall outer;
 
-	/** Each chain of calls is an owner, for the search for deadlocks. */
+	/** A chain of calls or a transaction is one owner, for the search for deadlocks. */
 	private String owner;
+
+	private volatile long grant;
 
 	private CompletableFuture<Optional<HeldLock>> acquisition = CompletableFuture.completedFuture(Optional.empty());
 
@@ -78,6 +82,13 @@ public final class LockedCall {
 		return CURRENT.get();
 	}
 
+	/** The locks of the current call and of its callers. */
+	static Stream<CallQueue> locksOfThisThread() {
+		return Stream.iterate(CURRENT.get(), Objects::nonNull, (call) -> call.outer)
+			.filter((call) -> !call.ended.isDone())
+			.flatMap((call) -> call.locks.values().stream());
+	}
+
 	public static LockedCall current() {
 		LockedCall call = CURRENT.get();
 		if (call == null) {
@@ -91,23 +102,27 @@ public final class LockedCall {
 	/**
 	 * Begins to acquire the locks. Call {@link #end()} in every case.
 	 * @param caller the call in which this one runs
-	 * @param ofTransactions finds a lock that an open transaction of the caller keeps
+	 * @param ofTransactions the locks that the open transactions of the caller keep
 	 * @return whether the method may run; {@code false} if it is skipped
 	 */
-	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
-			Function<String, @Nullable CallQueue> ofTransactions) {
+	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller, Map<String, CallQueue> ofTransactions) {
 		// A subscriber may have cancelled already.
 		if (this.ended.isDone()) {
 			return this.granted;
 		}
 		this.outer = caller;
-		this.owner = (caller != null) ? caller.owner : this.owner;
+		this.owner = (caller != null) ? caller.owner
+				: ofTransactions.values()
+					.stream()
+					.findAny()
+					.map((kept) -> kept.hold.options.owner())
+					.orElse(this.owner);
 		AcquireOptions options = this.method.options(this.running.client.defaults(), this.owner);
 		List<String> missing = new ArrayList<>();
 		List<CallQueue> shared = new ArrayList<>();
 		for (String name : this.names) {
 			if (!share(name, (caller != null) ? caller.find(name) : null, shared)
-					&& !share(name, ofTransactions.apply(name), shared)) {
+					&& !share(name, ofTransactions.get(name), shared)) {
 				missing.add(name);
 			}
 		}
@@ -169,18 +184,33 @@ public final class LockedCall {
 		Observation wait = observation(WAIT_OBSERVATION, "failed").start();
 		// Made here: the thread that starts it does not know its parent.
 		Observation hold = observation(HOLD_OBSERVATION, "released");
-		return this.acquisition.handle((lock, failure) -> {
-			if (failure != null) {
-				wait.error(failure).stop();
-				if (failure instanceof CancellationException) {
-					return false;
+		return this.acquisition.exceptionallyCompose((failure) -> joinMutex(missing.get(0), options, failure))
+			.handle((lock, failure) -> {
+				if (failure != null) {
+					Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+					wait.error(cause).stop();
+					if (cause instanceof CancellationException) {
+						return false;
+					}
+					throw new CompletionException(cause);
 				}
-				throw new CompletionException(failure);
-			}
-			lock.ifPresent((held) -> keep(missing, new CountedLock(client, held, options, hold.start())));
-			wait.lowCardinalityKeyValue("outcome", lock.isPresent() ? "granted" : "busy").stop();
-			return lock.isPresent();
-		});
+				lock.ifPresent((held) -> keep(missing, new CountedLock(client, held, options, hold.start())));
+				wait.lowCardinalityKeyValue("outcome", lock.isPresent() ? "granted" : "busy").stop();
+				return lock.isPresent();
+			});
+	}
+
+	/**
+	 * An undeclared lock is a mutex while a writer uses it, and a mutex refuses readers.
+	 * The reader then waits in that queue, and holds the lock alone.
+	 */
+	private synchronized CompletableFuture<Optional<HeldLock>> joinMutex(String name, AcquireOptions options,
+			Throwable failure) {
+		if (options.mode() == Mode.SHARED && !this.ended.isDone() && failure instanceof LockRefusedException refusal
+				&& refusal.status() == HttpURLConnection.HTTP_CONFLICT) {
+			this.acquisition = this.running.client.tryAcquireAsync(name, options.withMode(Mode.EXCLUSIVE));
+		}
+		return this.acquisition;
 	}
 
 	private Observation observation(String name, String outcome) {
@@ -192,6 +222,7 @@ public final class LockedCall {
 	/** Each name counts as a user of the hold. */
 	private void keep(List<String> acquired, CountedLock hold) {
 		acquired.forEach((name) -> use(name, hold));
+		this.grant = hold.grant;
 		this.running.add(hold);
 		acquired.stream().skip(1).forEach((name) -> hold.retain());
 		hold.lock.keepAtLeast(this.method.keepAtLeast());
@@ -212,6 +243,11 @@ public final class LockedCall {
 				CURRENT.remove();
 			}
 		}
+	}
+
+	/** The number of this call's grant, or 0 if its callers held all its locks. */
+	long grant() {
+		return this.grant;
 	}
 
 	public HeldLock firstLock() {

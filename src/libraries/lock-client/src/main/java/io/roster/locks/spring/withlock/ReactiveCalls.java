@@ -1,6 +1,7 @@
 package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -39,12 +40,11 @@ final class ReactiveCalls {
 		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.onThisThread());
 		Mono<Map<String, CallQueue>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
 				: Mono.just(Map.of());
-		return kept
-			.flatMap(
-					(holds) -> Mono.fromFuture(
-							call.begin(caller,
-									(name) -> holds.containsKey(name) ? holds.get(name) : TransactionHolds.find(name)),
-							true))
+		return kept.flatMap((holds) -> {
+			Map<String, CallQueue> all = new HashMap<>(TransactionHolds.kept());
+			all.putAll(holds);
+			return Mono.fromFuture(call.begin(caller, all), true);
+		})
 			.filter((mayRun) -> mayRun)
 			.flatMapMany((mayRun) -> proceed(call, invocation)
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));

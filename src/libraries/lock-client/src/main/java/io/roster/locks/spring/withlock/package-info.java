@@ -6,7 +6,8 @@
  * <li>{@code WithLockPostProcessor} checks each {@code LockedMethod} at the start.
  * <li>{@code DueTimeScheduler} gives a task its {@code Occurrence}, to claim it.
  * <li>{@code LockInterceptor} makes a {@code LockedCall}, which acquires the locks.
- * <li>{@code TransactionHolds} keeps the locks until the transaction has ended.
+ * <li>{@code TransactionHolds} gives the locks to each {@code OpenTransaction}, and
+ * refreshes the {@code LoadedEntities}.
  * </ol>
  */
 @NullMarked
