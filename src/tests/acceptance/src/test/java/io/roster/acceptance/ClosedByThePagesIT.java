@@ -47,7 +47,6 @@ class ClosedByThePagesIT {
 	}
 
 	@Test
-	@Tag("core")
 	void thePackageWithItsCommentedLinesFilledIn() throws Exception {
 		Path file = Files.writeString(this.folder.resolve("application.yml"), this.pages.ofPackage());
 		RunningApplication server = launch("src/server", Host.LOOPBACK, this.port,
@@ -98,7 +97,6 @@ class ClosedByThePagesIT {
 
 	/** Against the advice, all teams have the same certificate. */
 	@Test
-	@Tag("core")
 	void theBlocksOfSecureRosterWithOneCertificateForAllTeams() throws Exception {
 		TestCertificates member = TestCertificates.create(this.folder, "roster");
 		TestCertificates shared = TestCertificates.create(this.folder, "applications");

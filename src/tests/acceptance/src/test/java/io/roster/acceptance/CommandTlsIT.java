@@ -28,7 +28,6 @@ import static org.awaitility.Awaitility.await;
  * trust.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class CommandTlsIT {
 

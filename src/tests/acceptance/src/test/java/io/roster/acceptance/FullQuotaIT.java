@@ -28,7 +28,6 @@ import static org.awaitility.Awaitility.await;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
-@Tag("core")
 class FullQuotaIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -22,7 +22,6 @@ import static org.awaitility.Awaitility.await;
  * happens to the machine on which it runs, it never runs twice at a time.
  */
 @Tag("faults")
-@Tag("core")
 @EnabledIf("io.roster.acceptance.Hosts#available")
 class JobOnHostsIT {
 

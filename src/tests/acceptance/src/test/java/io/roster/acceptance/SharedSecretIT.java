@@ -92,7 +92,6 @@ class SharedSecretIT {
 	}
 
 	@Test
-	@Tag("core")
 	void theSecretEncryptsAllPortsAndAnApplicationNeedsOnlyTheIssuersCertificate() throws Exception {
 		List<String> common = List.of("roster.zookeeper.username=CN=roster", "server.ssl.bundle=roster",
 				"management.endpoints.web.exposure.include=health,env,configprops,prometheus",

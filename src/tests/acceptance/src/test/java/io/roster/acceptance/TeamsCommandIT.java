@@ -45,7 +45,6 @@ import static org.awaitility.Awaitility.await;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
-@Tag("core")
 class TeamsCommandIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -53,7 +53,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
-@Tag("core")
 class TeamsIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

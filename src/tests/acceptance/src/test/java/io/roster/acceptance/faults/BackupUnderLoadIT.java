@@ -45,7 +45,6 @@ import static org.awaitility.Awaitility.await;
  * compared znode by znode. {@code -Dbackup.znodes=30000} makes the ensemble larger.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class BackupUnderLoadIT {
 
