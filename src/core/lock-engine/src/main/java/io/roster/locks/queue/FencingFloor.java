@@ -27,7 +27,7 @@ public record FencingFloor(int epoch, long base) {
 	/** The upper half of a zxid counts the elections. */
 	static final int ELECTION_BITS = 32;
 
-	/** A zxid has room for so many elections. One epoch is as much. */
+	/** One epoch adds as much to a token as so many elections. */
 	static final long ELECTIONS = 1L << 16;
 
 	private static final String BASE = " fencing-base-";

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long> kept) {
 
-	/** From here on, tokens would run into those of the next epoch. */
-	private static final long LIMIT = FencingFloor.ELECTIONS << FencingFloor.ELECTION_BITS;
+	/** What one fencing epoch adds to a token. */
+	private static final long EPOCH = FencingFloor.ELECTIONS << FencingFloor.ELECTION_BITS;
 
 	/**
 	 * The tokens of an ensemble that stores no floor.
@@ -72,21 +72,11 @@ public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long>
 	 */
 	public boolean isOf(long token, long czxid) {
 		return this.bases.stream()
-			.anyMatch((base) -> ((token - (base << FencingFloor.ELECTION_BITS)) & (LIMIT - 1)) == czxid);
-	}
-
-	/**
-	 * Whether tokens can be made at a transaction.
-	 * @param zxid the transaction
-	 * @return {@code false} from 2^48 on
-	 */
-	public static boolean reaches(long zxid) {
-		return zxid < LIMIT;
+			.anyMatch((base) -> (token - (base << FencingFloor.ELECTION_BITS) - czxid) % EPOCH == 0);
 	}
 
 	private boolean canMake(long czxid) {
-		return czxid >= 0 && reaches(czxid)
-				&& this.floor.height() <= (Long.MAX_VALUE - czxid) >>> FencingFloor.ELECTION_BITS;
+		return czxid >= 0 && this.floor.height() <= (Long.MAX_VALUE - czxid) >>> FencingFloor.ELECTION_BITS;
 	}
 
 	/**
@@ -107,9 +97,8 @@ public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long>
 	 */
 	public long of(long czxid) {
 		if (!canMake(czxid)) {
-			throw new IllegalStateException(
-					"no fencing token can be made of czxid " + czxid + " with the fencing epoch " + this.floor.epoch()
-							+ ": a czxid is below 2^48, and a token below 2^63");
+			throw new IllegalStateException("no fencing token can be made of czxid " + czxid
+					+ " with the fencing epoch " + this.floor.epoch() + ": a token is below 2^63");
 		}
 		return (this.floor.height() << FencingFloor.ELECTION_BITS) + czxid;
 	}

@@ -45,7 +45,7 @@ final class Replica {
 
 	private final LeaseEnds leaseEnds = new LeaseEnds();
 
-	private final Start start = new Start();
+	private final CompletableFuture<Void> started = new CompletableFuture<>();
 
 	private final DelayedRequests delayed = new DelayedRequests(this);
 
@@ -132,7 +132,7 @@ final class Replica {
 			this.resyncs++;
 			this.isLoaded = true;
 			this.isInSync = !this.isClosed;
-			this.executor.afterUnlock(() -> this.start.inSyncAt(event.revision()));
+			this.executor.afterUnlock(() -> this.started.complete(null));
 			this.declarations.resynced();
 			this.watches.resynced();
 			this.leaseEnds.resynced(queues(), this.executor);
@@ -190,9 +190,6 @@ final class Replica {
 	 * Why no new request is taken, {@code null} if it is. May be called on any thread.
 	 */
 	@Nullable RuntimeException whyUnavailable() {
-		if (this.start.refusal() != null) {
-			return this.start.refusal();
-		}
 		String refusal = this.store.refusal();
 		return (this.isInSync && !this.isClosed) ? null
 				: LocksUnavailableException.because((refusal != null) ? refusal : "the ensemble cannot be reached");
@@ -203,7 +200,7 @@ final class Replica {
 		this.executor.execute(() -> {
 			this.isClosed = true;
 			this.isInSync = false;
-			this.start.done().completeExceptionally(LocksUnavailableException.because("the lock queues are closed"));
+			this.started.completeExceptionally(LocksUnavailableException.because("the lock queues are closed"));
 			this.driver.failAll(LocksUnavailableException.because("this replica of the lock service stops"));
 			this.delayed.end();
 			this.watches.close();
@@ -236,7 +233,7 @@ final class Replica {
 	}
 
 	CompletableFuture<Void> started() {
-		return this.start.done();
+		return this.started;
 	}
 
 	LockStore store() {

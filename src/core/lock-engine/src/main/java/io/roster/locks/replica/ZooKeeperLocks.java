@@ -130,9 +130,8 @@ public final class ZooKeeperLocks implements Locks {
 
 	/**
 	 * The start: the first time that this replica is in sync with the ensemble.
-	 * @return completes then; exceptionally with an {@link IllegalStateException} if the
-	 * ensemble's transactions have reached 2^48, where fencing tokens end, and with a
-	 * {@link LocksUnavailableException} if the locks are closed before
+	 * @return completes then; exceptionally with a {@link LocksUnavailableException} if
+	 * the locks are closed before
 	 */
 	public CompletableFuture<Void> started() {
 		return this.replica.started().copy();

@@ -33,14 +33,15 @@ class MemoryEnsembleTest {
 	private final MemoryEnsemble ensemble = new MemoryEnsemble();
 
 	@Test
-	void nothingIsGrantedWhereTheFencingTokensEnd() {
-		try (ZooKeeperLocks locks = MemoryLocks.over(new MemoryEnsemble(1L << 48))) {
-			assertThat(locks.started()).failsWithin(Duration.ofSeconds(30))
-				.withThrowableThat()
-				.withMessageContaining("start a new ensemble");
-			assertThat(locks.acquire(request("lock", UUID.randomUUID()))).failsWithin(Duration.ofSeconds(30))
-				.withThrowableThat()
-				.withMessageContaining("start a new ensemble");
+	void locksAreGrantedAndRenewedAfterVeryManyElections() {
+		long zxid = 500_000L << 32;
+		try (ZooKeeperLocks locks = MemoryLocks.over(new MemoryEnsemble(zxid))) {
+			assertThat(locks.started()).succeedsWithin(Duration.ofSeconds(30));
+			AcquireRequest request = request("lock", UUID.randomUUID());
+			String token = Results.held(locks.acquire(request).join()).fencingToken();
+			assertThat(Long.parseLong(token)).isGreaterThan(zxid);
+			assertThat(Results.held(locks.acquire(request.withFencingToken(token)).join()).fencingToken())
+				.isEqualTo(token);
 		}
 	}
 

@@ -90,10 +90,10 @@ class PartsTest {
 	}
 
 	@Test
-	void tokensEndWhereTheyWouldRunIntoTheNextEpoch() {
-		assertThat(FencingTokens.reaches((1L << 48) - 1)).isTrue();
-		assertThat(FencingTokens.reaches(1L << 48)).isFalse();
-		assertThatIllegalStateException().isThrownBy(() -> new FencingTokens(0).of(1L << 48));
+	void tokensEndAt63Bits() {
+		FencingTokens tokens = new FencingTokens(1);
+		assertThat(tokens.of(1L << 48)).isEqualTo(tokens.of((1L << 48) - 1) + 1);
+		assertThatIllegalStateException().isThrownBy(() -> new FencingTokens(32_767).of(1L << 48));
 		assertThatIllegalArgumentException().isThrownBy(() -> new FencingTokens(32_768));
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new LockOptions("/locks", -1, Duration.ofSeconds(4), LockLimits.defaults(), true, true));
