@@ -29,9 +29,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Strings disasters together, each with a remedy of the manual, while clients hold locks
- * and wait. No token falls, a holder keeps its token, no lock gets more holders than it
- * had permits, and no number of a restored backup is given again. For more seeds:
- * {@code -Ddisasters.seeds=100}.
+ * and wait. Machines stay off, and boot with wrong clocks. No token falls, a holder keeps
+ * its token, no lock gets more holders than it had permits, and no number of a restored
+ * backup is given again. For more seeds: {@code -Ddisasters.seeds=100}.
  */
 @Tag("slow")
 class DisasterModelTests {
@@ -112,7 +112,7 @@ class DisasterModelTests {
 		}
 
 		private void step() throws Exception {
-			switch (this.random.nextInt(10)) {
+			switch (this.random.nextInt(12)) {
 				case 0, 1 -> {
 					this.story.add("backup");
 					this.backups.add(new Backup(this.site.backUp(), this.number));
@@ -131,8 +131,29 @@ class DisasterModelTests {
 					this.site.startReplicas(configured);
 				}
 				case 7 -> declare();
+				case 10 -> stayOff();
+				case 11 -> bootWithAWrongClock();
 				default -> lose();
 			}
+		}
+
+		private void stayOff() throws Exception {
+			Duration time = pick(List.of(Duration.ofMinutes(65), Duration.ofDays(400)));
+			this.story.add("off for " + time);
+			this.site.bootAfter(time);
+		}
+
+		/** A raise takes a date in the future for true, so the manual forbids it. */
+		private void bootWithAWrongClock() throws Exception {
+			Duration error = Duration.ofDays(pick(List.of(-20_000, -4_000, 4_000)));
+			this.story.add("clock wrong by " + error.toDays() + " days");
+			this.site.bootAfter(error);
+			if (error.isNegative() && this.random.nextBoolean()) {
+				restore();
+				this.site.awaitReplicas();
+			}
+			work();
+			this.site.bootAfter(error.negated());
 		}
 
 		private void declare() {

@@ -24,6 +24,11 @@ import io.roster.registry.ZnodeRoots;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
+import org.apache.zookeeper.txn.ErrorTxn;
+import org.apache.zookeeper.txn.TxnHeader;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +117,24 @@ final class Site implements AutoCloseable {
 		this.connections.forEach(Coordination::close);
 		this.replicas.clear();
 		this.connections.clear();
+	}
+
+	/**
+	 * Restarts the machine, whose clock has moved meanwhile. The member reads the real
+	 * clock, so its last transaction gets that age.
+	 */
+	void bootAfter(Duration time) throws IOException {
+		stopReplicas();
+		this.ensemble.stop(1);
+		try (FileTxnLog log = new FileTxnLog(volume().resolve("version-2").toFile())) {
+			long zxid = log.getLastLoggedZxid() + 1;
+			TxnHeader header = new TxnHeader(0, 0, zxid, System.currentTimeMillis() - time.toMillis(), OpCode.error);
+			log.append(new Request(0, 0, OpCode.error, header, new ErrorTxn(0), zxid));
+			log.commit();
+		}
+		pass(time);
+		this.ensemble.start(1, false);
+		startReplicas(0);
 	}
 
 	Path copyVolume() throws IOException {

@@ -1,6 +1,7 @@
 package io.roster.ensemble;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
 import javax.security.sasl.SaslException;
@@ -10,6 +11,8 @@ import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+import org.apache.zookeeper.server.quorum.Vote;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of ZooKeeper's own main class, which works until {@link #close} is called or it
@@ -47,7 +50,7 @@ interface MemberRun extends AutoCloseable {
 
 		@Override
 		public void run() throws Exception {
-			this.epochs.raiseAccepted();
+			this.epochs.resetAccepted();
 			runFromConfig(this.config);
 		}
 
@@ -65,7 +68,31 @@ interface MemberRun extends AutoCloseable {
 					Peer.this.epochs.remember(epoch);
 					super.setAcceptedEpoch(epoch);
 				}
+
+				@Override
+				public synchronized void setCurrentVote(@Nullable Vote vote) {
+					if (vote != null && vote.equals(getCurrentVote())) {
+						joinAgain(this, vote.getPeerEpoch());
+					}
+					super.setCurrentVote(vote);
+				}
 			};
+		}
+
+		/**
+		 * The member has found the same leader again, without a new election. It refuses
+		 * that leader for ever if it remembers the greater epoch of a lost ensemble. Only
+		 * a member without data may forget that epoch, as if it had a new disk.
+		 */
+		private void joinAgain(QuorumPeer member, long leaderEpoch) {
+			try {
+				if (leaderEpoch > 0 && leaderEpoch < member.getAcceptedEpoch() && member.getCurrentEpoch() == 0) {
+					member.setAcceptedEpoch(leaderEpoch);
+				}
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
 		}
 
 	}

@@ -1,17 +1,16 @@
 package io.roster.ensemble;
 
 import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
-import org.apache.zookeeper.server.persistence.TxnLog.TxnIterator;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.util.ZxidUtils;
@@ -24,8 +23,8 @@ import org.apache.zookeeper.txn.TxnHeader;
  * <p>
  * The epoch is the high part of a number, and grows with each new leader. A member
  * remembers the greatest epoch outside of the data that a restore replaces, and begins a
- * greater one. If the disk was lost too, nobody remembers the epochs after the backup. So
- * the epoch also grows by one for each hour since the last transaction in the data.
+ * greater one. If the disk was lost too, the floor of the fencing tokens must rise. The
+ * age of the data is no sign of a restore: a machine may be off, or have a wrong clock.
  */
 final class TransactionEpochs {
 
@@ -55,7 +54,7 @@ final class TransactionEpochs {
 			if (last <= 0) {
 				return;
 			}
-			long epoch = Math.max(ZxidUtils.getEpochFromZxid(last) + hoursSince(last, transactions), remembered()) + 1;
+			long epoch = Math.max(ZxidUtils.getEpochFromZxid(last), remembered()) + 1;
 			remember(epoch);
 			long first = ZxidUtils.makeZxid(epoch, 0);
 			TxnHeader header = new TxnHeader(0, 0, first, System.currentTimeMillis(), OpCode.error);
@@ -65,27 +64,24 @@ final class TransactionEpochs {
 	}
 
 	/**
-	 * Raises the epoch that a member of an ensemble has accepted, before it starts. The
-	 * next leader begins a greater one than a majority has accepted.
+	 * Gives a member of an ensemble the epoch that it last accepted from a leader, before
+	 * the member starts. The next leader begins a greater one than a majority has
+	 * accepted.
+	 * <p>
+	 * ZooKeeper's file has a lower epoch after a restore. The file has a greater epoch if
+	 * 0.1.0-preview.2 or 0.1.0-preview.3 has added the hours of an absence.
 	 */
-	void raiseAccepted() throws IOException {
-		Path file = this.data.resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
+	void resetAccepted() throws IOException {
+		Path file = this.data.resolve(QuorumPeer.CURRENT_EPOCH_FILENAME);
 		try (FileTxnLog transactions = new FileTxnLog(this.log)) {
-			long last = transactions.getLastLoggedZxid();
-			long accepted = Files.exists(file) ? Long.parseLong(Files.readString(file).strip())
-					: (last > 0) ? ZxidUtils.getEpochFromZxid(last) : 0;
-			long raised = Math.max(accepted + ((last > 0) ? hoursSince(last, transactions) : 0), remembered());
-			if (raised > accepted) {
+			long current = Files.exists(file) ? Long.parseLong(Files.readString(file).strip())
+					: ZxidUtils.getEpochFromZxid(transactions.getLastLoggedZxid());
+			long remembered = remembered();
+			// Newer data comes from a program that remembers no epochs.
+			if (remembered > 0 && remembered >= current) {
 				Files.createDirectories(this.data);
-				Files.writeString(file, Long.toString(raised));
+				Files.writeString(this.data.resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME), Long.toString(remembered));
 			}
-		}
-	}
-
-	private static long hoursSince(long zxid, FileTxnLog transactions) throws IOException {
-		try (TxnIterator found = transactions.read(zxid)) {
-			long age = System.currentTimeMillis() - found.getHeader().getTime();
-			return Math.max(0, Duration.ofMillis(age).toHours());
 		}
 	}
 
@@ -107,12 +103,12 @@ final class TransactionEpochs {
 	 */
 	void remember(long epoch) throws IOException {
 		Path file = this.dataDir.resolve(REMEMBERED + epoch);
-		if (Files.notExists(file)) {
-			Files.createFile(file);
+		try (FileOutputStream created = new FileOutputStream(file.toFile())) {
+			created.getFD().sync();
 		}
 		try (Stream<Path> files = Files.list(this.dataDir)) {
-			for (Path older : files.filter((each) -> epochOf(each) > 0 && epochOf(each) < epoch).toList()) {
-				Files.deleteIfExists(older);
+			for (Path other : files.filter((each) -> epochOf(each) > 0 && epochOf(each) != epoch).toList()) {
+				Files.deleteIfExists(other);
 			}
 		}
 	}

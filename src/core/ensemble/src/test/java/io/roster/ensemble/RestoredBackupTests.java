@@ -3,23 +3,15 @@ package io.roster.ensemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.stream.Stream;
 
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.Request;
-import org.apache.zookeeper.server.persistence.FileTxnLog;
-import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
-import org.apache.zookeeper.txn.ErrorTxn;
-import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,26 +98,35 @@ class RestoredBackupTests {
 		}
 	}
 
-	/** As after the loss of the disk: the time since the backup counts. */
+	/** The majority has new disks, and has elected a leader before the others start. */
 	@Test
-	void anEpochGrowsWithTheAgeOfTheData() throws Exception {
-		Properties properties = new Properties();
-		properties.setProperty("dataDir", this.members.toString());
-		properties.setProperty("clientPort", "0");
-		properties.setProperty("standaloneEnabled", "true");
-		QuorumPeerConfig config = SharedJvm.parse(properties).config();
-		Path log = Files.createDirectories(this.members.resolve("version-2"));
-		long written = System.currentTimeMillis() - Duration.ofHours(30).toMillis();
-		try (FileTxnLog transactions = new FileTxnLog(log.toFile())) {
-			TxnHeader header = new TxnHeader(0, 0, 7, written, OpCode.error);
-			transactions.append(new Request(0, 0, OpCode.error, header, new ErrorTxn(0), 7));
-			transactions.commit();
+	void emptiedMembersJoinAnEnsembleThatIsYoungerThanTheyRemember() throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.members, LocalEnsemble.FAST)) {
+			List<Integer> late = List.of(1, ensemble.addObserver());
+			late.forEach(ensemble::stop);
+			write(ensemble, 1);
+			for (int id : late) {
+				delete(data(id));
+				Files.createFile(data(id).resolveSibling("epoch-70"));
+				for (int starts = 0; starts < 2; starts++) {
+					ensemble.start(id, false);
+					Clients.write(ensemble.connectString(id), "/through-" + id + "-" + starts, new byte[0]);
+					ensemble.stop(id);
+				}
+			}
 		}
-		new TransactionEpochs(config).raiseAccepted();
-		assertThat(log.resolve("acceptedEpoch")).hasContent("30");
-		new TransactionEpochs(config).begin();
-		try (FileTxnLog transactions = new FileTxnLog(log.toFile())) {
-			assertThat(transactions.getLastLoggedZxid()).isEqualTo(31L << 32);
+	}
+
+	@Test
+	void emptiedMembersPassTheirEpochToARestoredMemberWithANewDisk() throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.members, LocalEnsemble.FAST)) {
+			Clients.write(ensemble.connectString(1), "/node-", new byte[0]);
+			List.of(1, 2, 3).forEach(ensemble::stop);
+			delete(data(2));
+			Files.createFile(data(2).resolveSibling("epoch-70"));
+			List.of(1, 2).forEach((id) -> ensemble.start(id, false));
+			assertThat(write(ensemble, 1) >> 32).isGreaterThan(70);
+			assertThat(countNodes(ensemble)).isEqualTo(2);
 		}
 	}
 

@@ -1,0 +1,90 @@
+package io.roster.ensemble;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
+import org.apache.zookeeper.txn.ErrorTxn;
+import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A member refuses a leader whose epoch is below the one that the member has accepted.
+ */
+class AbsentMemberTests {
+
+	@TempDir
+	private Path folder;
+
+	@ParameterizedTest
+	@ValueSource(strings = { "PT65M", "P4000D", "-P4000D" })
+	void theAgeOfTheDataChangesNoEpoch(Duration age) throws Exception {
+		TransactionEpochs epochs = stoppedInEpochThree(age);
+		epochs.remember(3);
+		epochs.resetAccepted();
+		assertThat(data().resolve("acceptedEpoch")).hasContent("3");
+		epochs.begin();
+		try (FileTxnLog transactions = new FileTxnLog(data().toFile())) {
+			assertThat(transactions.getLastLoggedZxid()).isEqualTo(4L << 32);
+		}
+	}
+
+	/** ZooKeeper's own server, for example, has run on the data since. */
+	@Test
+	void anEpochThatAnotherProgramAcceptedStays() throws Exception {
+		TransactionEpochs epochs = stoppedInEpochThree(Duration.ZERO);
+		epochs.remember(3);
+		Files.writeString(data().resolve("currentEpoch"), "4");
+		Files.writeString(data().resolve("acceptedEpoch"), "5");
+		epochs.resetAccepted();
+		assertThat(data().resolve("acceptedEpoch")).hasContent("5");
+	}
+
+	@Tag("slow")
+	@Test
+	void membersRejoinAfterAnEarlierReleaseHasRaisedTheirEpoch() throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.folder, LocalEnsemble.FAST)) {
+			int leader = PatientSurvey.leaderId(ensemble);
+			for (int id : List.of(leader % 3 + 1, ensemble.addObserver())) {
+				ensemble.stop(id);
+				Files.writeString(this.folder.resolve("member-" + id + "/version-2/acceptedEpoch"), "25");
+				ensemble.start(id, false);
+				Clients.write(ensemble.connectString(id), "/through-" + id, new byte[0]);
+				assertThat(Clients.exists(ensemble.connectString(leader), "/through-" + id)).isTrue();
+			}
+		}
+	}
+
+	private TransactionEpochs stoppedInEpochThree(Duration age) throws Exception {
+		long zxid = (3L << 32) + 7;
+		try (FileTxnLog transactions = new FileTxnLog(data().toFile())) {
+			TxnHeader header = new TxnHeader(0, 0, zxid, System.currentTimeMillis() - age.toMillis(), OpCode.error);
+			transactions.append(new Request(0, 0, OpCode.error, header, new ErrorTxn(0), zxid));
+			transactions.commit();
+		}
+		Files.writeString(data().resolve("currentEpoch"), "3");
+		Files.writeString(data().resolve("acceptedEpoch"), "3");
+		Properties properties = new Properties();
+		properties.setProperty("dataDir", this.folder.toString());
+		properties.setProperty("clientPort", "0");
+		properties.setProperty("standaloneEnabled", "true");
+		return new TransactionEpochs(SharedJvm.parse(properties).config());
+	}
+
+	private Path data() throws IOException {
+		return Files.createDirectories(this.folder.resolve("version-2"));
+	}
+
+}
