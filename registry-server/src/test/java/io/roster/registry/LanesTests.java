@@ -60,6 +60,19 @@ class LanesTests extends RegistryTest {
 		assertThat(listed()).isEmpty();
 	}
 
+	@Test
+	void theEndOfAMisspeltLaneFailsWhileAnotherHasAShare() throws Exception {
+		share("canary", "50");
+		HttpResponse<String> answer = share("canry", "0");
+		Problems.assertProblem(answer, 400, "invalid-request");
+		assertThat(answer.body()).contains("canry", "canary (50%)");
+		this.nodes.add("s" + this.lane + "@" + this.lane, 9001);
+		await().atMost(Duration.ofSeconds(30)).until(() -> listed().isPresent());
+		assertThat(share(this.lane, "0").statusCode()).isEqualTo(200);
+		assertThat(share("canary", "0").statusCode()).isEqualTo(200);
+		assertThat(share("canary", "0").statusCode()).as("repeated").isEqualTo(200);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "a, 101", "a, -1", "a, 0.001", "a, null", "a_b, 5", "a-, 5" })
 	void aWrongShareChangesNothing(String name, String percent) throws Exception {

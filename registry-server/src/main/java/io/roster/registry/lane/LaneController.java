@@ -58,7 +58,7 @@ class LaneController {
 
 	@Operation(summary = "Set the share of a lane",
 			description = "Gateways send this part of their requests into the lane. 0 ends the share. "
-					+ "All shares together are 100 at most.")
+					+ "All shares together are 100 at most. 0 for an unknown lane fails while another lane has a share.")
 	@PutMapping("/{lane}/share")
 	CompletableFuture<LaneView> share(@Parameter(example = "canary") @PathVariable String lane,
 			@RequestBody ShareBody body, HttpServletRequest request) {
@@ -68,7 +68,7 @@ class LaneController {
 			throw new InvalidRequestException("percent", "percent is missing.");
 		}
 		List<InstanceView> instances = instances().getOrDefault(name, List.of());
-		return Tasks.bounded(this.shares.set(name, percent, Author.of(request, body.reason()))
+		return Tasks.bounded(this.shares.set(name, percent, !instances.isEmpty(), Author.of(request, body.reason()))
 			.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
 	}
 

@@ -66,24 +66,34 @@ public class LaneShares {
 	}
 
 	/** Writes a share, together with the record of the change. */
-	CompletableFuture<Shares> set(String lane, BigDecimal percent, Author author) {
+	CompletableFuture<Shares> set(String lane, BigDecimal percent, boolean hasInstances, Author author) {
 		Znodes znodes = Znodes.of(this.coordination);
 		return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
 			.thenCompose((reply) -> znodes.ensure(Shares.PATH, ZnodeGrant.READABLE))
 			.thenApply(Reply::required)
-			.thenCompose((reply) -> write(znodes, lane, percent, author))
+			.thenCompose((reply) -> write(znodes, lane, percent, hasInstances, author))
 			.thenCompose((shares) -> this.mirror.caughtUp().thenApply((done) -> shares));
 	}
 
-	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, Author author) {
+	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, boolean hasInstances,
+			Author author) {
 		return znodes.read(Shares.PATH).thenApply(Reply::node).thenCompose((node) -> {
 			Shares before = Shares.parse(node.data());
+			if (percent.signum() == 0 && !hasInstances && !before.lanes().isEmpty() && !before.lanes().contains(lane)) {
+				List<String> others = before.lanes()
+					.stream()
+					.map((each) -> each + " (" + before.percent(each).toPlainString() + "%)")
+					.toList();
+				throw new InvalidRequestException("lane",
+						"The lane %s has no share and no instance. These lanes have a share: %s.".formatted(lane,
+								String.join(", ", others)));
+			}
 			Shares after = InvalidRequestException.checked("percent", () -> before.with(lane, percent));
 			Op write = Op.setData(Shares.PATH, after.bytes(), Objects.requireNonNull(node.stat()).getVersion());
 			Op record = this.changeLog.toOperation(Change.ofShare(lane, before, after, author));
 			return znodes.commit(List.of(write, record))
 				.thenCompose((reply) -> (reply.failure() instanceof KeeperException.BadVersionException)
-						? write(znodes, lane, percent, author)
+						? write(znodes, lane, percent, hasInstances, author)
 						: CompletableFuture.completedFuture(reply.required()).thenApply((done) -> after));
 		});
 	}
