@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.InstanceData;
@@ -16,17 +17,20 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.check.CheckingReplicas;
+import io.roster.registry.imports.ReservesView.FailingImport;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.ImportedInstances;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.Registrations;
+import lombok.extern.slf4j.Slf4j;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The services of one other registry. One replica imports a service. While the registry
  * is away, its last instances stay.
  */
+@Slf4j
 final class ImportedRegistry implements AutoCloseable {
 
 	private static final String FROM = "from";
@@ -54,6 +58,9 @@ final class ImportedRegistry implements AutoCloseable {
 
 	/** The services that this replica has brought up to date before. */
 	private final Set<String> followed = new HashSet<>();
+
+	/** What * leaves out. A service stays here while its instances restart. */
+	private final Set<String> own = new HashSet<>();
 
 	/** The nanoseconds that this round has left for the others. */
 	private long left;
@@ -133,11 +140,12 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	private void update(String service, Set<RegistrationKey> here) throws InterruptedException {
+		// Each replica asks, so that each can report a failure.
+		Map<String, InstanceData> there = isOwn(service) ? Map.of() : this.remote.instances(service);
 		if (!holds(service)) {
 			this.instances.forget(here);
 			return;
 		}
-		Map<String, InstanceData> there = this.remote.instances(service);
 		if (this.registry.isReserve()) {
 			if (there != null) {
 				this.home.reserves().write(service, this.registry.reserve(), there);
@@ -152,6 +160,33 @@ final class ImportedRegistry implements AutoCloseable {
 		this.instances.take(registrations(service, there), here);
 		this.left -= first ? System.nanoTime() - begun : 0;
 		this.followed.add(service);
+	}
+
+	private boolean isOwn(String service) {
+		if (this.registry.isReserve() || this.registry.services().contains(service)) {
+			return false;
+		}
+		boolean runsHere = this.home.directory()
+			.instances(service)
+			.instances()
+			.stream()
+			.anyMatch((each) -> !RegistrationKey.clientOf(each.registrationId()).equals(RemoteRegistry.CLIENT));
+		if (runsHere && this.own.add(service)) {
+			log.info("{} runs here, so * does not import it from {}. To import it, name it in roster.imports", service,
+					this.registry.url());
+		}
+		return this.own.contains(service);
+	}
+
+	/**
+	 * Viewers get only Roster's own words: the text of an exception may have the token.
+	 */
+	Stream<FailingImport> failures() {
+		return this.remote.failures()
+			.entrySet()
+			.stream()
+			.map((each) -> new FailingImport(this.registry.url().toString(), each.getKey(),
+					each.getValue().matches("its? [\\w ]+") ? each.getValue() : "see the log of registry-server"));
 	}
 
 	private boolean isAtHome(String service) {

@@ -52,7 +52,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private ReservesView told = new ReservesView(List.of());
+	private ReservesView told = new ReservesView(List.of(), List.of());
 
 	private volatile boolean loaded;
 
@@ -115,7 +115,8 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 * @return a view
 	 */
 	public ReservesView reserves() {
-		return new ReservesView(this.registries.stream().flatMap((registry) -> registry.view().stream()).toList());
+		return new ReservesView(this.registries.stream().flatMap((registry) -> registry.view().stream()).toList(),
+				this.registries.stream().flatMap(ImportedRegistry::failures).toList());
 	}
 
 	/**

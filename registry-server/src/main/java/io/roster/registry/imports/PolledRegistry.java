@@ -6,9 +6,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.discovery.InstanceData;
 import io.roster.http.client.BundleHttpClient;
@@ -33,7 +34,12 @@ final class PolledRegistry implements RemoteRegistry {
 
 	private final BundleHttpClient http;
 
-	private final Set<String> failing = new HashSet<>();
+	private final Map<String, String> failing = new ConcurrentHashMap<>();
+
+	@Override
+	public Map<String, String> failures() {
+		return new TreeMap<>(this.failing);
+	}
 
 	@Override
 	public Set<String> services() {
@@ -44,13 +50,13 @@ final class PolledRegistry implements RemoteRegistry {
 	public @Nullable Map<String, InstanceData> instances(String service) throws InterruptedException {
 		try {
 			Map<String, InstanceData> instances = read(service);
-			if (this.failing.remove(service)) {
+			if (this.failing.remove(service) != null) {
 				log.info("The instances of {} can be read from {} again", service, this.registry.url());
 			}
 			return instances;
 		}
 		catch (IOException | RuntimeException ex) {
-			if (this.failing.add(service)) {
+			if (this.failing.put(service, String.valueOf(ex.getMessage())) == null) {
 				log.warn("The instances of {} cannot be read from {}, so the last ones stay: {}", service,
 						this.registry.url(), ex.toString());
 			}

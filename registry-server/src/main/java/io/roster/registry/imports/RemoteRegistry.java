@@ -27,6 +27,9 @@ interface RemoteRegistry extends AutoCloseable {
 	 */
 	@Nullable Map<String, InstanceData> instances(String service) throws InterruptedException;
 
+	/** Why services cannot be read, by their names; * for all. Thread-safe. */
+	Map<String, String> failures();
+
 	@Override
 	default void close() {
 	}

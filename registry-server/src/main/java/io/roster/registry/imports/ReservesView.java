@@ -8,7 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The reserves as the API shows them. */
 @Schema(name = "Reserves", description = "The instances of other data centres.")
-public record ReservesView(@Schema(description = "One for each import with reserve") List<Centre> centres) {
+public record ReservesView(@Schema(description = "One for each import with reserve") List<Centre> centres, @Schema(
+		description = "The imports that this replica cannot read, also those without reserve") List<FailingImport> failingImports) {
+
+	/** An import that cannot be read. */
+	@Schema(name = "FailingImport", description = "An import that cannot be read. Its last instances stay.")
+	public record FailingImport(
+			@Schema(description = "The other registry", example = "https://registry.example.com") String url,
+			@Schema(description = "The service; * for all of the import", example = "billing") String service,
+			@Schema(description = "Why", example = "it answers 401") String reason) {
+
+	}
 
 	/** One data centre. */
 	@Schema(name = "ReserveCentre", description = "Another data centre.")

@@ -49,7 +49,7 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	private @Nullable Instant staleSince = Instant.now();
 
-	private boolean warned;
+	private @Nullable String problem;
 
 	StreamedRegistry(ImportProperties.Registry registry, BundleHttpClient http) {
 		this.registry = registry;
@@ -77,6 +77,11 @@ final class StreamedRegistry implements RemoteRegistry {
 		return this.events.lists.getOrDefault(service, this.events.complete ? Map.of() : null);
 	}
 
+	@Override
+	public synchronized Map<String, String> failures() {
+		return (this.problem != null) ? Map.of("*", this.problem) : Map.of();
+	}
+
 	/** Since when the lists may be outdated; {@code null} while they are current. */
 	synchronized @Nullable Instant staleSince() {
 		return this.staleSince;
@@ -90,14 +95,14 @@ final class StreamedRegistry implements RemoteRegistry {
 	}
 
 	private void setStale(@Nullable String reason) {
-		if (reason != null && !this.warned) {
+		if (reason != null && this.problem == null) {
 			log.warn("The instances of all services cannot be read from {}, so the last ones stay: {}",
 					this.registry.url(), reason);
 		}
-		else if (reason == null && this.warned) {
+		else if (reason == null && this.problem != null) {
 			log.info("The instances of all services can be read from {} again", this.registry.url());
 		}
-		this.warned = reason != null;
+		this.problem = reason;
 		this.staleSince = (reason != null) ? Objects.requireNonNullElseGet(this.staleSince, Instant::now) : null;
 	}
 

@@ -12,21 +12,24 @@ import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 
 /**
- * What {@code roster status} says of other data centres.
+ * What {@code roster status} says of imports and other data centres.
  *
  * @param centres as the server lists them
+ * @param failing the imports that the server cannot read
  */
-record ReserveReport(List<JsonObject> centres) {
+record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 
 	private static final int MOST_NAMED = 5;
 
 	static ReserveReport read(Api api) {
 		try {
-			return new ReserveReport(ValueUsage.objects(api.read("/reserves").require(), "centres"));
+			JsonObject answer = api.read("/reserves").require();
+			return new ReserveReport(ValueUsage.objects(answer, "centres"),
+					ValueUsage.objects(answer, "failingImports"));
 		}
 		catch (Failure ex) {
 			// An earlier server has no reserves, and other calls report other failures.
-			return new ReserveReport(List.of());
+			return new ReserveReport(List.of(), List.of());
 		}
 	}
 
@@ -56,6 +59,8 @@ record ReserveReport(List<JsonObject> centres) {
 				.forEach((service) -> warnings.add("%s lives on its reserve in %s: no instance is up here."
 					.formatted(service, centre.getString("name"))));
 		}
+		this.failing.forEach((each) -> warnings.add("The import of %s from %s fails: %s."
+			.formatted(each.getString("service"), each.getString("url"), each.getString("reason"))));
 		return warnings;
 	}
 

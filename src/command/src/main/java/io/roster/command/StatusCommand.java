@@ -92,8 +92,8 @@ final class StatusCommand implements Callable<Integer> {
 		ReserveReport reserves = ReserveReport.read(api);
 		if (!reserves.centres().isEmpty()) {
 			lines.add(List.of("Reserve", reserves.summary()));
-			foundSome(WARNING, reserves.warnings(troubled), "warnings of reserves");
 		}
+		foundSome(WARNING, reserves.warnings(troubled), "warnings of imports");
 		lines.add(List.of("Locks", ofLocks(api)));
 		findRefusals(api);
 		findIdleShares(api);

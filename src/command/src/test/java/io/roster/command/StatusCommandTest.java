@@ -47,6 +47,7 @@ class StatusCommandTest {
 					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
 					1 | lane canary has a share of 5%, and no instance | /lanes | {'lanes':[{'name':'canary','percent':5,'instances':[]}]}
 					1 | The reserve in west is stale since | /reserves | {'centres':[{'name':'west','staleSince':'2026-01-01T12:00:00Z','services':[]}]}
+					1 | import of invoices from http://b fails: it answers 401 | /reserves | {'centres':[],'failingImports':[{'url':'http://b','service':'invoices','reason':'it answers 401'}]}
 					2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
 					""")
 	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
