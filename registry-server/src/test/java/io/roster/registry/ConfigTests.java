@@ -279,9 +279,10 @@ class ConfigTests extends ServerTest {
 		put("refusing", "ride.seats", "2");
 		this.nodes.add("refusing", 9);
 		this.nodes.add("refusing", 10);
-		this.nodes.write("/roster/refusals/1", """
-				{"refused":[{"context":"/config/refusing","property":"ride.price","reason":"no number"},
-				{"context":"/config/others","property":"ride.seats","reason":"no number"}]}""");
+		this.nodes.write("/roster/refusals/1",
+				"""
+						{"publicReasons":true,"refused":[{"context":"/config/refusing","property":"ride.price","reason":"no number"},
+						{"context":"/config/others","property":"ride.seats","reason":"no number"}]}""");
 		this.nodes.write("/roster/refusals/2", "{\"refused\":[{\"context\":\"/config/refusing\"}, null]}");
 		this.nodes.write("/roster/refusals/3", "garbage");
 		await().atMost(Duration.ofSeconds(30))

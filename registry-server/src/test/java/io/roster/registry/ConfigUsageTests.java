@@ -46,6 +46,26 @@ class ConfigUsageTests extends ServerTest {
 	}
 
 	@Test
+	void theExceptionsThatEarlierStartersReportAreHidden() throws Exception {
+		String revision = "'revision':'" + put("earlier", "host") + "',";
+		String report = "{%s'refused':[{'context':'/config/earlier','property':'host','reason':'%s'}]}";
+		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/refusals"));
+		this.nodes.commit(List.of(creation("earlier-a", report.formatted(revision, "Illegal: amqp://a:s3cret@mq")),
+				creation("earlier-b", report.formatted(revision, "its value is not true or false")),
+				creation("earlier-c", report.formatted("", "\\u0027s3cret\\u0027 is not true or false"))));
+		await().atMost(BOUND)
+			.until(() -> this.api.json("/api/v1/config/earlier")
+				.at("/properties/host/refused/instances")
+				.asInt(0) == 3);
+		String shown = this.api.get("/api/v1/config/earlier").body() + this.api.get("/api/v1/config").body();
+		for (String name : List.of("a", "b", "c")) {
+			this.nodes.delete("/roster/refusals/earlier-" + name);
+		}
+		assertThat(shown).contains("its value is not true or false", "see the application's log")
+			.doesNotContain("s3cret");
+	}
+
+	@Test
 	void anInstanceThatDoesNotReportIsUnknown() throws Exception {
 		long version = put("silent", "price");
 		awaitStates("silent", "/properties/price/usage");
@@ -152,8 +172,8 @@ class ConfigUsageTests extends ServerTest {
 	private void report(String context, String instance, long revision, String more) throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/refusals"));
 		this.nodes.commit(List.of(creation(context + "-" + instance,
-				"{'application':'%s','instance':'%s','revision':'%d','contexts':['/config/%s'],%s}".formatted(context,
-						instance, revision, context, more))));
+				"{'application':'%s','instance':'%s','revision':'%d','contexts':['/config/%s'],'publicReasons':true,%s}"
+					.formatted(context, instance, revision, context, more))));
 	}
 
 	private static String entry(String context, String key, String kind) {

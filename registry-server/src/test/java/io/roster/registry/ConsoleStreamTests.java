@@ -69,7 +69,7 @@ class ConsoleStreamTests extends RegistryTest {
 			this.nodes.write("/config/console/colour", "green");
 			awaitTold(reader, "config", (data) -> data.get("application").asString().equals("console"));
 			this.nodes.write("/roster/refusals/console",
-					"{\"refused\":[{\"context\":\"/config/sign\",\"property\":\"colour\",\"reason\":\"is no colour\"}]}");
+					"{\"publicReasons\":true,\"refused\":[{\"context\":\"/config/sign\",\"property\":\"colour\",\"reason\":\"is no colour\"}]}");
 			awaitTold(reader, "config", (data) -> data.get("application").asString().equals("sign"));
 		}
 	}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -32,6 +33,15 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 
 	static final int LONGEST_TEXT = 500;
 
+	/**
+	 * The reasons that 0.1.0-preview.3 words itself. It quotes only stored values, unlike
+	 * the versions without a revision.
+	 */
+	private static final Pattern OWN_WORDS = Pattern
+		.compile("(its value|'[^']*') is not (true or false|a whole number of the type \\w+"
+				+ "|a (number such as 2.5|duration such as 30s|size such as 10MB))"
+				+ "|it goes with \\S+, which is refused|it cannot be decrypted|the application has no such property");
+
 	private static final Report NONE = new Report(null, null, 0, Set.of(), List.of(), false);
 
 	/**
@@ -51,6 +61,14 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 	private static Report of(JsonNode json, long written) {
 		Map<List<String>, Entry> entries = new LinkedHashMap<>();
 		boolean hasAllRefusals = read(json.path("refused"), (entry) -> UseState.REFUSED, entries);
+		if (!json.path("publicReasons").asBoolean(false)) {
+			// Earlier starters report the messages of exceptions, which may have a
+			// password.
+			entries.replaceAll((key,
+					entry) -> (json.has("revision") && OWN_WORDS.matcher(String.valueOf(entry.reason())).matches())
+							? entry
+							: new Entry(entry.context(), entry.property(), entry.state(), "see the application's log"));
+		}
 		boolean hasAllNotes = read(json.path("notes"), Report::stateOfNote, entries);
 		Set<String> contexts = new HashSet<>();
 		json.path("contexts")

@@ -197,7 +197,8 @@ class ConfigTableTests {
 		operator.push("greeting=hello");
 		assertThat(all(running)).containsEntry("mutable.number", "7");
 		assertThat(running.getBean(ConfigBeans.Checked.class).getLabel()).isEqualTo("hello");
-		assertThat(operator.shown("checked.number")).isEqualTo("refused: over 100");
+		assertThat(operator.shown("checked.number"))
+			.isEqualTo("refused: IllegalArgumentException (see the application's log)");
 		assertThat(operator.shown("mutable.number")).contains("goes with checked.number");
 		operator.push("checked.number=25");
 		assertThat(all(running)).containsEntry("mutable.number", "8").containsEntry("checked.number", "25");
@@ -237,7 +238,7 @@ class ConfigTableTests {
 		operator.push(key + "=9");
 		operator.push(key + "=250");
 		assertThat(running.getBean(bean, ConfigBeans.Client.class).number()).isEqualTo(9);
-		assertThat(operator.shown(key)).isEqualTo("refused: over 100");
+		assertThat(operator.shown(key)).isEqualTo("refused: IllegalArgumentException (see the application's log)");
 		operator.push(key);
 	}
 
@@ -306,7 +307,8 @@ class ConfigTableTests {
 	@Test
 	void aBeanOfTheRefreshScopeMayRefuseWhatAnotherOneReads() throws Exception {
 		operator.push("scoped.number=60");
-		assertThat(operator.shown("scoped.number")).isEqualTo("refused: over 100");
+		assertThat(operator.shown("scoped.number"))
+			.isEqualTo("refused: IllegalArgumentException (see the application's log)");
 		assertThat(running.getBean("doubled", ConfigBeans.Client.class).number()).isEqualTo(14);
 		operator.push("scoped.number");
 	}

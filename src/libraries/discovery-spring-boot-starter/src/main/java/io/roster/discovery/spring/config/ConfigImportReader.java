@@ -141,7 +141,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 			.toList();
 		try {
 			if (isConnected(client, properties)) {
-				return StoredValues.NONE.readAgain(client, config.values.contexts(), (context, denial) -> {
+				return StoredValues.NONE.readAgain(client, config.values.contexts(), null, (context, denial) -> {
 					if (needed.contains(context)) {
 						throw new IllegalStateException(denial);
 					}

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.state.ConnectionState;
+import org.apache.zookeeper.Watcher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,12 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	/** The newest event of the watcher that the application has not got yet. */
 	private final AtomicReference<@Nullable Object> pushed = new AtomicReference<>();
 
+	/**
+	 * Set after a lost session. Spring Cloud's watcher ignores changes with a lower zxid
+	 * than before, as a restored ensemble has.
+	 */
+	private volatile @Nullable Watcher dataWatcher;
+
 	private volatile boolean watches;
 
 	private volatile boolean ready;
@@ -79,6 +87,13 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		client.getConnectionStateListenable().addListener((source, state) -> {
 			if (state.isConnected()) {
 				schedule();
+			}
+			else if (state == ConnectionState.LOST) {
+				this.dataWatcher = (event) -> {
+					if (event.getType() == Watcher.Event.EventType.NodeDataChanged) {
+						schedule();
+					}
+				};
 			}
 		});
 	}
@@ -174,10 +189,15 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private synchronized List<Change> update() {
 		StoredValues before = this.config.stored();
-		StoredValues read = before.readAgain(this.client, this.config.values.contexts(),
+		StoredValues read = before.readAgain(this.client, this.config.values.contexts(), this.dataWatcher,
 				(denied, ex) -> log.debug("{} may not be read", denied, ex));
 		if (read.equals(before)) {
 			return List.of();
+		}
+		if (!before.lost().containsAll(read.lost())) {
+			log.warn(
+					"ZooKeeper has lost its data. The application keeps {} values until they are restored, or until it stops",
+					read.lost().size());
 		}
 		List<Use> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
 		List<Change> taken = this.config.update(read, all, this.context::isClosed);

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import io.roster.discovery.spring.config.Reasons.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,7 +97,7 @@ final class ImportedConfig {
 				(changes) -> changes.forEach((change) -> {
 					if (change.after() != null && change.after().startsWith(CIPHER)) {
 						throw new InvalidConfigurationPropertyValueException(change.key().property(), null,
-								"it cannot be decrypted");
+								Reasons.UNDECRYPTABLE);
 					}
 				}));
 		return List.of(decryption, LogLevels.use(this.environment));
@@ -111,7 +112,7 @@ final class ImportedConfig {
 		List<Change> read = inUse().stream()
 			.filter((change) -> uses.stream().anyMatch((use) -> use.reads(change.names())))
 			.toList();
-		Map<Change, String> refused = read.isEmpty() ? Map.of()
+		Map<Change, Reason> refused = read.isEmpty() ? Map.of()
 				: new Trial(this.values, read, (change) -> false).run(uses);
 		refused.forEach((change, reason) -> {
 			this.values.use(Collections.singletonMap(change.key(), null));
@@ -144,7 +145,7 @@ final class ImportedConfig {
 	List<Change> update(StoredValues read, List<Use> uses, BooleanSupplier stops) {
 		store(read);
 		List<Change> changes = changes(differences(), this.values.used(), this.plain, this::transaction);
-		Map<Change, String> refused = new Trial(this.values, changes, this::wasRefused).run(uses);
+		Map<Change, Reason> refused = new Trial(this.values, changes, this::wasRefused).run(uses);
 		if (stops.getAsBoolean()) {
 			// Now any bean may fail, whatever the values are.
 			return List.of();
@@ -203,7 +204,7 @@ final class ImportedConfig {
 		return earlier != null && Objects.equals(earlier.change().after(), change.after());
 	}
 
-	private void refuse(Change change, String reason) {
+	private void refuse(Change change, Reason reason) {
 		Refusal refusal = new Refusal(change, reason);
 		if (this.logs && !wasRefused(change)) {
 			refusal.log();
@@ -220,15 +221,15 @@ final class ImportedConfig {
 	/** What is stored and not in use, with the reasons. */
 	Map<Key, String> refused() {
 		Map<Key, String> reasons = new LinkedHashMap<>();
-		this.refusals.forEach((key, refusal) -> reasons.put(key, refusal.reason()));
+		this.refusals.forEach((key, refusal) -> reasons.put(key, refusal.reason().reported()));
 		return reasons;
 	}
 
-	private record Refusal(Change change, String reason) {
+	private record Refusal(Change change, Reason reason) {
 
 		void log() {
 			log.warn("The application refuses {}{}: {}. It uses {}.",
-					(this.change.after() != null) ? "" : "the deletion of ", this.change.key(), this.reason,
+					(this.change.after() != null) ? "" : "the deletion of ", this.change.key(), this.reason.logged(),
 					(this.change.before() != null) ? "the last good value" : "its other configuration");
 		}
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +28,9 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
 /**
- * Says in words why a value cannot be bound. Every viewer reads this, so it shows no
- * value but a stored one: a placeholder may lead to a password.
+ * Says in words why a value cannot be bound. Every viewer reads a report, so it shows no
+ * value but a stored one, and no message of the application's code. Both may have a
+ * password.
  */
 final class Reasons {
 
@@ -36,18 +38,40 @@ final class Reasons {
 
 	private static final Set<Class<?>> DECIMALS = Set.of(BigDecimal.class, Double.class, Float.class);
 
+	static final String UNDECRYPTABLE = "it cannot be decrypted";
+
+	private static final String SEE_LOG = " (see the application's log)";
+
+	/** Their messages are made of the annotation and the checked value. */
+	private static final Pattern CONSTRAINTS = Pattern
+		.compile("(Decimal)?(Min|Max)|(Positive|Negative)(OrZero)?|Not(Null|Empty|Blank)|Size|Digits|Pattern|Email");
+
 	private final List<Change> suspects;
 
-	Reasons(List<Change> suspects) {
+	private final boolean forLog;
+
+	private Reasons(List<Change> suspects, boolean forLog) {
 		this.suspects = suspects;
+		this.forLog = forLog;
 	}
 
-	String of(Throwable failure) {
+	static Reason of(String prefix, List<Change> suspects, Throwable failure) {
+		return new Reason(prefix + shortened(new Reasons(suspects, false).of(failure), 2 * LONGEST),
+				prefix + new Reasons(suspects, true).of(failure));
+	}
+
+	private String of(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof PlaceholderResolutionException unresolved) {
-				return "the placeholder ${" + unresolved.getPlaceholder() + "} has no value";
+				String name = "${" + unresolved.getPlaceholder() + "}";
+				boolean known = this.suspects.stream()
+					.anyMatch((change) -> change.key().property().equals(unresolved.getPlaceholder())
+							|| (change.literal() && String.valueOf(change.after()).contains(name)));
+				return (this.forLog || known) ? "the placeholder " + name + " has no value"
+						: "a placeholder has no value" + SEE_LOG;
 			}
-			if (cause instanceof InvalidConfigurationPropertyValueException invalid) {
+			if (cause instanceof InvalidConfigurationPropertyValueException invalid
+					&& (this.forLog || UNDECRYPTABLE.equals(invalid.getReason()))) {
 				return String.valueOf(invalid.getReason());
 			}
 			if (cause instanceof UnboundConfigurationPropertiesException) {
@@ -56,12 +80,12 @@ final class Reasons {
 						: "a list must be written as a whole, from [0] on and without a gap";
 			}
 			if (cause instanceof BindValidationException invalid) {
-				return shortened(invalid.getValidationErrors()
+				return invalid.getValidationErrors()
 					.getAllErrors()
 					.stream()
 					.map(this::of)
 					.sorted()
-					.collect(Collectors.joining("; ")));
+					.collect(Collectors.joining("; "));
 			}
 			if (cause instanceof ConversionFailedException conversion) {
 				return isNot(conversion.getValue(), conversion.getTargetType().getType());
@@ -71,16 +95,19 @@ final class Reasons {
 			}
 		}
 		Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
-		boolean plain = this.suspects.stream()
-			.allMatch((change) -> change.literal() && change.names().size() == 1
-					&& !String.valueOf(change.after()).contains("${"));
-		return plain ? shortened(String.valueOf(root.getMessage()))
-				: root.getClass().getSimpleName() + ", whose message may have a secret";
+		// A pushed value must not bring a secret into the log either.
+		boolean secret = this.suspects.stream()
+			.anyMatch((change) -> !change.literal() || String.valueOf(change.after()).contains("${"));
+		return (this.forLog && !secret) ? String.valueOf(root.getMessage())
+				: root.getClass().getSimpleName() + (secret ? ", whose message may have a secret" : SEE_LOG);
 	}
 
 	private String of(ObjectError error) {
-		return ((error instanceof FieldError field) ? field.getField() + ": " + quoted(field.getRejectedValue()) + " "
-				: "") + error.getDefaultMessage();
+		FieldError field = (error instanceof FieldError known) ? known : null;
+		boolean plain = field != null && isStored(field.getRejectedValue())
+				&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
+		return ((field != null) ? field.getField() + ": " + quoted(field.getRejectedValue()) + " " : "")
+				+ ((this.forLog || plain) ? error.getDefaultMessage() : "fails a validation" + SEE_LOG);
 	}
 
 	/** The properties that a failed binding names. */
@@ -116,9 +143,12 @@ final class Reasons {
 	}
 
 	private String quoted(@Nullable Object value) {
-		String text = Objects.toString(value, "");
-		boolean stored = this.suspects.stream().anyMatch((change) -> change.literal() && text.equals(change.after()));
-		return (stored || value == null) ? "'" + shortened(text) + "'" : "its value";
+		return isStored(value) ? "'" + shortened(Objects.toString(value, ""), LONGEST) + "'" : "its value";
+	}
+
+	private boolean isStored(@Nullable Object value) {
+		return value == null || this.suspects.stream()
+			.anyMatch((change) -> change.literal() && value.toString().equals(change.after()));
 	}
 
 	private static String expected(Class<?> type) {
@@ -142,8 +172,12 @@ final class Reasons {
 		return (Number.class.isAssignableFrom(type) ? "a whole number of the type " : "a ") + type.getSimpleName();
 	}
 
-	private static String shortened(String text) {
-		return (text.length() <= LONGEST) ? text : text.substring(0, LONGEST) + "…";
+	private static String shortened(String text, int longest) {
+		return (text.length() <= longest) ? text : text.substring(0, longest) + "…";
+	}
+
+	/** One reason, for the report and for the application's log. */
+	record Reason(String reported, String logged) {
 	}
 
 }

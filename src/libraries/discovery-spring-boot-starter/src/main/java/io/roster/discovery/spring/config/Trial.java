@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.roster.discovery.spring.config.Reasons.Reason;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -30,7 +31,7 @@ final class Trial {
 	private final Predicate<Change> wasRefused;
 
 	/** With the reasons. */
-	private final Map<Change, String> refused = new LinkedHashMap<>();
+	private final Map<Change, Reason> refused = new LinkedHashMap<>();
 
 	/**
 	 * Prepares a trial.
@@ -44,7 +45,7 @@ final class Trial {
 	}
 
 	/** Returns the refused changes, with the reasons. */
-	Map<Change, String> run(List<Use> uses) {
+	Map<Change, Reason> run(List<Use> uses) {
 		int before;
 		do {
 			// What one use refuses, an earlier one may have needed.
@@ -70,7 +71,7 @@ final class Trial {
 				blame(use, suspects, failure);
 				return;
 			}
-			refuse(List.of(culprits.get(0)), new Reasons(suspects).of(failure));
+			refuse(List.of(culprits.get(0)), Reasons.of("", suspects, failure));
 		}
 	}
 
@@ -107,16 +108,16 @@ final class Trial {
 			.filter((guess) -> !guess.isEmpty() && attempt(use, without(steps(guess))) == null)
 			.findFirst()
 			.ifPresent((guess) -> refuse(guess,
-					((guess.size() == 1) ? "" : use.user() + " fails: ") + new Reasons(guess).of(failure)));
+					Reasons.of((guess.size() == 1) ? "" : use.user() + " fails: ", guess, failure)));
 	}
 
-	private void refuse(List<Change> culprits, String reason) {
+	private void refuse(List<Change> culprits, Reason reason) {
 		Set<Object> steps = steps(culprits);
+		String others = "it goes with " + culprits.get(0).key().property() + ", which is refused";
 		culprits.forEach((change) -> this.refused.put(change, reason));
 		this.changes.stream()
 			.filter((change) -> steps.contains(change.step()))
-			.forEach((change) -> this.refused.putIfAbsent(change,
-					"it goes with " + culprits.get(0).key().property() + ", which is refused"));
+			.forEach((change) -> this.refused.putIfAbsent(change, new Reason(others, others)));
 	}
 
 	private static Set<Object> steps(List<Change> changes) {

@@ -35,6 +35,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		Map<Key, Map<String, String>> notes = new LinkedHashMap<>();
 		this.uses.behind()
 			.forEach((key, user) -> notes.put(key, entry(key, "restart", user + " reads it only at the start")));
+		this.config.stored()
+			.lost()
+			.forEach(
+					(key) -> notes.put(key, entry(key, "restart", "ZooKeeper has lost it, and the instance keeps it")));
 		List<Change> inUse = this.config.inUse();
 		inUse.forEach((value) -> overriding(value.key())
 			.ifPresent((source) -> notes.put(value.key(), entry(value.key(), "overridden", source + " has priority"))));
@@ -56,6 +60,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		report.put("refused",
 				refused.entrySet().stream().limit(MOST).map((each) -> entry(each.getKey(), each.getValue())).toList());
 		report.put("notes", notes.values().stream().limit(MOST).toList());
+		report.put("publicReasons", true);
 		report.put("truncated", truncated);
 		return JsonWriter.standard().writeToString(report);
 	}
