@@ -105,15 +105,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Otherwise each answer of the embedded lock service waits for a delayed ACK. -->
-            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -44,6 +44,8 @@ final class LockHandler implements HttpHandler {
 			Answer answer = answer(exchange);
 			byte[] body = json.writeValueAsBytes(answer.body());
 			exchange.getResponseHeaders().set("Content-Type", "application/json");
+			// On a connection that stays open, the body would wait for a delayed ACK.
+			exchange.getResponseHeaders().set("Connection", "close");
 			exchange.sendResponseHeaders(answer.status(), body.length);
 			exchange.getResponseBody().write(body);
 		}

@@ -1,5 +1,8 @@
 package io.roster.testing;
 
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.time.Duration;
 import java.util.List;
 
@@ -9,6 +12,7 @@ import io.roster.locks.client.LockClient;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 
@@ -53,6 +57,12 @@ class EmbeddedLocksTests {
 			assertThat(this.locks.tryAcquire("bike-2", AT_ONCE)).isEmpty();
 		}
 		assertThat(this.locks.tryAcquire("bike-2", AT_ONCE)).isPresent();
+	}
+
+	@Test
+	void noAnswerWaitsForADelayedAck(@Value("${roster.locks.client.urls}") String url) throws IOException {
+		URLConnection connection = URI.create(url + "/api/v1/locks").toURL().openConnection();
+		assertThat(connection.getHeaderField("Connection")).isEqualTo("close");
 	}
 
 }
