@@ -1,13 +1,27 @@
 package io.roster.locks.spring.withlock;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityNotFoundException;
+import jakarta.persistence.FlushModeType;
+import jakarta.persistence.OptimisticLockException;
 import org.hibernate.FlushMode;
+import org.hibernate.LockMode;
+import org.hibernate.SessionEventListener;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.metamodel.mapping.EmbeddableValuedModelPart;
+import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.BasicType;
+import org.hibernate.type.Type;
 
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -18,52 +32,136 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * session would be cheaper, but would drop the caller's later changes and break lazy
  * loading. JPA cannot list a session's entities, so this class uses Hibernate's SPI.
  */
-final class LoadedEntities {
-
-	private LoadedEntities() {
-	}
+record LoadedEntities(SessionImplementor session, LockedMethod method) {
 
 	static void refresh(LockedMethod method) {
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().values())) {
 			if (resource instanceof EntityManagerHolder holder
 					&& holder.getEntityManager().getDelegate() instanceof SessionImplementor session) {
-				refresh(session, method);
+				new LoadedEntities(session, method).refresh(session.getPersistenceContext());
 			}
 		}
 	}
 
-	private static void refresh(SessionImplementor session, LockedMethod method) {
-		boolean mayFlush = session.isTransactionInProgress() && session.getHibernateFlushMode() != FlushMode.MANUAL;
-		// A refresh cascades, and discards all changes that are not flushed.
-		boolean mayRefresh = mayFlush || !session.isDirty();
+	private void refresh(PersistenceContext context) {
 		List<Object> outdated = new ArrayList<>();
-		for (Map.Entry<Object, EntityEntry> managed : session.getPersistenceContext().reentrantSafeEntityEntries()) {
+		List<Object> deleted = new ArrayList<>();
+		for (Map.Entry<Object, EntityEntry> managed : context.reentrantSafeEntityEntries()) {
 			Object entity = managed.getKey();
 			EntityEntry entry = managed.getValue();
-			if (!entry.isExistsInDatabase() || !session.contains(entity)) {
+			// Nobody else can change a row that this transaction has written.
+			if (entry.isExistsInDatabase() && entry.getLockMode() != LockMode.WRITE && this.session.contains(entity)) {
+				Object[] row = entry.getPersister().getDatabaseSnapshot(entry.getId(), this.session);
+				if (row == null || !reconcile(entity, entry, row)) {
+					((row != null) ? outdated : deleted).add(entity);
+				}
+			}
+		}
+		List<PersistentCollection<?>> collections = new ArrayList<>();
+		context.forEachCollectionEntry((collection, entry) -> {
+			collections.add(collection);
+			CollectionPersister type = entry.getLoadedPersister();
+			if (type != null && collection.wasInitialized() && isOutdated(collection, type)) {
+				outdated.add(collection.getOwner());
+			}
+		}, true);
+		if (outdated.isEmpty() && deleted.isEmpty()) {
+			return;
+		}
+		if (!mayRefresh()) {
+			throw tooOld("a loaded entity");
+		}
+		if (mayFlush()) {
+			this.session.flush();
+		}
+		outdated.removeAll(deleted);
+		try {
+			outdated.stream().filter(this.session::contains).forEach(this.session::refresh);
+		}
+		catch (EntityNotFoundException ex) {
+			throw tooOld("an entity with a deleted child (" + ex.getMessage() + ")");
+		}
+		deleted.forEach(this.session::detach);
+		collections.removeIf((collection) -> context.getCollectionEntry(collection) != null);
+		this.session.addEventListeners(new ReplacedCollections(collections));
+	}
+
+	/**
+	 * Returns whether the entity is current. If a refresh would discard the caller's
+	 * changes, the entity gets the new values of its other columns here.
+	 */
+	private boolean reconcile(Object entity, EntityEntry entry, Object[] row) {
+		EntityPersister type = entry.getPersister();
+		Object[] values = type.getValues(entity);
+		Object[] loaded = Objects.requireNonNullElse(entry.getLoadedState(), values);
+		for (int i : Objects.requireNonNullElse(type.findModified(row, loaded, entity, this.session), new int[0])) {
+			Type column = type.getPropertyTypes()[i];
+			if (isSame(column, row[i], loaded[i])) {
 				continue;
 			}
-			EntityPersister type = entry.getPersister();
-			Object[] values = type.getValues(entity);
-			Object[] loaded = (entry.getLoadedState() != null) ? entry.getLoadedState() : values;
-			Object[] row = type.getDatabaseSnapshot(entry.getId(), session);
-			boolean isStale = row == null || type.findModified(row, loaded, entity, session) != null;
-			if (isStale && (!mayRefresh || type.findDirty(values, loaded, entity, session) != null)) {
-				throw new ConcurrencyFailureException(("%s does not run: %s %s is older than the lock, and the caller "
-						+ "has unsaved changes. Change entities only under the lock")
-					.formatted(method, type.getEntityName(), entry.getId()));
+			if (type.findDirty(values, loaded, entity, this.session) == null && mayRefresh()) {
+				return false;
 			}
-			if (row == null) {
-				session.detach(entity);
+			if (!isSame(column, values[i], loaded[i]) || (type.isVersioned() && i == type.getVersionPropertyIndex())) {
+				throw tooOld(type.getEntityName() + " " + entry.getId());
 			}
-			else if (isStale || (mayRefresh && type.hasCollections())) {
-				outdated.add(entity);
+			type.setValue(entity, i, row[i]);
+			values[i] = row[i];
+			loaded[i] = column.deepCopy(row[i], this.session.getFactory());
+		}
+		return true;
+	}
+
+	/** Only for plain columns. The class of a converted value may lack {@code equals}. */
+	private static boolean isSame(Type column, Object one, Object other) {
+		return column instanceof BasicType<?> basic
+				&& Objects.deepEquals(basic.convertToRelationalValue(one), basic.convertToRelationalValue(other));
+	}
+
+	/** Collections with keys, positions or embeddables are always loaded again. */
+	private boolean isOutdated(PersistentCollection<?> collection, CollectionPersister type) {
+		Object snapshot = collection.getStoredSnapshot();
+		Object elements = (snapshot instanceof Map<?, ?> map) ? map.values() : snapshot;
+		if (type.hasIndex() || !(elements instanceof Collection<?> loaded)
+				|| type.getAttributeMapping().getElementDescriptor() instanceof EmbeddableValuedModelPart) {
+			return mayRefresh();
+		}
+		String owner = type.getOwnerEntityPersister().getEntityName();
+		String query = "select e from %s o join o%s e where o = ?1".formatted(owner,
+				type.getRole().substring(owner.length()));
+		List<Object> rows = ((EntityManager) this.session).createQuery(query, Object.class)
+			.setParameter(1, collection.getOwner())
+			.setFlushMode(FlushModeType.COMMIT)
+			.getResultList();
+		List<Object> missing = new ArrayList<>(loaded);
+		return !rows.stream().allMatch(missing::remove) || !missing.isEmpty();
+	}
+
+	private boolean mayFlush() {
+		return this.session.isTransactionInProgress() && this.session.getHibernateFlushMode() != FlushMode.MANUAL;
+	}
+
+	/** A refresh cascades, and discards all changes that are not flushed. */
+	private boolean mayRefresh() {
+		return mayFlush() || !this.session.isDirty();
+	}
+
+	private ConcurrencyFailureException tooOld(String entity) {
+		return new ConcurrencyFailureException(this.method + " does not run: " + entity
+				+ " is older than the lock, and cannot be refreshed. Load and change entities only under the lock");
+	}
+
+	/** A refresh gives an entity new collections, and Hibernate ignores the old ones. */
+	private record ReplacedCollections(List<PersistentCollection<?>> old) implements SessionEventListener {
+
+		@Override
+		public void flushStart() {
+			if (this.old.removeIf(PersistentCollection::isDirty)) {
+				throw new OptimisticLockException(
+						"A changed collection is older than the lock. Under the lock, get it from its entity again");
 			}
 		}
-		if (mayFlush && !outdated.isEmpty()) {
-			session.flush();
-		}
-		outdated.stream().filter(session::contains).forEach(session::refresh);
+
 	}
 
 }
