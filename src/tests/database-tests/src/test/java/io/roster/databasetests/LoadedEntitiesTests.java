@@ -2,6 +2,7 @@ package io.roster.databasetests;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -10,7 +11,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -97,6 +101,15 @@ class LoadedEntitiesTests {
 				(failure) -> assertThat(failure).isNull(),
 				(failure) -> assertThat(failure).hasMessageContaining("older than the lock"));
 		assertThat(load().parts).isEmpty();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void theCostOfManyLoadedEntitiesIsLoggedOnce(CapturedOutput output) {
+		locked(() -> Stream.generate(Cart::new).limit(100).forEach(this.view::persist));
+		locked(() -> this.saved.total++);
+		locked(() -> this.saved.total++);
+		assertThat(output).containsOnlyOnce("checks 102 entities that were loaded before the lock");
 	}
 
 	private Cart load() {

@@ -2,9 +2,11 @@ package io.roster.locks.spring.withlock;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityNotFoundException;
@@ -22,6 +24,8 @@ import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.BasicType;
 import org.hibernate.type.Type;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -34,6 +38,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 record LoadedEntities(SessionImplementor session, LockedMethod method) {
 
+	private static final Logger log = LoggerFactory.getLogger(LoadedEntities.class);
+
+	private static final int MANY = 100;
+
+	private static final Map<LockedMethod, Boolean> WARNED = Collections.synchronizedMap(new WeakHashMap<>());
+
 	static void refresh(LockedMethod method) {
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().values())) {
 			if (resource instanceof EntityManagerHolder holder
@@ -44,6 +54,10 @@ record LoadedEntities(SessionImplementor session, LockedMethod method) {
 	}
 
 	private void refresh(PersistenceContext context) {
+		if (context.getNumberOfManagedEntities() > MANY && WARNED.put(this.method, true) == null) {
+			log.warn("Each call of {} checks {} entities that were loaded before the lock. Load only their ids",
+					this.method, context.getNumberOfManagedEntities());
+		}
 		List<Object> outdated = new ArrayList<>();
 		List<Object> deleted = new ArrayList<>();
 		for (Map.Entry<Object, EntityEntry> managed : context.reentrantSafeEntityEntries()) {
