@@ -3,7 +3,6 @@ package io.roster.registry.acl;
 import java.util.List;
 
 import io.roster.coordination.Coordination;
-import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.acl.AclPlan;
@@ -11,7 +10,6 @@ import io.roster.discovery.lane.Shares;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.ZnodeRoots;
 import org.apache.zookeeper.common.PathUtils;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -64,15 +62,11 @@ class AclConfiguration {
 			if (path.equals("/") || reserved.overlap(path).isPresent()) {
 				throw new IllegalArgumentException("Roster or another team has its data there");
 			}
-			return plan.withOwner(path, new DigestCredentials(text(team.username()), text(team.password())));
+			return plan.withOwner(path, team.user());
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidConfigurationPropertyValueException(property, team, ex.getMessage() + ".");
 		}
-	}
-
-	private static String text(@Nullable String value) {
-		return (value != null) ? value : "";
 	}
 
 }

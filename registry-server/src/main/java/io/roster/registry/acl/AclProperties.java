@@ -2,7 +2,9 @@ package io.roster.registry.acl;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
+import io.roster.coordination.DigestCredentials;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -37,6 +39,11 @@ public record AclProperties(@DefaultValue("false") boolean ownEnsemble, @Default
 		/** The path without surrounding blanks; empty if no path is set. */
 		public String strippedPath() {
 			return (this.path != null) ? this.path.strip() : "";
+		}
+
+		/** The user of the team's own Roster servers. */
+		public DigestCredentials user() {
+			return new DigestCredentials(Objects.toString(this.username, ""), Objects.toString(this.password, ""));
 		}
 
 		/** Without the password. */

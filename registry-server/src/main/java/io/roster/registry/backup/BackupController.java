@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import io.roster.coordination.Coordination;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.ZnodeRoots;
+import io.roster.registry.acl.AclProperties;
 import io.roster.registry.changes.Author;
 import io.roster.registry.changes.Change;
 import io.roster.registry.changes.ChangeLog;
@@ -50,8 +51,8 @@ class BackupController {
 
 	private final String locks;
 
-	BackupController(Coordination coordination, ZnodeRoots roots, ChangeLog changes) {
-		this.backups = new Backups(coordination, roots, Clock.systemUTC());
+	BackupController(Coordination coordination, ZnodeRoots roots, AclProperties acl, ChangeLog changes) {
+		this.backups = new Backups(coordination, roots, acl.teams(), Clock.systemUTC());
 		this.changes = changes;
 		this.locks = roots.locks();
 	}

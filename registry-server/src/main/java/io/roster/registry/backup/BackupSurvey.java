@@ -2,7 +2,9 @@ package io.roster.registry.backup;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 import io.roster.locks.queue.FencingFloor;
@@ -10,6 +12,7 @@ import io.roster.registry.ZnodeRoots;
 import io.roster.registry.instance.CheckedInstances;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.StatPersisted;
+import org.jspecify.annotations.Nullable;
 
 /** What a restore must know of the whole backup before its first write. */
 final class BackupSurvey {
@@ -21,9 +24,15 @@ final class BackupSurvey {
 	/** The znodes directly below the root, without their data. */
 	final List<StoredZnode> tops = new ArrayList<>();
 
-	private final String locks;
+	/** The records of the teams, by name. */
+	final Map<String, byte[]> teams = new HashMap<>();
 
-	FencingFloor floor = FencingFloor.NONE;
+	/** By the root of the locks. */
+	final Map<String, FencingFloor> floors = new HashMap<>();
+
+	final Path backup;
+
+	private final String top;
 
 	int count;
 
@@ -34,19 +43,32 @@ final class BackupSurvey {
 	/** Whether a ZooKeeper server has written the file. */
 	boolean isOfServer;
 
-	private BackupSurvey(ZnodeRoots roots, RestoreScope scope) {
-		this.scope = scope;
+	private BackupSurvey(Path backup, String top, ZnodeRoots roots, @Nullable String chosen) {
+		this.backup = backup;
+		this.top = top;
+		this.scope = new RestoreScope(roots, chosen);
 		this.instances = new CheckedInstances(roots.instances());
-		this.locks = roots.locks() + "/";
 	}
 
-	/** Reads a backup to its end, and so checks it. */
-	static BackupSurvey of(Path backup, ZnodeRoots roots, RestoreScope scope)
+	/**
+	 * Reads a backup to its end, and so checks it.
+	 * @param top the path of a team, to see its part as the team does; empty for all
+	 */
+	static BackupSurvey of(Path backup, String top, ZnodeRoots roots, @Nullable String chosen)
 			throws KeeperException, TimeoutException, InterruptedException {
-		BackupSurvey survey = new BackupSurvey(roots, scope);
-		survey.isOfServer = SnapshotReader.read(backup, survey::learn);
-		scope.requireChosen();
+		BackupSurvey survey = new BackupSurvey(backup, top, roots, chosen);
+		survey.isOfServer = survey.read(survey::learn);
 		return survey;
+	}
+
+	/** Returns whether a ZooKeeper server has written the file. */
+	boolean read(SnapshotReader.Visitor visitor) throws KeeperException, TimeoutException, InterruptedException {
+		return SnapshotReader.read(this.backup, (znode) -> {
+			if ((znode.path() + "/").startsWith(this.top + "/")) {
+				String path = znode.path().substring(this.top.length());
+				visitor.visit(new StoredZnode(path.isEmpty() ? "/" : path, znode.data(), znode.acl(), znode.stat()));
+			}
+		});
 	}
 
 	private void learn(StoredZnode znode) {
@@ -59,8 +81,14 @@ final class BackupSurvey {
 		if (znode.stays() && znode.data() != null) {
 			this.instances.take(path, znode.data(), stat.getCzxid());
 		}
-		if (path.startsWith(this.locks)) {
-			this.floor = this.floor.with(path.substring(this.locks.length()));
+		if (path.startsWith(ZnodeRoots.TEAMS + "/") && znode.data() != null) {
+			this.teams.put(path.substring(ZnodeRoots.TEAMS.length() + 1), znode.data());
+		}
+		// The names of a floor begin with a space.
+		int floor = path.indexOf("/ ");
+		if (floor > 0) {
+			this.floors.merge(path.substring(0, floor), FencingFloor.NONE.with(path.substring(floor + 1)),
+					FencingFloor::atLeast);
 		}
 		if (path.lastIndexOf('/') == 0 && stat.getCzxid() != 0) {
 			this.tops.add(new StoredZnode(path, null, List.of(), stat));

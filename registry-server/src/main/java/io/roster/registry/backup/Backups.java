@@ -4,18 +4,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 import io.roster.coordination.Coordination;
-import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
-import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.ZnodeRoots;
+import io.roster.registry.acl.AclProperties.Team;
 import io.roster.registry.problem.Problem;
-import org.apache.zookeeper.CreateMode;
+import io.roster.registry.teams.TeamAccess;
+import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Backs up, restores, and raises the fencing tokens. Each method blocks, and has a
  * ZooKeeper session of its own.
  */
+@RequiredArgsConstructor
 final class Backups {
 
 	/** The names of 200,000 children fit, and the usual heap has room for them. */
@@ -35,13 +38,9 @@ final class Backups {
 
 	private final ZnodeRoots roots;
 
-	private final Clock clock;
+	private final List<Team> configured;
 
-	Backups(Coordination coordination, ZnodeRoots roots, Clock clock) {
-		this.coordination = coordination;
-		this.roots = roots;
-		this.clock = clock;
-	}
+	private final Clock clock;
 
 	private SeparateSession open() throws KeeperException, InterruptedException {
 		if (this.coordination.sessionId().isEmpty()) {
@@ -58,7 +57,7 @@ final class Backups {
 	int backUp(SnapshotWriter target, boolean isPartial)
 			throws KeeperException, IOException, TimeoutException, InterruptedException {
 		try (SeparateSession session = open()) {
-			PathList missing = new EnsembleReader(session, this.roots, target).readAll();
+			PathList missing = new EnsembleReader(session, this.roots, this.configured, target).readAll();
 			if (missing.count() > 0 && !isPartial) {
 				throw Problem.BACKUP_PARTIAL.exception(
 						"Roster's ZooKeeper user cannot read these znodes, and all below them: " + missing + ".");
@@ -69,26 +68,35 @@ final class Backups {
 
 	/**
 	 * Restores. The tokens rise first, so that they are safe if the restore breaks off.
+	 * Those of the teams rise once the teams' znodes are back.
 	 * @param record creates the record for the change log; {@code null} for a dry run
 	 */
 	RestoreView restore(Path backup, Request request, @Nullable Op record)
 			throws KeeperException, TimeoutException, InterruptedException {
-		BackupSurvey survey = BackupSurvey.of(backup, this.roots, new RestoreScope(this.roots, request.path()));
+		BackupSurvey survey = BackupSurvey.of(backup, "", this.roots, request.path());
 		if (survey.isOfServer && !request.isPartial()) {
 			throw Problem.BACKUP_PARTIAL.exception("This snapshot of a ZooKeeper server lacks the changes in the "
 					+ "server's transaction log. Restore a tar archive with all its files snapshot.* and log.*.");
 		}
 		try (SeparateSession session = open()) {
 			Answers.done(session.znodes().sync());
+			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configured, survey.teams);
+			teams.keySet().forEach((team) -> survey.scope.learnTeam(team, survey.isOfServer));
+			survey.scope.requireChosen();
 			RestoreWrites writes = new RestoreWrites(session.znodes(), record == null,
 					request.isAllListed() ? Integer.MAX_VALUE : SOME_PATHS);
 			Restore restore = new Restore(session, this.roots, survey, writes);
 			boolean isWhole = request.path() == null;
 			boolean isOther = isWhole && restore.isOfAnotherEnsemble();
-			long zxid = (record != null) ? record(session.znodes(), record) : 0;
+			TokenRaise raise = new TokenRaise(this.clock.instant(),
+					(record != null) ? record(session.znodes(), record) : 0, this.roots.locks(), survey.floors,
+					survey.lastZxid);
 			try {
-				boolean isRaised = isWhole && raise(session.znodes(), writes, zxid, survey.floor, survey.lastZxid);
-				restore.run(backup);
+				boolean isRaised = isWhole && raise.run(session.znodes(), writes, "", this.roots.locks());
+				restore.run();
+				TeamRestore ofTeams = new TeamRestore(this.coordination, teams, writes, raise);
+				String path = request.path();
+				isRaised = (path == null) ? (ofTeams.raiseAll() && isRaised) : ofTeams.restore(survey, path);
 				return restore.view(isOther, isRaised);
 			}
 			catch (KeeperException | TimeoutException ex) {
@@ -108,10 +116,18 @@ final class Backups {
 	 */
 	void raiseTokens(Op record) throws KeeperException, TimeoutException, InterruptedException {
 		try (SeparateSession session = open()) {
-			RestoreWrites writes = new RestoreWrites(session.znodes(), false, 1);
-			if (!raise(session.znodes(), writes, record(session.znodes(), record), FencingFloor.NONE, 0)) {
-				throw Problem.TOKENS_NOT_RAISED
-					.exception("The cause: " + String.join("", writes.reasons.values()) + ".");
+			RestoreWrites writes = new RestoreWrites(session.znodes(), false, SOME_PATHS);
+			TokenRaise raise = new TokenRaise(this.clock.instant(), record(session.znodes(), record),
+					this.roots.locks(), Map.of(), 0);
+			raise.run(session.znodes(), writes, "", this.roots.locks());
+			new TeamRestore(this.coordination, TeamAccess.of(this.coordination, this.configured, Map.of()), writes,
+					raise)
+				.raiseAll();
+			if (!writes.reasons.isEmpty()) {
+				throw Problem.TOKENS_NOT_RAISED.exception(writes.reasons.entrySet()
+					.stream()
+					.map((each) -> "The cause at '%s': %s.".formatted(each.getKey(), each.getValue()))
+					.collect(Collectors.joining(" ")));
 			}
 		}
 	}
@@ -122,34 +138,6 @@ final class Backups {
 		String parent = record.getPath().substring(0, record.getPath().lastIndexOf('/'));
 		Answers.decided(znodes.ensure(parent, ZnodeGrant.PRIVATE));
 		return Answers.done(znodes.commit(List.of(record))).node().czxid();
-	}
-
-	private boolean raise(Znodes znodes, RestoreWrites writes, long zxid, FencingFloor before, long zxidBefore)
-			throws KeeperException, TimeoutException, InterruptedException {
-		String locks = this.roots.locks();
-		FencingFloor stored = FencingFloor.NONE;
-		for (String parent : List.of(locks, locks + "/" + FencingFloor.EPOCHS)) {
-			for (Node node : Answers.decided(znodes.list(parent)).nodes()) {
-				stored = stored.with(node.path().substring(locks.length() + 1));
-			}
-		}
-		FencingFloor raised = stored.raised(this.clock.instant(), zxid, before, zxidBefore);
-		for (String path : raised.paths(locks)) {
-			Reply reply = Answers.decided(writes.isDryRun()
-					? writes.commitBelowRestored(List
-						.of(znodes.creation(path, FencingFloor.data(), ZnodeGrant.SHARED, CreateMode.PERSISTENT)))
-					: znodes.ensure(path, FencingFloor.data(), ZnodeGrant.SHARED));
-			if (!reply.isDone() && !(reply.failure() instanceof KeeperException.NodeExistsException)) {
-				writes.refuse(path, RestoreWrites.reason(reply));
-				return false;
-			}
-		}
-		if (raised.equals(stored.atLeast(before))) {
-			writes.refuse(locks,
-					"higher fencing tokens would not fit into 63 bits. Check the clock of this server, and fencing-epoch");
-			return false;
-		}
-		return true;
 	}
 
 	/**

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
@@ -17,6 +17,7 @@ import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.ZnodeRoots;
+import io.roster.registry.acl.AclProperties.Team;
 import io.roster.registry.problem.Problem;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.KeeperException;
@@ -51,9 +52,10 @@ final class EnsembleReader {
 
 	private final PathList missing = new PathList(20);
 
-	private Set<String> teams = Set.of();
+	private final Set<String> teams = new HashSet<>();
 
-	EnsembleReader(SeparateSession session, ZnodeRoots roots, SnapshotWriter target) {
+	EnsembleReader(SeparateSession session, ZnodeRoots roots, List<Team> configured, SnapshotWriter target) {
+		configured.forEach((team) -> this.teams.add(team.strippedPath()));
 		this.session = session;
 		this.znodes = session.znodes();
 		this.roots = roots;
@@ -67,11 +69,9 @@ final class EnsembleReader {
 	 */
 	PathList readAll() throws KeeperException, IOException, TimeoutException, InterruptedException {
 		Answers.done(this.znodes.sync());
-		this.teams = Answers.decided(this.znodes.list(ZnodeRoots.TEAMS))
+		Answers.decided(this.znodes.list(ZnodeRoots.TEAMS))
 			.nodes()
-			.stream()
-			.map((team) -> "/" + team.name())
-			.collect(Collectors.toSet());
+			.forEach((team) -> this.teams.add("/" + team.name()));
 		while (!this.unread.isEmpty()) {
 			List<Asked> stats = new ArrayList<>();
 			while (stats.size() < Answers.MOST_AT_ONCE && !this.unread.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.roster.registry.backup;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,15 +73,15 @@ final class Restore {
 		return !this.survey.tops.isEmpty();
 	}
 
-	void run(Path backup) throws KeeperException, TimeoutException, InterruptedException {
+	void run() throws KeeperException, TimeoutException, InterruptedException {
 		ZnodeRestore restore = new ZnodeRestore(this.session, this.scope, this.writes);
-		SnapshotReader.read(backup, (znode) -> {
+		this.survey.read((znode) -> {
 			if (this.scope.includes(znode)) {
 				restore.restore(znode);
 			}
 		});
 		restore.awaitAll();
-		SnapshotReader.read(backup, (znode) -> {
+		this.survey.read((znode) -> {
 			if (znode.hasHadChildren() && this.scope.hasNumbers(znode)) {
 				continueNumbers(znode);
 			}

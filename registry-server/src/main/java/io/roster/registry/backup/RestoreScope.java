@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a restore writes. Instances and leases are of those who live now, and the records
  * in {@code /roster} are of what has happened in this ensemble. So both stay as they are,
- * also those of teams, whose own registry-servers restore them. The shares of lanes are
- * restored like configuration. The record of a team and its empty znode are restored
- * where they are missing.
+ * and so do other installations. The data of a team has a scope of its own. The shares of
+ * lanes are restored like configuration. The record of a team and its empty znode are
+ * restored where they are missing.
  */
 final class RestoreScope {
 
@@ -40,10 +41,12 @@ final class RestoreScope {
 	private @Nullable StoredZnode found;
 
 	/** The paths of other installations of Roster in the same ensemble. */
+	private final Set<String> installations = new HashSet<>();
+
+	/** The znodes of the teams. */
 	private final Set<String> teams = new HashSet<>();
 
-	/** The znodes of the teams that have a record. */
-	private final Set<String> addedTeams = new HashSet<>();
+	private @Nullable String chosenTeam;
 
 	private boolean hasNumberedTop;
 
@@ -63,23 +66,42 @@ final class RestoreScope {
 			this.found = znode;
 		}
 		if (isBelow(znode.path(), ZnodeRoots.TEAMS)) {
-			this.addedTeams.add(znode.path().substring(ZnodeRoots.TEAMS.length()));
+			this.teams.add(znode.path().substring(ZnodeRoots.TEAMS.length()));
 		}
 		Matcher mark = MARK.matcher(znode.path());
 		if (mark.matches() && !isConfiguration(znode.path()) && !isIn(znode.path(), ZnodeRoots.ROSTER)) {
-			this.teams.add(mark.group(1));
+			this.installations.add(mark.group(1));
 		}
 		this.hasNumberedTop |= NUMBERED_TOP.matcher(znode.path()).matches();
 	}
 
-	/** The other installations in the backup. Their own servers restore them. */
+	/**
+	 * Takes a team, before the first question.
+	 * @param hasPrivateData whether the backup also has what only the team may read
+	 */
+	void learnTeam(String path, boolean hasPrivateData) {
+		this.teams.add(path);
+		if (this.chosen != null && isIn(this.chosen, path)) {
+			this.chosenTeam = path;
+		}
+		if (hasPrivateData || isChosenTeam(path)) {
+			this.installations.add(path);
+		}
+	}
+
+	/** Whether the chosen znode is that of a team, or below it. */
+	boolean isChosenTeam(String path) {
+		return path.equals(this.chosenTeam);
+	}
+
+	/** The other installations in the backup, which stay as they are. */
 	List<String> installations() {
-		return this.teams.stream().filter(this::isChosen).sorted().toList();
+		return this.installations.stream().filter((path) -> isChosen(path) && !isChosenTeam(path)).sorted().toList();
 	}
 
 	/** Refuses a path with a mistake in it. */
 	void requireChosen() {
-		if (this.chosen != null && (this.found == null || !includes(this.found))) {
+		if (this.chosen != null && (this.found == null || (this.chosenTeam == null && !includes(this.found)))) {
 			throw new InvalidRequestException("path",
 					"The backup has no znode '%s' that can be restored.".formatted(this.chosen));
 		}
@@ -91,7 +113,7 @@ final class RestoreScope {
 				|| (isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path) && !isConfiguration(path))) {
 			return false;
 		}
-		if (!isTeam(path) && this.teams.stream().anyMatch((team) -> isIn(path, team))) {
+		if (!isTeam(path) && this.installations.stream().anyMatch((team) -> isIn(path, team))) {
 			return false;
 		}
 		if ((isIn(path, "/zookeeper") && !isBelow(path, QUOTAS)) || LEASE.matcher(path).find()) {
@@ -101,7 +123,9 @@ final class RestoreScope {
 				|| (isBelow(path, this.roots.locks()) && !isDeclaredLock(znode))) {
 			return false;
 		}
-		return this.chosen == null || isIn(path, this.chosen) || isIn(this.chosen, path);
+		return this.chosen == null || isIn(path, this.chosen) || isIn(this.chosen, path)
+				|| (this.chosenTeam != null && Stream.of(ZnodeRoots.TEAMS + this.chosenTeam, QUOTAS + this.chosenTeam)
+					.anyMatch((ofTeam) -> isIn(path, ofTeam) || isIn(ofTeam, path)));
 	}
 
 	boolean isChosen(String path) {
@@ -129,11 +153,12 @@ final class RestoreScope {
 
 	/**
 	 * Whether a znode keeps its data if it is there: ZooKeeper counts in it, it has the
-	 * passwords that a team has now, or only what is below it was chosen.
+	 * passwords or the roots that a team has now, or only what is below it was chosen.
 	 */
-	boolean keepsData(String path) {
+	boolean keepsData(StoredZnode znode) {
+		String path = znode.path();
 		return (isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats")) || isOfTeamRecords(path)
-				|| (this.chosen != null && !isIn(path, this.chosen));
+				|| (isTeam(path) && znode.size() == 0) || !isChosen(path);
 	}
 
 	/** Whether only Roster may read what is created at a path. */
@@ -141,14 +166,14 @@ final class RestoreScope {
 		return isIn(path, ZnodeRoots.TEAMS);
 	}
 
-	/** Whether a path is the znode of a team that has a record. */
+	/** Whether a path is the znode of a team. */
 	boolean isTeam(String path) {
-		return this.addedTeams.contains(path);
+		return this.teams.contains(path);
 	}
 
-	/** Whether a path belongs to the quota of a team that has a record. */
+	/** Whether a path belongs to the quota of a team. */
 	boolean isQuotaOfTeam(String path) {
-		return isBelow(path, QUOTAS) && this.addedTeams.stream().anyMatch((team) -> isIn(path, QUOTAS + team));
+		return isBelow(path, QUOTAS) && this.teams.stream().anyMatch((team) -> isIn(path, QUOTAS + team));
 	}
 
 	/** Whether applications can only read what is created at a path. */

@@ -5,17 +5,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 
+import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
+import io.roster.registry.ZnodeRoots;
+import lombok.AccessLevel;
+import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
 
 /**
  * Sends the writes of a restore, and lists how they end. A dry run sends the same writes
  * in transactions whose last step fails. So ZooKeeper checks them, and changes nothing.
  */
+@RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 final class RestoreWrites {
 
 	private static final Op FAILING = Op.check("/", -2);
@@ -27,18 +37,45 @@ final class RestoreWrites {
 	final PathList refused;
 
 	/** By path, for the refused znodes that are listed. */
-	final Map<String, String> reasons = new TreeMap<>();
+	final Map<String, String> reasons;
+
+	/** The path of the team whose session writes; empty for this installation. */
+	private final String top;
+
+	private final Map<ZnodeGrant, List<ACL>> inherited = new ConcurrentHashMap<>();
 
 	private final Znodes znodes;
 
 	private final boolean isDryRun;
 
 	RestoreWrites(Znodes znodes, boolean isDryRun, int mostPaths) {
-		this.znodes = znodes;
-		this.isDryRun = isDryRun;
-		this.created = new PathList(mostPaths);
-		this.changed = new PathList(mostPaths);
-		this.refused = new PathList(mostPaths);
+		this(new PathList(mostPaths), new PathList(mostPaths), new PathList(mostPaths), new TreeMap<>(), "", znodes,
+				isDryRun);
+	}
+
+	/**
+	 * The writes of a team's session, in the same lists. The team may have users that
+	 * this server does not know, so new znodes get the ACLs of the team's roots.
+	 */
+	RestoreWrites below(String team, Znodes session, ZnodeRoots roots)
+			throws KeeperException, TimeoutException, InterruptedException {
+		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, team, session,
+				this.isDryRun);
+		Answers.decided(session.readAcl(roots.locks(), (acl) -> writes.inherit(ZnodeGrant.SHARED, acl)));
+		Answers.decided(session.readAcl(roots.config(), (acl) -> writes.inherit(ZnodeGrant.READABLE, acl)));
+		return writes;
+	}
+
+	/** A root that the team's server has not protected yet may be open to the world. */
+	private void inherit(ZnodeGrant grant, List<ACL> acl) {
+		if (this.znodes.access().own().stream().anyMatch((user) -> acl.contains(new ACL(Perms.ALL, user.id())))
+				|| (grant == ZnodeGrant.SHARED && acl.equals(Ids.OPEN_ACL_UNSAFE))) {
+			this.inherited.put(grant, new ArrayList<>(acl));
+		}
+	}
+
+	List<ACL> acl(ZnodeGrant grant) {
+		return this.inherited.getOrDefault(grant, this.znodes.access().acl(grant));
 	}
 
 	boolean isDryRun() {
@@ -67,7 +104,7 @@ final class RestoreWrites {
 	/** Lists a znode as done, or as refused. */
 	void take(PathList done, String path, Reply reply) {
 		if (reply.isDone()) {
-			done.add(path);
+			done.add(this.top + path);
 		}
 		else {
 			refuse(path, reason(reply));
@@ -75,8 +112,8 @@ final class RestoreWrites {
 	}
 
 	void refuse(String path, String reason) {
-		if (this.refused.add(path)) {
-			this.reasons.put(path, reason);
+		if (this.refused.add(this.top + path)) {
+			this.reasons.put(this.top + path, reason);
 		}
 	}
 

@@ -84,7 +84,7 @@ final class ZnodeRestore {
 		if (now.outcome() == Outcome.NO_NODE) {
 			return create(znode).thenApply((reply) -> new Ended(path, this.writes.created, reply));
 		}
-		if (!now.isDone() || this.scope.keepsData(path)) {
+		if (!now.isDone() || this.scope.keepsData(znode)) {
 			return CompletableFuture.completedFuture(new Ended(path, now.isDone() ? null : this.writes.changed, now));
 		}
 		Stat stat = Objects.requireNonNull(now.node().stat());
@@ -104,7 +104,7 @@ final class ZnodeRestore {
 			return this.writes.commit(creation(znode));
 		}
 		CompletableFuture<Reply> reply = this.below.computeIfAbsent(path.substring(0, path.lastIndexOf('/')),
-				(parent) -> this.writes.commit(creation(znode)));
+				(parent) -> this.writes.commitBelowRestored(creation(znode)));
 		if (znode.hasHadChildren()) {
 			this.below.put(path, reply
 				.thenApply((own) -> own.isDone() ? own : Reply.failed(new KeeperException.NoNodeException(path))));
@@ -148,7 +148,7 @@ final class ZnodeRestore {
 	 */
 	private List<ACL> acl(StoredZnode znode) {
 		if (this.scope.isOfTeamRecords(znode.path())) {
-			return this.access.acl(ZnodeGrant.PRIVATE);
+			return this.writes.acl(ZnodeGrant.PRIVATE);
 		}
 		if (this.scope.isTeam(znode.path())) {
 			// The rounds over the teams remove a former user of Roster.
@@ -157,9 +157,9 @@ final class ZnodeRestore {
 			return acl;
 		}
 		if (this.scope.isConfiguration(znode.path()) || this.scope.isQuotaOfTeam(znode.path())) {
-			return this.access.acl(ZnodeGrant.READABLE);
+			return this.writes.acl(ZnodeGrant.READABLE);
 		}
-		return this.scope.isShared(znode.path()) ? this.access.acl(ZnodeGrant.SHARED) : znode.acl();
+		return this.scope.isShared(znode.path()) ? this.writes.acl(ZnodeGrant.SHARED) : znode.acl();
 	}
 
 	/**

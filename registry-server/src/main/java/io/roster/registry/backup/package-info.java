@@ -6,9 +6,10 @@
  * of a member's data.</li>
  * <li>{@code BackupSurvey} reads the whole file, so that a damaged one changes nothing.
  * {@code RestoreScope} then knows what to write.</li>
- * <li>{@code Backups} raises the floor of the fencing tokens.</li>
+ * <li>{@code TokenRaise} raises the floor of the fencing tokens.</li>
  * <li>{@code Restore} passes each znode to {@code ZnodeRestore}. Then it continues the
  * counters, and creates the instances with checks.</li>
+ * <li>{@code TeamRestore} takes these steps for teams.</li>
  * <li>{@code RestoreWrites} sends all writes, also those of a dry run.</li>
  * </ol>
  * <p>

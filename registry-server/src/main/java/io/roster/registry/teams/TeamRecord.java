@@ -3,12 +3,12 @@ package io.roster.registry.teams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.coordination.DigestCredentials;
-import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeAccess;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
@@ -39,8 +39,7 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 	}
 
 	/** Reads a znode; {@code null} if its data is no record. */
-	static @Nullable TeamRecord read(Node node) {
-		byte[] data = node.data();
+	static @Nullable TeamRecord read(byte @Nullable [] data) {
 		try {
 			return (data != null) ? JsonMapper.shared().readValue(data, TeamRecord.class) : null;
 		}
@@ -78,6 +77,14 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 		return withItsNext().flatMap((record) -> TeamUsers.decrypt(team, record.passwords, keys).stream())
 			.flatMap((users) -> users.both().stream())
 			.toList();
+	}
+
+	/** The same users, as the team's own servers have them. */
+	ZnodeAccess access(TeamName team, List<DigestCredentials> keys) {
+		List<DigestCredentials> users = users(team, keys);
+		Predicate<DigestCredentials> isServer = (user) -> user.username().equals(team.text());
+		return new ZnodeAccess(users.stream().filter(isServer).toList(),
+				users.stream().filter(isServer.negate()).toList(), List.of());
 	}
 
 	/** Whether the users of an ACL show that its znode is the team's. */

@@ -14,6 +14,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.SeparateSession;
+import io.roster.registry.ZnodeRoots;
 import io.roster.registry.acl.AclProperties;
 import io.roster.registry.teams.TeamStore.Stored;
 import jakarta.annotation.PostConstruct;
@@ -31,7 +32,7 @@ import org.springframework.stereotype.Component;
 /**
  * Keeps the added teams in step with the ZooKeeper users of this server: the ACLs of
  * their znodes and quotas, and the keys of their passwords. Runs at the start, and every
- * few minutes.
+ * few minutes. A team's own server publishes its {@link TeamRoots}.
  */
 @Slf4j
 @Component
@@ -46,6 +47,8 @@ class TeamRounds {
 	private final Coordination coordination;
 
 	private final AclProperties properties;
+
+	private final ZnodeRoots roots;
 
 	private final ScheduledExecutorService thread = Executors
 		.newSingleThreadScheduledExecutor(new CustomizableThreadFactory("roster-teams-"));
@@ -68,6 +71,9 @@ class TeamRounds {
 				}
 			}
 			pause = this.properties.aclInterval();
+			if (this.coordination.client().getZookeeperClient().getCurrentConnectionString().matches(".*/.+")) {
+				TeamRoots.publish(store, this.roots);
+			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

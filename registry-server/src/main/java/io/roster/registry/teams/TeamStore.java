@@ -43,7 +43,7 @@ record TeamStore(Znodes znodes) {
 
 	@Nullable Stored find(TeamName team) throws KeeperException, TimeoutException, InterruptedException {
 		Node node = read(team.recordPath());
-		TeamRecord record = (node != null) ? TeamRecord.read(node) : null;
+		TeamRecord record = (node != null) ? TeamRecord.read(node.data()) : null;
 		if (node == null || record == null) {
 			return null;
 		}

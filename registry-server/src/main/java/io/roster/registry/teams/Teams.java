@@ -11,10 +11,12 @@ import java.util.function.Supplier;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.acl.AclProperties;
 import io.roster.registry.acl.ReservedPaths;
@@ -30,6 +32,8 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.StatsTrack;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
@@ -52,9 +56,12 @@ class Teams {
 
 	private final ReservedPaths reserved;
 
+	private final String locks;
+
 	Teams(Coordination coordination, ChangeLog changes, AclProperties properties, ZnodeRoots roots) {
 		this.coordination = coordination;
 		this.changes = changes;
+		this.locks = roots.locks();
 		this.configured = properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
 		this.reserved = ReservedPaths.of(roots, properties).with(this.configured);
 	}
@@ -118,6 +125,7 @@ class Teams {
 		}
 		TeamUsers users = TeamUsers.random(name);
 		List<Op> creation = creation(store.znodes(), name, TeamRecord.of(users, keys), quota);
+		creation.addAll(floor(store.znodes(), name, users));
 		creation.add(change(Change.Action.CREATED, name, author).get());
 		Reply reply = TeamStore.decided(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
 		KeeperException failure = reply.failure();
@@ -132,6 +140,25 @@ class Teams {
 		return new AddedTeam(name.text(), connectString() + name.path(), this.coordination.tls() != null,
 				users.servers().username(), users.servers().password(), users.applications().username(),
 				users.applications().password(), quota.getCountHardLimit(), quota.getByteHardLimit());
+	}
+
+	/**
+	 * A team that was lost with the ensemble, and is in no backup, is added again. So a
+	 * team's tokens begin at the ensemble's floor.
+	 */
+	private List<Op> floor(Znodes znodes, TeamName name, TeamUsers users)
+			throws KeeperException, TimeoutException, InterruptedException {
+		FencingFloor floor = FencingFloor.NONE;
+		for (Node node : TeamStore.decided(znodes.list(this.locks)).nodes()) {
+			floor = floor.with(node.name());
+		}
+		List<ACL> acl = new ZnodeAccess(List.of(users.servers()), List.of(users.applications()),
+				List.of(new ACL(Perms.CREATE, znodes.access().own().get(0).id())))
+			.acl(ZnodeGrant.SHARED);
+		String root = name.path() + TeamRoots.DEFAULT.locks();
+		List<String> paths = floor.paths(root);
+		return paths.isEmpty() ? List.of() : List.of(Op.create(root, EMPTY, acl, CreateMode.PERSISTENT),
+				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
 	}
 
 	private void requirePossible(List<DigestCredentials> keys) {

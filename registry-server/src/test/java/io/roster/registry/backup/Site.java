@@ -162,20 +162,20 @@ final class Site implements AutoCloseable {
 	Path backUp() throws Exception {
 		Path file = Files.createTempFile(this.folder, "backup", ".snapshot");
 		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
-			connected((connection) -> new Backups(connection, ROOTS, this.clock).backUp(snapshot, false));
+			connected((connection) -> new Backups(connection, ROOTS, List.of(), this.clock).backUp(snapshot, false));
 			snapshot.transferTo(out);
 		}
 		return file;
 	}
 
 	RestoreView restore(Path backup, boolean isDryRun) throws Exception {
-		return connected((connection) -> new Backups(connection, ROOTS, this.clock).restore(backup,
+		return connected((connection) -> new Backups(connection, ROOTS, List.of(), this.clock).restore(backup,
 				new Backups.Request(null, false, true), isDryRun ? null : record()));
 	}
 
 	void raiseTokens() throws Exception {
 		connected((connection) -> {
-			new Backups(connection, ROOTS, this.clock).raiseTokens(record());
+			new Backups(connection, ROOTS, List.of(), this.clock).raiseTokens(record());
 			return true;
 		});
 	}

@@ -177,8 +177,9 @@ final class RestoreCommand implements Callable<Integer> {
 			this.roster.terminal.print("The fencing tokens %s raised.".formatted(tense));
 		}
 		result.getArray("installations", new JsonArray())
-			.forEach((path) -> this.roster.terminal.print(
-					Terminal.shown(path + " is another installation. Its own server backs it up, and restores it.")));
+			.forEach((path) -> this.roster.terminal.print(Terminal.shown(path
+					+ " is another installation, and its data stays as it is. For a team, repeat "
+					+ "the restore with this path. Any other needs a restore at its own server, also for its tokens.")));
 		list(result, "created", tense + " created");
 		list(result, "changed", tense + " changed, and lose what was written since");
 		list(result, "refused", "cannot be restored");

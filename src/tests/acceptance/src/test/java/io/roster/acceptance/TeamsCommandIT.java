@@ -27,10 +27,13 @@ import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,6 +48,7 @@ import static org.awaitility.Awaitility.await;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TeamsCommandIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
@@ -220,7 +224,9 @@ class TeamsCommandIT {
 		assertNothingIsLeftOf("half");
 	}
 
+	/** The last one, because each team that is added after a restore has a floor. */
 	@Test
+	@Order(Integer.MAX_VALUE)
 	void anOldBackupDoesNotLockOutANewTeamOfTheSameName() throws Exception {
 		add("again");
 		String backup = this.folder.resolve("again.snapshot").toString();
@@ -253,7 +259,7 @@ class TeamsCommandIT {
 		}
 		try (RunningApplication after = launch(other, next).awaitReady()) {
 			String url = after.uri("").toString();
-			assertThat(this.roster.output("teams", "--url", url)).containsPattern("moved +2 +500 .* ADDED");
+			assertThat(this.roster.output("teams", "--url", url)).containsPattern("moved +4 +500 .* ADDED");
 			this.roster.output("teams", "remove", "moved", "--yes", "--url", url);
 		}
 		CuratorFramework client = connect(other, next);

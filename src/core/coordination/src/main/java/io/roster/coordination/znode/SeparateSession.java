@@ -50,11 +50,31 @@ public final class SeparateSession implements AutoCloseable {
 	 */
 	public static SeparateSession open(Coordination coordination, List<DigestCredentials> others, int largestAnswer)
 			throws KeeperException, InterruptedException {
-		CuratorFramework client = client(coordination, others, largestAnswer);
+		ZnodeAccess users = new ZnodeAccess(coordination.access().own(), others, List.of());
+		return start(client(coordination, "", users, largestAnswer), coordination.access());
+	}
+
+	/**
+	 * Opens a session of other users, in their part of the ensemble. Blocks.
+	 * @param coordination has the address, and the settings of TLS
+	 * @param chroot the znode that is the root for this session
+	 * @param access the users, in place of those of this process
+	 * @param largestAnswer in bytes
+	 * @return the session, which the caller closes
+	 * @throws KeeperException if there is no connection
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public static SeparateSession openBelow(Coordination coordination, String chroot, ZnodeAccess access,
+			int largestAnswer) throws KeeperException, InterruptedException {
+		return start(client(coordination, chroot, access, largestAnswer), access);
+	}
+
+	private static SeparateSession start(CuratorFramework client, ZnodeAccess access)
+			throws KeeperException, InterruptedException {
 		try {
 			client.start();
 			if (client.blockUntilConnected(BOUND_MS, TimeUnit.MILLISECONDS)) {
-				return new SeparateSession(client, client.getZookeeperClient().getZooKeeper(), coordination.access());
+				return new SeparateSession(client, client.getZookeeperClient().getZooKeeper(), access);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -69,17 +89,18 @@ public final class SeparateSession implements AutoCloseable {
 		throw new KeeperException.ConnectionLossException();
 	}
 
-	private static CuratorFramework client(Coordination coordination, List<DigestCredentials> others,
+	private static CuratorFramework client(Coordination coordination, String chroot, ZnodeAccess users,
 			int largestAnswer) {
+		String address = coordination.client().getZookeeperClient().getCurrentConnectionString();
 		ZKClientConfig config = new ZKClientConfig();
 		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(largestAnswer));
 		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
-			.connectString(coordination.client().getZookeeperClient().getCurrentConnectionString())
+			.connectString(address.replaceFirst("/$", "") + chroot)
 			.sessionTimeoutMs(BOUND_MS)
 			.retryPolicy(new RetryNTimes(0, 0))
 			.ensembleTracker(false)
 			.zkClientConfig(config);
-		new ZnodeAccess(coordination.access().own(), others, List.of()).applyTo(builder);
+		users.applyTo(builder);
 		ClientTls tls = coordination.tls();
 		if (tls != null) {
 			tls.applyTo(builder);

@@ -1,0 +1,94 @@
+package io.roster.registry.backup;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.SeparateSession;
+import io.roster.registry.ZnodeRoots;
+import io.roster.registry.teams.TeamRoots;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
+
+/**
+ * Does for a team what its own registry-server would do, in a session with the team's
+ * users and chroot. A team that is refused does not stop the others.
+ */
+@RequiredArgsConstructor
+final class TeamRestore {
+
+	private final Coordination coordination;
+
+	private final Map<String, ZnodeAccess> teams;
+
+	private final RestoreWrites all;
+
+	private final TokenRaise raise;
+
+	/** Returns whether the tokens of all teams are raised. */
+	boolean raiseAll() throws KeeperException, TimeoutException, InterruptedException {
+		boolean areRaised = true;
+		for (String team : this.teams.keySet()) {
+			areRaised &= as(team,
+					(session, roots, writes) -> this.raise.run(session.znodes(), writes, team, roots.locks()));
+		}
+		return areRaised;
+	}
+
+	/**
+	 * Restores a path, if it belongs to a team.
+	 * @return whether tokens are raised, as they are for a whole team
+	 */
+	boolean restore(BackupSurvey whole, String path) throws KeeperException, TimeoutException, InterruptedException {
+		String team = this.teams.keySet().stream().filter(whole.scope::isChosenTeam).findFirst().orElse("");
+		return !team.isEmpty() && as(team, (session, roots, writes) -> {
+			boolean isWhole = path.equals(team);
+			BackupSurvey survey = BackupSurvey.of(whole.backup, team, roots,
+					isWhole ? null : path.substring(team.length()));
+			survey.scope.requireChosen();
+			boolean isRaised = isWhole && this.raise.run(session.znodes(), writes, team, roots.locks());
+			if (!writes.isDryRun()) {
+				Answers.decided(session.znodes().ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE));
+			}
+			new Restore(session, roots, survey, writes).run();
+			return isRaised;
+		});
+	}
+
+	private boolean as(String team, Task task) throws KeeperException, TimeoutException, InterruptedException {
+		ZnodeAccess access = Objects.requireNonNull(this.teams.get(team));
+		if (!access.closed()) {
+			return refuse(team, "this server's ZooKeeper password does not decrypt the team's passwords");
+		}
+		try (SeparateSession session = SeparateSession.openBelow(this.coordination, team, access,
+				Backups.LARGEST_ANSWER)) {
+			Answers.done(session.znodes().sync());
+			Reply top = Answers.decided(session.znodes().read("/"));
+			if (top.outcome() == Outcome.REFUSED) {
+				return refuse(team, "the team has another password than this server knows");
+			}
+			ZnodeRoots roots = TeamRoots.of(top.isDone() ? top.node() : null);
+			return (roots != null) ? task.run(session, roots, this.all.below(team, session.znodes(), roots))
+					: refuse(team, "the roots in the team's znode are no paths");
+		}
+	}
+
+	private boolean refuse(String team, String cause) {
+		this.all.refuse(team,
+				cause + ". The team must run 'roster restore' or 'roster raise-tokens' at its own server");
+		return false;
+	}
+
+	private interface Task {
+
+		boolean run(SeparateSession session, ZnodeRoots roots, RestoreWrites writes)
+				throws KeeperException, TimeoutException, InterruptedException;
+
+	}
+
+}
