@@ -1,0 +1,49 @@
+package io.roster.discovery.spring;
+
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+
+/**
+ * Leaves out the auto-configurations of libraries that would change all calls of all
+ * tests. An application with one of these properties has the library, with its defaults.
+ */
+public final class Neighbours implements AutoConfigurationImportFilter, EnvironmentAware {
+
+	/** Spring Cloud CircuitBreaker on Resilience4j, blocking and reactive. */
+	public static final String RESILIENCE4J = "neighbours.resilience4j=true";
+
+	/** Micrometer Tracing on OpenTelemetry. It exports nothing. */
+	public static final String TRACING = "neighbours.tracing=true";
+
+	private static final Map<String, List<String>> PARTS_OF_NAMES = Map.of("neighbours.resilience4j",
+			List.of(".resilience4j.", "Resilience4J"), "neighbours.tracing", List.of(".tracing.", ".opentelemetry."));
+
+	private List<String> off = List.of();
+
+	@Override
+	public void setEnvironment(Environment environment) {
+		this.off = PARTS_OF_NAMES.entrySet()
+			.stream()
+			.filter((library) -> !environment.getProperty(library.getKey(), Boolean.class, false))
+			.flatMap((library) -> library.getValue().stream())
+			.toList();
+	}
+
+	@Override
+	public boolean[] match(@Nullable String[] names, AutoConfigurationMetadata metadata) {
+		boolean[] matches = new boolean[names.length];
+		for (int i = 0; i < names.length; i++) {
+			String name = names[i];
+			matches[i] = name == null || this.off.stream().noneMatch(name::contains);
+		}
+		return matches;
+	}
+
+}
