@@ -83,14 +83,9 @@ final class Ejector<T> {
 		}
 	}
 
-	void dropped(T instance, InstanceLoad load, int route, long begunAt, long now) {
-		if (this.routes.failed(route, load) <= ATTEMPTS) {
-			refused(instance, load, begunAt, now);
-		}
-	}
-
-	void refused(T instance, InstanceLoad load, long begunAt, long now) {
-		if (load.refused(begunAt, now)) {
+	void refused(T instance, InstanceLoad load, int route, Outcome outcome, long begunAt, long now) {
+		boolean ofRoute = outcome == Outcome.DROPPED && this.routes.failed(route, load) > ATTEMPTS;
+		if (!ofRoute && load.refused(outcome, begunAt, now)) {
 			count();
 			if (load.pause().pauses() > 1 && isMost(this.refusing)) {
 				this.listed.forEach((entry) -> entry.load().pause().limit(Cause.CONNECTION, now + Pause.AFTER_REFUSAL));

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of one list, which are grouped once and not for each request. Instances
- * of the own zone with a weight above 0 come first, then those of all zones, then all.
+ * of the own zone with a weight above 0 come first, then those of all zones, then those
+ * of the weight 0, then the suspects.
  *
  * @param <T> what stands for an instance
  */
@@ -31,6 +32,8 @@ final class InstanceGroups<T> {
 
 	private final boolean hasZoneGroup;
 
+	private final boolean hasRegistered;
+
 	private final LongUnaryOperator random;
 
 	InstanceGroups(List<T> instances, List<Entry<T>> entries, LongUnaryOperator random) {
@@ -38,16 +41,23 @@ final class InstanceGroups<T> {
 		this.random = random;
 		// The comparison of unlike weights is coarse, so the heavy are compared first.
 		this.entries = entries.stream().sorted(Comparator.comparingInt((entry) -> -entry.load().weight())).toList();
-		List<Entry<T>> weighted = this.entries.stream().filter((entry) -> entry.load().weight() > 0).toList();
+		List<Entry<T>> registered = this.entries.stream().filter((entry) -> !entry.candidate().suspect()).toList();
+		this.hasRegistered = !registered.isEmpty();
+		List<Entry<T>> first = this.hasRegistered ? registered : this.entries;
+		List<Entry<T>> weighted = first.stream().filter((entry) -> entry.load().weight() > 0).toList();
 		List<Entry<T>> near = weighted.stream().filter(Entry::inOwnZone).toList();
 		this.hasZoneGroup = !near.isEmpty() && near.size() < weighted.size();
 		int size = 0;
-		for (List<Entry<T>> group : List.of(near, weighted, this.entries)) {
+		for (List<Entry<T>> group : List.of(near, weighted, first, this.entries)) {
 			if (group.size() > size) {
 				this.groups.add(new Group<>(group));
 				size = group.size();
 			}
 		}
+	}
+
+	boolean hasRegistered() {
+		return this.hasRegistered;
 	}
 
 	/** Whether a list has the very same objects. */
@@ -74,14 +84,14 @@ final class InstanceGroups<T> {
 		for (int i = (anyZone && this.hasZoneGroup) ? 1 : 0; i < this.groups.size()
 				&& choice.standing.isLastResort(); i++) {
 			Group<T> group = this.groups.get(i);
-			boolean large = group.entries().size() > EXACT_UP_TO;
+			boolean large = group.entries.size() > EXACT_UP_TO;
 			for (int draw = 0; large && draw < DRAWS && choice.standing != Standing.READY; draw++) {
 				int first = group.draw(-1, this.random);
 				choice.consider(group, first);
 				choice.consider(group, group.draw(first, this.random));
 			}
 			if (!large || choice.standing.isLastResort()) {
-				for (int each = 0; each < group.entries().size(); each++) {
+				for (int each = 0; each < group.entries.size(); each++) {
 					choice.consider(group, each);
 				}
 			}
@@ -95,6 +105,10 @@ final class InstanceGroups<T> {
 
 		private final boolean probes;
 
+		private final boolean leaves;
+
+		private final Attempts attempts;
+
 		private final @Nullable InstanceLoad skipped;
 
 		private @Nullable Entry<T> best;
@@ -106,18 +120,21 @@ final class InstanceGroups<T> {
 		/**
 		 * Begins a choice.
 		 * @param probes whether the request may be the probe of an ejected instance
+		 * @param leaves whether a probe is better than the next place of the request
 		 * @param skipped an instance that rests for this request
 		 */
-		Choice(long now, boolean probes, @Nullable InstanceLoad skipped) {
+		Choice(long now, boolean probes, boolean leaves, @Nullable InstanceLoad skipped, Attempts attempts) {
 			this.now = now;
 			this.probes = probes;
+			this.leaves = leaves;
 			this.skipped = skipped;
+			this.attempts = attempts;
 		}
 
 		private void consider(Group<T> group, int index) {
-			Entry<T> entry = group.entries().get(index);
-			Standing its = entry.load().standing(this.now, this.probes);
-			if (entry.load() == this.skipped && !its.isLastResort()) {
+			Entry<T> entry = group.entries.get(index);
+			Standing its = entry.load().standing(this.now, this.probes, this.leaves);
+			if ((entry.load() == this.skipped || this.attempts.avoids(entry.candidate())) && !its.isLastResort()) {
 				its = Standing.RESTING;
 			}
 			if (this.best == null || its.compareTo(this.standing) < 0
@@ -133,12 +150,11 @@ final class InstanceGroups<T> {
 		}
 
 		/** Counts the request at the best instance, and returns this instance. */
-		@Nullable T take() {
-			if (this.best == null) {
-				return null;
+		@Nullable Entry<T> take() {
+			if (this.best != null) {
+				this.best.load().chosen((double) this.allWeights, this.now);
 			}
-			this.best.load().chosen((double) this.allWeights, this.now);
-			return this.best.instance();
+			return this.best;
 		}
 
 	}
@@ -157,10 +173,6 @@ final class InstanceGroups<T> {
 			for (int i = 1; i < this.cumulated.length; i++) {
 				this.cumulated[i] += this.cumulated[i - 1];
 			}
-		}
-
-		List<Entry<T>> entries() {
-			return this.entries;
 		}
 
 		long allWeights() {
@@ -187,7 +199,7 @@ final class InstanceGroups<T> {
 	}
 
 	/** An instance of the list. */
-	record Entry<T>(T instance, InstanceLoad load, boolean inOwnZone) {
+	record Entry<T>(T instance, InstanceLoad load, Candidate candidate, boolean inOwnZone) {
 	}
 
 }

@@ -19,6 +19,9 @@ final class InstanceLoad {
 	/** After so many in a row, the instance gets no more than its share. */
 	private static final int MANY_REJECTIONS = 3;
 
+	/** For so many answers after it has shed load, the same holds. */
+	private static final int AFTER_OVERLOAD = 200;
+
 	private final Turns.Turn turn;
 
 	private final RecentFailures failures;
@@ -36,6 +39,8 @@ final class InstanceLoad {
 	private boolean suspect;
 
 	private int rejectionsInARow;
+
+	private int overloadedFor;
 
 	private long chosenAt;
 
@@ -96,8 +101,10 @@ final class InstanceLoad {
 		return true;
 	}
 
-	void answered(boolean rejection) {
-		this.rejectionsInARow = rejection ? Math.min(this.rejectionsInARow + 1, MANY_REJECTIONS) : 0;
+	void answered(Outcome outcome) {
+		this.overloadedFor = (outcome == Outcome.OVERLOADED) ? AFTER_OVERLOAD : Math.max(this.overloadedFor - 1, 0);
+		this.rejectionsInARow = (outcome == Outcome.REJECTED) ? Math.min(this.rejectionsInARow + 1, MANY_REJECTIONS)
+				: 0;
 	}
 
 	/**
@@ -105,11 +112,13 @@ final class InstanceLoad {
 	 * once.
 	 * @return whether a pause begins
 	 */
-	boolean refused(long begunAt, long now) {
+	boolean refused(Outcome outcome, long begunAt, long now) {
 		this.refusedOnce = !refuses();
 		if (refuses() && isPaused(now)) {
 			return false;
 		}
+		// A probe that can fail its request comes no sooner than with round robin.
+		this.turn.rest((outcome.repeat == Outcome.Repeat.ALWAYS) ? 0 : 1);
 		this.pause.begin(Cause.CONNECTION, "it refused a connection, or dropped it without an answer",
 				(now - begunAt >= Pause.AFTER_REFUSAL) ? Pause.AFTER_HARM : Pause.AFTER_REFUSAL, now);
 		return true;
@@ -146,12 +155,14 @@ final class InstanceLoad {
 	 * Whether the instance should get the next request. An instance that fails at once
 	 * has the fewest requests in progress. So a doubted one gets no more than its share.
 	 * @param probes whether an ejected instance may get a probe now
+	 * @param leaves whether the request would otherwise leave for another place
 	 */
-	Standing standing(long now, boolean probes) {
-		if (isEjected() && (!probes || isPaused(now))) {
-			return Standing.PAUSED;
+	Standing standing(long now, boolean probes, boolean leaves) {
+		if (isEjected() && (!probes || isPaused(now) || (refuses() && this.turn.rests()))) {
+			return (leaves && !isPaused(now)) ? Standing.DUE : Standing.PAUSED;
 		}
-		if (!(this.failures.isDoubted() || this.rejectionsInARow == MANY_REJECTIONS) || refuses()) {
+		if (!(this.failures.isDoubted() || this.rejectionsInARow == MANY_REJECTIONS || this.overloadedFor > 0)
+				|| refuses()) {
 			return Standing.READY;
 		}
 		if (this.turn.rests() && this.restEndsAt - now > 0) {
@@ -251,6 +262,9 @@ final class InstanceLoad {
 
 		/** It has just failed, and the others get some requests for comparison. */
 		RESTING,
+
+		/** Its pause is over, but its probe waits while another instance is usable. */
+		DUE,
 
 		/** It is ejected, and no probe is due. */
 		PAUSED;

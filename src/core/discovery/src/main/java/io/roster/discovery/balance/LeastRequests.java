@@ -15,8 +15,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
+import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.InstanceGroups.Choice;
 import io.roster.discovery.balance.InstanceGroups.Entry;
+import io.roster.discovery.balance.Outcome.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +102,7 @@ public final class LeastRequests<T> {
 		this.groups = new InstanceGroups<>(List.of(), List.of(), random);
 	}
 
-	/** From now on, {@link Call#failed} counts as an answer. */
+	/** From now on, {@link Outcome#FAILED} counts as an answer. */
 	public void ignoreFailures() {
 		this.ejectsForFailures = false;
 	}
@@ -125,7 +127,7 @@ public final class LeastRequests<T> {
 	 * @return one of the instances; empty only when there are none
 	 */
 	public Optional<T> choose(List<T> instances, List<T> preferred, int route) {
-		return choose(instances, preferred, route, true);
+		return choose(instances, preferred, route, new Attempts(1, false), null);
 	}
 
 	/**
@@ -136,11 +138,22 @@ public final class LeastRequests<T> {
 	 * @return one of the instances; empty if all are ejected, and no probe is due
 	 */
 	public Optional<T> chooseUsable(List<T> instances, List<T> preferred, int route) {
-		return choose(instances, preferred, route, false);
+		return choose(instances, preferred, route, new Attempts(1, false), Place.HOME);
 	}
 
-	private Optional<T> choose(List<T> instances, List<T> preferred, int route, boolean lastResort) {
-		T chosen;
+	/**
+	 * Chooses the instance for the next attempt of a request.
+	 * @param instances as for {@link #choose(List)}
+	 * @param preferred some of them, which get the request if one of them is usable
+	 * @param route a hash of the method and the path, or 0 if they are unknown
+	 * @param attempts what the request has tried
+	 * @param place where the instances run; {@code null} if they are the last resort, so
+	 * that the ejected ones take part
+	 * @return empty if the request should look in its next place
+	 */
+	public Optional<T> choose(List<T> instances, List<T> preferred, int route, Attempts attempts,
+			@Nullable Place place) {
+		Entry<T> chosen;
 		List<Runnable> news;
 		synchronized (this) {
 			long now = this.ticker.getAsLong();
@@ -149,9 +162,9 @@ public final class LeastRequests<T> {
 				this.ejector.listed(this.groups.entries(), now);
 			}
 			forgetTheGone(now);
-			// No request meets two probes where there is one instance.
-			boolean probes = this.untilProbe == 0 || instances.size() == 1;
-			Choice<T> choice = new Choice<>(now, probes, this.routes.onlyTriedAt(route));
+			boolean mayProbe = place == null || attempts.mayProbe(place);
+			Choice<T> choice = new Choice<>(now, mayProbe && this.untilProbe == 0, mayProbe && place != null,
+					this.routes.onlyTriedAt(route), attempts);
 			this.untilProbe = Math.max(this.untilProbe - 1, 0);
 			boolean trial = this.totals.takeTrial();
 			// A single preferred instance has a session, which no trial may leave.
@@ -159,17 +172,14 @@ public final class LeastRequests<T> {
 				known(preferred).offerTo(choice, false);
 			}
 			this.groups.offerTo(choice, trial);
-			chosen = (lastResort || choice.isUsable()) ? choice.take() : null;
+			chosen = (place == null || choice.isUsable()) ? choice.take() : null;
+			if (chosen != null && place != null) {
+				attempts.chosen(place, chosen.candidate(), chosen.load().isEjected());
+			}
 			news = this.ejector.takeNews();
 		}
-		tell(news);
-		return Optional.ofNullable(chosen);
-	}
-
-	private static void tell(List<Runnable> news) {
-		if (!news.isEmpty()) {
-			news.forEach(Runnable::run);
-		}
+		news.forEach(Runnable::run);
+		return Optional.ofNullable(chosen).map(Entry::instance);
 	}
 
 	private InstanceGroups<T> group(List<T> instances, long now) {
@@ -185,7 +195,7 @@ public final class LeastRequests<T> {
 					this.turns.new Turn(), new RecentFailures(this.totals), now));
 			boolean byRepetition = distinct.size() < instances.size() && known.weight() > 0;
 			load.listed(known, byRepetition ? listed.times() : known.weight(), now);
-			entries.add(new Entry<>(listed.instance(), load, known.isIn(this.zone)));
+			entries.add(new Entry<>(listed.instance(), load, known, known.isIn(this.zone)));
 		}
 		return new InstanceGroups<>(instances, entries, this.random);
 	}
@@ -196,8 +206,8 @@ public final class LeastRequests<T> {
 		for (T instance : instances) {
 			Candidate known = this.candidate.apply(instance);
 			InstanceLoad load = this.loads.get(known.identity());
-			if (load != null) {
-				entries.add(new Entry<>(instance, load, known.isIn(this.zone)));
+			if (load != null && !(known.suspect() && this.groups.hasRegistered())) {
+				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
 			}
 		}
 		return new InstanceGroups<>(instances, entries, this.random);
@@ -235,54 +245,42 @@ public final class LeastRequests<T> {
 	public synchronized Call begin(T instance, int route) {
 		InstanceLoad load = loadOf(instance);
 		if (load == null) {
-			return new Call((outcome) -> {
-			});
+			return (outcome) -> {
+			};
 		}
 		long begunAt = this.ticker.getAsLong();
 		load.begun(begunAt);
 		AtomicBoolean ended = new AtomicBoolean();
-		return new Call((outcome) -> {
+		return (outcome) -> {
 			if (ended.compareAndSet(false, true)) {
-				tell(end(instance, load, route, begunAt, outcome));
+				end(instance, load, route, begunAt, outcome).forEach(Runnable::run);
 			}
-		});
+		};
 	}
 
 	/**
 	 * Ends a request.
 	 * @return what the listener is to be told, outside of the lock
 	 */
-	private synchronized List<Runnable> end(T instance, InstanceLoad load, int route, long begunAt,
-			Call.Outcome outcome) {
+	private synchronized List<Runnable> end(T instance, InstanceLoad load, int route, long begunAt, Outcome outcome) {
 		long now = this.ticker.getAsLong();
-		if (outcome == Call.Outcome.REFUSED || outcome == Call.Outcome.DROPPED) {
+		if (outcome.verdict == Verdict.EJECT) {
 			this.untilProbe = BETWEEN_PROBES;
 		}
 		if (!load.ended(begunAt, now)) {
 			return List.of();
 		}
-		switch (outcome) {
-			case ANSWERED, REJECTED -> {
-				load.answered(outcome == Call.Outcome.REJECTED);
-				this.ejector.answered(instance, load, route, now);
-			}
-			case FAILED -> {
-				if (this.ejectsForFailures) {
-					this.ejector.failed(instance, load, route, now);
-				}
-				else {
-					this.ejector.answered(instance, load, route, now);
-				}
-			}
-			case CANCELLED -> {
-				if (this.ejectsForFailures && now - begunAt >= SHORTEST_TIMEOUT && !load.refuses()) {
-					this.ejector.failed(instance, load, route, now);
-				}
-			}
-			case REFUSED -> this.ejector.refused(instance, load, begunAt, now);
-			case DROPPED -> this.ejector.dropped(instance, load, route, begunAt, now);
-			case UNKNOWN -> {
-			}
+		boolean late = outcome.verdict == Verdict.FAILURE_IF_LATE && now - begunAt >= SHORTEST_TIMEOUT;
+		// A probe without an answer does not show that the instance accepts connections.
+		if (outcome.verdict == Verdict.EJECT || (load.refuses() && (late || outcome.isOfConnection()))) {
+			this.ejector.refused(instance, load, route, outcome, begunAt, now);
+		}
+		else if (this.ejectsForFailures && (late || outcome.verdict == Verdict.FAILURE)) {
+			this.ejector.failed(instance, load, route, now);
+		}
+		else if (outcome.verdict == Verdict.ALIVE || outcome.verdict == Verdict.FAILURE) {
+			load.answered(outcome);
+			this.ejector.answered(instance, load, route, now);
 		}
 		return this.ejector.takeNews();
 	}

@@ -1,13 +1,16 @@
 /**
  * Selects the instance that gets the next request from a list of instances. This package
- * needs no connection, no Spring and no clock.
+ * needs no connection, no Spring and no clock. Begin with the table, {@code Outcome}.
  * <ol>
+ * <li>{@code Attempts} orders the lane, home and the reserve for one request, and decides
+ * whether the request is repeated.</li>
  * <li>{@code LeastRequests} keeps one {@code InstanceLoad} for each instance: requests in
  * progress, recent failures, weight and age.</li>
  * <li>{@code InstanceGroups} offers the preferred instances first, then the own zone,
- * then all zones, then the instances of the weight 0. Of more than 32 instances it offers
- * two that are drawn at random. This loads them nearly as evenly, at a cost that does not
- * grow (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001).</li>
+ * then all zones, then the instances of the weight 0, then the suspects. Of more than 32
+ * instances it offers two that are drawn at random. This loads them nearly as evenly, at
+ * a cost that does not grow (Mitzenmacher, The Power of Two Choices in Randomized Load
+ * Balancing, 2001).</li>
  * <li>The instance with the fewest requests in progress wins. Among equal ones,
  * {@code Turns} decides by weighted round robin.</li>
  * <li>The request ends by its {@code Call}. {@code RecentFailures} compares the instance

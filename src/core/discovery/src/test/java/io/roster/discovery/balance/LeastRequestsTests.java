@@ -47,8 +47,8 @@ class LeastRequestsTests {
 		Call first = this.balancer.begin("busy");
 		Call second = this.balancer.begin("busy");
 		assertThat(counts(50, instances)).isEqualTo(Map.of("idle", 50));
-		first.answered();
-		second.answered();
+		first.end(Outcome.ANSWERED);
+		second.end(Outcome.ANSWERED);
 		assertThat(counts(50, instances).get("busy")).as("it is not flooded").isBetween(25, 28);
 	}
 
@@ -61,7 +61,7 @@ class LeastRequestsTests {
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
 		pass(Duration.ofSeconds(16));
 		assertThat(counts(100, instances).get("a")).isBetween(50, 53);
-		hung.close();
+		hung.end(Outcome.UNKNOWN);
 		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
 	}
 
@@ -73,7 +73,7 @@ class LeastRequestsTests {
 			String chosen = this.balancer.choose(instances).orElseThrow();
 			Call call = this.balancer.begin(chosen);
 			if (chosen.equals("rejects")) {
-				call.rejected();
+				call.end(Outcome.REJECTED);
 				rejected++;
 			}
 		}
@@ -89,9 +89,9 @@ class LeastRequestsTests {
 			Call call = this.balancer.begin(chosen);
 			if (chosen.equals("slow")) {
 				pass(Duration.ofMillis(millis));
-				call.cancelled();
+				call.end(Outcome.CANCELLED);
 			}
-			call.answered();
+			call.end(Outcome.ANSWERED);
 		}
 		assertThat(this.balancer.ejection("slow").isPresent()).isEqualTo(ejected);
 	}
@@ -102,9 +102,10 @@ class LeastRequestsTests {
 		for (int i = 0; i < 20; i++) {
 			pass(Duration.ofSeconds(2));
 			for (int good = 0; good < 10; good++) {
-				this.balancer.begin(this.balancer.choose(instances, instances, 1).orElseThrow(), 1).answered();
+				this.balancer.begin(this.balancer.choose(instances, instances, 1).orElseThrow(), 1)
+					.end(Outcome.ANSWERED);
 			}
-			this.balancer.begin(this.balancer.choose(instances, instances, 2).orElseThrow(), 2).dropped();
+			this.balancer.begin(this.balancer.choose(instances, instances, 2).orElseThrow(), 2).end(Outcome.DROPPED);
 			assertThat(instances.stream().flatMap((each) -> this.balancer.ejection(each).stream()))
 				.hasSize((i < 5) ? 1 : 0);
 		}
@@ -121,15 +122,15 @@ class LeastRequestsTests {
 		this.balancer.choose(List.of("a"));
 		Call call = this.balancer.begin("a");
 		assertThat(this.balancer.inFlight("a")).isOne();
-		call.close();
-		call.answered();
-		call.refused();
+		call.end(Outcome.UNKNOWN);
+		call.end(Outcome.ANSWERED);
+		call.end(Outcome.REFUSED);
 		assertThat(this.balancer.inFlight("a")).isZero();
 	}
 
 	@Test
 	void anInstanceThatWasNeverChosenIsNotCounted() {
-		this.balancer.begin("stranger").refused();
+		this.balancer.begin("stranger").end(Outcome.REFUSED);
 		assertThat(this.balancer.size()).isZero();
 	}
 
@@ -138,7 +139,7 @@ class LeastRequestsTests {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);
 		for (int seconds : new int[] { 1, 2, 4, 8, 16, 30, 30 }) {
-			this.balancer.begin("dead").refused();
+			this.balancer.begin("dead").end(Outcome.REFUSED);
 			pass(Duration.ofSeconds(seconds).minusNanos(1));
 			assertThat(counts(20, instances)).isEqualTo(Map.of("alive", 20));
 			pass(Duration.ofNanos(1));
@@ -152,7 +153,7 @@ class LeastRequestsTests {
 		counts(2, instances);
 		Call waiting = this.balancer.begin("silent");
 		pass(Duration.ofSeconds(2));
-		waiting.refused();
+		waiting.end(Outcome.REFUSED);
 		assertThat(this.balancer.ejection("silent").map(Ejection::remaining)).contains(Duration.ofSeconds(8));
 	}
 
@@ -161,7 +162,7 @@ class LeastRequestsTests {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);
 		List<Call> burst = IntStream.range(0, 50).mapToObj((i) -> this.balancer.begin("dead")).toList();
-		burst.forEach(Call::refused);
+		burst.forEach((call) -> call.end(Outcome.REFUSED));
 		pass(Duration.ofSeconds(1));
 		assertThat(counts(10, instances)).containsKey("dead");
 	}
@@ -172,10 +173,10 @@ class LeastRequestsTests {
 		counts(2, instances);
 		Call accepted = this.balancer.begin("a");
 		pass(Duration.ofMillis(10));
-		this.balancer.begin("a").refused();
-		accepted.answered();
+		this.balancer.begin("a").end(Outcome.REFUSED);
+		accepted.end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
-		this.balancer.begin("a").answered();
+		this.balancer.begin("a").end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).as("and it is not flooded").isEqualTo(Map.of("a", 5, "b", 5));
 	}
 
@@ -183,11 +184,11 @@ class LeastRequestsTests {
 	void whenAllRefuseAllAreTried() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
-		instances.forEach((instance) -> this.balancer.begin(instance).refused());
+		instances.forEach((instance) -> this.balancer.begin(instance).end(Outcome.REFUSED));
 		for (int i = 0; i < 5; i++) {
 			pass(Duration.ofMillis(1));
 			String first = this.balancer.choose(instances).orElseThrow();
-			this.balancer.begin(first).refused();
+			this.balancer.begin(first).end(Outcome.REFUSED);
 			assertThat(this.balancer.choose(instances)).isPresent().get().isNotEqualTo(first);
 		}
 	}
@@ -215,13 +216,13 @@ class LeastRequestsTests {
 	void aRequestThatWasRefusedGoesToOneThatAnswers() {
 		List<String> instances = IntStream.range(0, 10).mapToObj(String::valueOf).toList();
 		counts(10, instances);
-		instances.stream().skip(1).forEach((instance) -> this.balancer.begin(instance).refused());
+		instances.stream().skip(1).forEach((instance) -> this.balancer.begin(instance).end(Outcome.REFUSED));
 		for (int i = 0; i < 10; i++) {
 			assertThat(counts(4, instances)).isEqualTo(Map.of("0", 4));
 			pass(Duration.ofMinutes(1));
 			String probed = this.balancer.choose(instances).orElseThrow();
 			assertThat(probed).isNotEqualTo("0");
-			this.balancer.begin(probed).refused();
+			this.balancer.begin(probed).end(Outcome.REFUSED);
 		}
 	}
 
@@ -230,9 +231,9 @@ class LeastRequestsTests {
 		List<String> instances = List.of("a", "b", "c", "d", "e", "f", "alive");
 		counts(7, instances);
 		refuseFor(Duration.ofMinutes(1), instances, instances.subList(0, 6));
-		this.balancer.begin("alive").refused();
+		this.balancer.begin("alive").end(Outcome.REFUSED);
 		assertThat(this.balancer.choose(instances)).contains("alive");
-		this.balancer.begin("alive").refused();
+		this.balancer.begin("alive").end(Outcome.REFUSED);
 		assertThat(this.balancer.choose(instances)).isPresent().get().isNotEqualTo("alive");
 	}
 
@@ -243,15 +244,15 @@ class LeastRequestsTests {
 		this.balancer.begin("alive");
 		Call old = this.balancer.begin("hangs");
 		pass(Duration.ofMillis(1));
-		this.balancer.begin("hangs").refused();
+		this.balancer.begin("hangs").end(Outcome.REFUSED);
 		pass(Duration.ofSeconds(1));
 		assertThat(counts(20, instances)).containsEntry("hangs", 1);
 		Call probe = this.balancer.begin("hangs");
 		pass(Duration.ofSeconds(20));
-		old.refused();
+		old.end(Outcome.REFUSED);
 		assertThat(counts(20, instances)).isEqualTo(Map.of("alive", 20));
 		this.balancer.begin("alive");
-		probe.close();
+		probe.end(Outcome.UNKNOWN);
 		assertThat(counts(20, instances)).containsEntry("hangs", 1);
 	}
 
@@ -269,7 +270,7 @@ class LeastRequestsTests {
 	void ofALargeListNoneThatRefusesIsChosenWhileAnotherIsThere() {
 		List<String> instances = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
 		counts(5_000, instances);
-		instances.stream().skip(1).forEach((instance) -> this.balancer.begin(instance).refused());
+		instances.stream().skip(1).forEach((instance) -> this.balancer.begin(instance).end(Outcome.REFUSED));
 		assertThat(counts(100, instances)).isEqualTo(Map.of("0", 100));
 	}
 
@@ -297,8 +298,8 @@ class LeastRequestsTests {
 		List<String> instances = List.of("a", "b", "c", "d");
 		together(() -> {
 			Call call = this.balancer.begin(this.balancer.choose(instances).orElseThrow());
-			call.answered();
-			call.close();
+			call.end(Outcome.ANSWERED);
+			call.end(Outcome.UNKNOWN);
 		});
 		assertThat(instances).allSatisfy((instance) -> assertThat(this.balancer.inFlight(instance)).isZero());
 	}
@@ -342,10 +343,10 @@ class LeastRequestsTests {
 				chosen = this.balancer.choose(instances).orElseThrow();
 				Call call = this.balancer.begin(chosen);
 				if (refusing.contains(chosen)) {
-					call.refused();
+					call.end(Outcome.REFUSED);
 				}
 				else {
-					call.answered();
+					call.end(Outcome.ANSWERED);
 				}
 			}
 		}
@@ -355,7 +356,7 @@ class LeastRequestsTests {
 		Map<String, Integer> answers = new TreeMap<>();
 		for (int i = 0; i < requests; i++) {
 			String chosen = this.balancer.choose(instances).orElseThrow();
-			this.balancer.begin(chosen).answered();
+			this.balancer.begin(chosen).end(Outcome.ANSWERED);
 			answers.merge(chosen, 1, Integer::sum);
 		}
 		return answers;

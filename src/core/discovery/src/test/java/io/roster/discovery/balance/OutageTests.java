@@ -125,12 +125,12 @@ class OutageTests {
 				Call call = this.balancer.begin(chosen);
 				this.now += 1_000;
 				if (isUp(chosen)) {
-					call.answered();
+					call.end(Outcome.ANSWERED);
 					chosen.answers++;
 					chosen.refused = false;
 					return;
 				}
-				call.refused();
+				call.end(Outcome.REFUSED);
 				if (answerable && chosen.refused) {
 					probes++;
 					chosen.probes++;

@@ -65,7 +65,7 @@ class PreferenceTests {
 		refuse(near);
 		pass(SECOND);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("near", 1, "far", 9));
-		this.balancer.begin(near).answered();
+		this.balancer.begin(near).end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("near", 10));
 	}
 
@@ -143,7 +143,7 @@ class PreferenceTests {
 	void aSuspectThatRefusesIsPassedOverForAsLongAsItIsOne() {
 		Candidate suspect = new Candidate("a", null, 1, true);
 		List<Candidate> instances = List.of(suspect, Candidate.of("b"));
-		assertThat(counts(10, instances)).isEqualTo(Map.of("a", 5, "b", 5));
+		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
 		refuse(suspect);
 		pass(Duration.ofHours(1));
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
@@ -166,7 +166,7 @@ class PreferenceTests {
 		counts(2, instances);
 		refuse(suspect);
 		refuse(other);
-		this.balancer.begin(other).answered();
+		this.balancer.begin(other).end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("a", 1, "b", 9));
 	}
 
@@ -181,10 +181,10 @@ class PreferenceTests {
 			Candidate chosen = this.balancer.choose(instances).orElseThrow();
 			if (chosen.equals(instances.get(0))) {
 				tries++;
-				this.balancer.begin(chosen).refused();
+				this.balancer.begin(chosen).end(Outcome.REFUSED);
 			}
 			else {
-				this.balancer.begin(chosen).answered();
+				this.balancer.begin(chosen).end(Outcome.ANSWERED);
 			}
 		}
 		assertThat(tries).isBetween(2, 7);
@@ -197,7 +197,7 @@ class PreferenceTests {
 			pass(Duration.ofMillis(1));
 			refuse(this.balancer.choose(instances).orElseThrow());
 		}
-		instances.forEach((instance) -> this.balancer.begin(instance).answered());
+		instances.forEach((instance) -> this.balancer.begin(instance).end(Outcome.ANSWERED));
 		assertThat(counts(100, instances)).isEqualTo(Map.of("a", 20, "b", 80));
 	}
 
@@ -212,7 +212,7 @@ class PreferenceTests {
 			for (int attempt = 0; attempt < 10; attempt++) {
 				pass(Duration.ofMillis(1));
 				Candidate next = this.balancer.choose(fixed).orElseThrow();
-				this.balancer.begin(next).refused();
+				this.balancer.begin(next).end(Outcome.REFUSED);
 				tried.add(next);
 			}
 			assertThat(tried).doesNotHaveDuplicates();
@@ -240,8 +240,8 @@ class PreferenceTests {
 		refuse(dead);
 		pass(SECOND);
 		refuse(dead);
-		this.balancer.begin(dead).answered();
-		this.balancer.begin(dead).answered();
+		this.balancer.begin(dead).end(Outcome.ANSWERED);
+		this.balancer.begin(dead).end(Outcome.ANSWERED);
 		assertThat(this.told).containsExactly("dead 1 PT1S", "dead 2 PT2S", "dead is back");
 	}
 
@@ -251,7 +251,7 @@ class PreferenceTests {
 	}
 
 	private void refuse(Candidate instance) {
-		this.balancer.begin(instance).refused();
+		this.balancer.begin(instance).end(Outcome.REFUSED);
 	}
 
 	private Map<String, Integer> counts(int requests, List<Candidate> instances) {

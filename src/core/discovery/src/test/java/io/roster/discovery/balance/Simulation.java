@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.LongToIntFunction;
 import java.util.function.UnaryOperator;
 
+import io.roster.discovery.balance.Attempts.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,12 @@ final class Simulation {
 	/** The instances that a request prefers. */
 	UnaryOperator<List<Server>> preferred = UnaryOperator.identity();
 
+	/** Whether instances may process a request twice. */
+	boolean idempotent = true;
+
+	/** The instances in another centre. */
+	List<Server> reserve = List.of();
+
 	double now;
 
 	long requests;
@@ -64,8 +72,12 @@ final class Simulation {
 	}
 
 	void caller(@Nullable String zone) {
-		this.callers.add(new Caller(zone, new LeastRequests<>((server) -> server.candidate(this.now), zone,
-				this::ejected, () -> (long) (this.now * 1e9), this.random::nextLong)));
+		this.callers.add(new Caller(zone, balancer(zone), balancer(zone)));
+	}
+
+	private LeastRequests<Server> balancer(@Nullable String zone) {
+		return new LeastRequests<>((server) -> server.candidate(this.now), zone, this::ejected,
+				() -> (long) (this.now * 1e9), this.random::nextLong);
 	}
 
 	private void ejected(Server server, Ejection ejection) {
@@ -105,12 +117,7 @@ final class Simulation {
 		while (!this.answers.isEmpty() && this.answers.peek().at() <= time) {
 			Answer answer = this.answers.remove();
 			this.now = answer.at();
-			if (answer.failed()) {
-				answer.call().failed();
-			}
-			else {
-				answer.call().answered();
-			}
+			answer.call().end(answer.outcome());
 		}
 		this.now = time;
 	}
@@ -120,21 +127,54 @@ final class Simulation {
 		int sampled = 1 + this.servers.size() / 16;
 		this.failedByRoundRobin += (this.requests % sampled == 0) ? sampled * meanFailure(caller.zone()) : 0;
 		List<Server> first = this.preferred.apply(this.listed);
-		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-			Server server = caller.balancer().choose(this.listed, first, route).orElseThrow();
-			Call call = caller.balancer().begin(server, route);
+		Attempts attempts = new Attempts(ATTEMPTS, this.idempotent);
+		Server server;
+		do {
+			server = choose(caller, attempts, first, route);
+			LeastRequests<Server> balancer = this.reserve.contains(server) ? caller.abroad() : caller.balancer();
+			Call call = balancer.begin(server, route);
 			if (!server.dead) {
-				server.requests++;
-				boolean fails = route == BROKEN_ROUTE
-						|| this.random.nextDouble() < server.failure.applyAsDouble(this.now);
-				double time = fails ? server.timeToFail : server.latency * (0.5 + this.random.nextDouble());
-				this.failed += fails ? 1 : 0;
-				this.answers.add(new Answer(this.now + time, call, fails));
+				serve(server, call, route, balancer.inFlight(server) > server.room);
 				return;
 			}
-			call.refused();
+			server.requests += (server.death == Outcome.REFUSED) ? 0 : 1;
+			call.end(server.death);
 		}
+		while (attempts.repeatAfter(server.death, (long) (server.timeToFail * 1e9)));
 		this.failed++;
+	}
+
+	private Server choose(Caller caller, Attempts attempts, List<Server> first, int route) {
+		List<Server> abroad = this.reserve;
+		for (Place place : attempts.places(false, this.listed.stream().anyMatch((server) -> !server.suspect))) {
+			Optional<Server> chosen = (place == Place.HOME)
+					? caller.balancer().choose(this.listed, first, route, attempts, place)
+					: caller.abroad().choose(abroad, abroad, route, attempts, place);
+			if (chosen.isPresent()) {
+				return chosen.get();
+			}
+		}
+		return caller.balancer().choose(this.listed, first, route).orElseThrow();
+	}
+
+	private void serve(Server server, Call call, int route, boolean full) {
+		server.requests++;
+		boolean fails = full || route == BROKEN_ROUTE
+				|| this.random.nextDouble() < server.failure.applyAsDouble(this.now);
+		double time = fails ? server.timeToFail : server.latency * (0.5 + this.random.nextDouble());
+		this.failed += fails ? 1 : 0;
+		this.answers.add(
+				new Answer(this.now + time, call, full ? Outcome.OVERLOADED : fails ? server.error : Outcome.ANSWERED));
+	}
+
+	/** Sends requests at even gaps, and counts only these. */
+	Simulation send(int count, double gap) {
+		run(0, 1);
+		for (int i = 0; i < count; i++) {
+			request(this.callers.get(0));
+			passUntil(this.now + gap);
+		}
+		return this;
 	}
 
 	/** Round robin, too, repeats a request that is refused. */
@@ -147,7 +187,7 @@ final class Simulation {
 				failures += server.weight * server.failure.applyAsDouble(this.now);
 			}
 		}
-		return (weights > 0) ? failures / weights : meanFailure(null);
+		return (weights > 0) ? failures / weights : (zone != null) ? meanFailure(null) : 1;
 	}
 
 	double failedPart() {
@@ -176,6 +216,17 @@ final class Simulation {
 
 		boolean dead;
 
+		/** How a request ends while the instance is dead. */
+		Outcome death = Outcome.REFUSED;
+
+		/** How a request ends that the living instance fails. */
+		Outcome error = Outcome.FAILED;
+
+		/** It sheds the requests in progress beyond this number. */
+		int room = Integer.MAX_VALUE;
+
+		boolean suspect;
+
 		/** The part of the requests that fail at a time. */
 		DoubleUnaryOperator failure = (time) -> 0;
 
@@ -195,16 +246,16 @@ final class Simulation {
 		}
 
 		Candidate candidate(double now) {
-			return new Candidate(this, this.zone, this.weight, false, this.warmUp,
+			return new Candidate(this, this.zone, this.weight, this.suspect, this.warmUp,
 					this.warmUp.isZero() ? Duration.ZERO : Duration.ofMillis((long) (1e3 * (now - this.registeredAt))));
 		}
 
 	}
 
-	private record Caller(@Nullable String zone, LeastRequests<Server> balancer) {
+	private record Caller(@Nullable String zone, LeastRequests<Server> balancer, LeastRequests<Server> abroad) {
 	}
 
-	private record Answer(double at, Call call, boolean failed) {
+	private record Answer(double at, Call call, Outcome outcome) {
 	}
 
 }

@@ -8,13 +8,13 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.roster.discovery.balance.Call;
+import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.lane.Lanes;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -44,10 +44,6 @@ public final class Attempt implements AutoCloseable {
 	public static final String OBSERVATION = "roster.discovery.attempts";
 
 	private static final int LONGEST_CONNECT_MILLIS = 1_000;
-
-	private static final int FIRST_CLIENT_ERROR = 400;
-
-	private static final int FIRST_SERVER_ERROR = 500;
 
 	private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
@@ -184,7 +180,7 @@ public final class Attempt implements AutoCloseable {
 	/** The request may have been cancelled while its instance was chosen. */
 	synchronized void begin(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
 		if (this.ended) {
-			begun.close();
+			begun.end(Outcome.UNKNOWN);
 			return;
 		}
 		this.instance = chosen;
@@ -321,8 +317,7 @@ public final class Attempt implements AutoCloseable {
 	public void answered(int status) {
 		exchanged(ConnectionFailure.OTHER);
 		observe(status);
-		end("answered", null, (status >= FIRST_SERVER_ERROR) ? Call::failed
-				: (status >= FIRST_CLIENT_ERROR) ? Call::rejected : Call::answered);
+		end("answered", null, Outcome.of(status));
 	}
 
 	private synchronized void observe(int status) {
@@ -337,7 +332,7 @@ public final class Attempt implements AutoCloseable {
 	 */
 	void completed(int status) {
 		if (this.reported) {
-			end("answered", null, Call::close);
+			end("answered", null, Outcome.UNKNOWN);
 		}
 		else {
 			answered(status);
@@ -355,12 +350,12 @@ public final class Attempt implements AutoCloseable {
 	private void failed(ConnectionFailure how, @Nullable Throwable cause) {
 		exchanged(how);
 		if (how != ConnectionFailure.OTHER) {
-			end("refused", cause, (how == ConnectionFailure.NO_ANSWER) ? Call::dropped : Call::refused);
+			end("refused", cause, (how == ConnectionFailure.NO_ANSWER) ? Outcome.DROPPED : Outcome.REFUSED);
 		}
 		else {
 			boolean ofInstance = ConnectionFailure.isReadTimeout(cause)
 					|| (this.reported && ConnectionFailure.isNoHttp(cause));
-			end("failed", cause, (ofInstance && !this.awaitsBody) ? Call::failed : Call::close);
+			end("failed", cause, (ofInstance && !this.awaitsBody) ? Outcome.FAILED : Outcome.UNKNOWN);
 		}
 	}
 
@@ -385,7 +380,7 @@ public final class Attempt implements AutoCloseable {
 	 */
 	void endedElsewhere(Throwable cause) {
 		exchanged(ConnectionFailure.OTHER);
-		end("failed", cause, Call::close);
+		end("failed", cause, Outcome.UNKNOWN);
 	}
 
 	/**
@@ -395,27 +390,35 @@ public final class Attempt implements AutoCloseable {
 	void ended(@Nullable Throwable cause) {
 		// HTTP clients wrap their timeouts: a bare one comes from a filter
 		if (this.reported || cause instanceof TimeoutException) {
-			end("failed", cause, Call::close);
+			end("failed", cause, Outcome.UNKNOWN);
 		}
 		else {
 			failed(cause);
 		}
 	}
 
+	/**
+	 * Ends an attempt that has no answer.
+	 * @param outcome what happened
+	 */
+	public void end(Outcome outcome) {
+		end("unknown", null, outcome);
+	}
+
 	/** The request was cancelled, or nobody knows how it ended. */
 	@Override
 	public void close() {
-		end("unknown", null, this.awaitsBody ? Call::close : Call::cancelled);
+		end("unknown", null, this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED);
 	}
 
-	private void end(String outcome, @Nullable Throwable cause, Consumer<Call> end) {
+	private void end(String outcome, @Nullable Throwable cause, Outcome end) {
 		Call running;
 		synchronized (this) {
 			running = this.ended ? null : this.call;
 			this.ended = true;
 		}
 		if (running != null) {
-			end.accept(running);
+			running.end(end);
 			this.observation.lowCardinalityKeyValue("outcome", outcome);
 			if (cause != null) {
 				this.observation.error(cause);
