@@ -3,6 +3,7 @@ package io.roster.ensemble;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import javax.security.sasl.SaslException;
 
@@ -13,6 +14,8 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.apache.zookeeper.server.quorum.Vote;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One run of ZooKeeper's own main class, which works until {@link #close} is called or it
@@ -36,11 +39,15 @@ interface MemberRun extends AutoCloseable {
 	/** A member of an ensemble. It has started when it looks for a leader. */
 	final class Peer extends QuorumPeerMain implements MemberRun {
 
+		private static final Logger log = LoggerFactory.getLogger(MemberRun.class);
+
 		private final QuorumPeerConfig config;
 
 		private final CompletableFuture<Void> started;
 
 		private final TransactionEpochs epochs;
+
+		private long refusedEpoch;
 
 		Peer(QuorumPeerConfig config, CompletableFuture<Void> started) {
 			this.config = config;
@@ -86,8 +93,18 @@ interface MemberRun extends AutoCloseable {
 		 */
 		private void joinAgain(QuorumPeer member, long leaderEpoch) {
 			try {
-				if (leaderEpoch > 0 && leaderEpoch < member.getAcceptedEpoch() && member.getCurrentEpoch() == 0) {
+				boolean refuses = leaderEpoch > 0 && leaderEpoch < member.getAcceptedEpoch();
+				if (refuses && member.getCurrentEpoch() == 0) {
 					member.setAcceptedEpoch(leaderEpoch);
+				}
+				else if (refuses && leaderEpoch != this.refusedEpoch) {
+					this.refusedEpoch = leaderEpoch;
+					log.error("This member cannot join: the leader's epoch {} is less than accepted epoch {}. "
+							+ "If the other members serve, stop this one, move {} to a safe place, and start it",
+							leaderEpoch, member.getAcceptedEpoch(),
+							Stream.of(member.getTxnFactory().getSnapDir(), member.getTxnFactory().getDataLogDir())
+								.distinct()
+								.toList());
 				}
 			}
 			catch (IOException ex) {

@@ -6,7 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
@@ -17,8 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * A member refuses a leader whose epoch is below the one that the member has accepted.
@@ -64,6 +71,38 @@ class AbsentMemberTests {
 				Clients.write(ensemble.connectString(id), "/through-" + id, new byte[0]);
 				assertThat(Clients.exists(ensemble.connectString(leader), "/through-" + id)).isTrue();
 			}
+		}
+	}
+
+	@Tag("slow")
+	@Test
+	void aMemberThatRemembersNoEpochLogsTheRemedy() throws Exception {
+		Logger logger = (Logger) LoggerFactory.getLogger(MemberRun.class);
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.list = new CopyOnWriteArrayList<>();
+		log.start();
+		logger.addAppender(log);
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.folder, LocalEnsemble.FAST)) {
+			int id = PatientSurvey.leaderId(ensemble) % 3 + 1;
+			Clients.write(ensemble.connectString(id), "/kept", new byte[0]);
+			ensemble.stop(id);
+			Path data = this.folder.resolve("member-" + id + "/version-2");
+			Files.delete(data.resolveSibling("epoch-" + Files.readString(data.resolve("acceptedEpoch"))));
+			Files.writeString(data.resolve("acceptedEpoch"), "25");
+			// The start waits until the member serves.
+			Thread start = new Thread(new FutureTask<>(() -> ensemble.start(id, false), id));
+			start.start();
+			await().atMost(Duration.ofSeconds(30)).until(() -> log.list.toString().contains(data.toString()));
+			start.interrupt();
+			start.join();
+			ensemble.stop(id);
+			Files.move(data, this.folder.resolve("saved"));
+			ensemble.start(id, false);
+			assertThat(Clients.exists(ensemble.connectString(id), "/kept")).isTrue();
+			assertThat(log.list).filteredOn((line) -> line.toString().contains(this.folder.toString())).hasSize(1);
+		}
+		finally {
+			logger.detachAppender(log);
 		}
 	}
 
