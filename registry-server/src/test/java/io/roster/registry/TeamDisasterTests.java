@@ -168,6 +168,18 @@ class TeamDisasterTests {
 		assertThat(raiseTokens(409).toString()).contains("/blue", "at its own server");
 	}
 
+	@Test
+	void aTeamThatIsListedAfterARaiseBeginsAtTheFloor() throws Exception {
+		raiseTokens(204);
+		Team late = new Team("/late", "/locks", user("late"), user("late-apps"));
+		this.highest.put(late.path(), token(locks(this.blue), UUID.randomUUID()));
+		server("", this.own, "zookeeper.teams[0].path=/late", "zookeeper.teams[0].username=late",
+				"zookeeper.teams[0].password=" + late.servers().password());
+		CuratorFramework client = connect(late).client();
+		await().atMost(BOUND).ignoreExceptions().until(() -> !client.getChildren().forPath("/locks").isEmpty());
+		takeHigherTokens(late);
+	}
+
 	/** New replicas remember no token. Their leases stay. */
 	private void takeHigherTokens(Team... teams) throws Exception {
 		for (Team team : teams) {

@@ -11,9 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.znode.SeparateSession;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.acl.AclProperties;
 import io.roster.registry.teams.TeamStore.Stored;
@@ -32,7 +35,8 @@ import org.springframework.stereotype.Component;
 /**
  * Keeps the added teams in step with the ZooKeeper users of this server: the ACLs of
  * their znodes and quotas, and the keys of their passwords. Runs at the start, and every
- * few minutes. A team's own server publishes its {@link TeamRoots}.
+ * few minutes. Teams in the properties get the floor of the fencing tokens. A team's own
+ * server publishes its {@link TeamRoots}.
  */
 @Slf4j
 @Component
@@ -49,6 +53,8 @@ class TeamRounds {
 	private final AclProperties properties;
 
 	private final ZnodeRoots roots;
+
+	private final AclKeeper keeper;
 
 	private final ScheduledExecutorService thread = Executors
 		.newSingleThreadScheduledExecutor(new CustomizableThreadFactory("roster-teams-"));
@@ -70,6 +76,9 @@ class TeamRounds {
 					keep(team);
 				}
 			}
+			for (AclProperties.Team team : this.properties.teams()) {
+				giveFloor(store, team);
+			}
 			pause = this.properties.aclInterval();
 			if (this.coordination.client().getZookeeperClient().getCurrentConnectionString().matches(".*/.+")) {
 				TeamRoots.publish(store, this.roots);
@@ -86,6 +95,30 @@ class TeamRounds {
 			if (!this.thread.isShutdown()) {
 				var unused = this.thread.schedule(this::round, pause.toMillis(), TimeUnit.MILLISECONDS);
 			}
+		}
+	}
+
+	/** A team in the properties has missed the raises before its znode was created. */
+	private void giveFloor(TeamStore store, AclProperties.Team team) throws Exception {
+		String path = team.strippedPath();
+		try {
+			if (store.read(path) == null) {
+				this.keeper.converge().get();
+			}
+			Node top = store.read(path);
+			ZnodeRoots ofTeam = TeamRoots.of(top);
+			if (top == null || ofTeam == null) {
+				return;
+			}
+			for (String floor : store.floor(this.roots.locks(), top.czxid()).paths(ofTeam.locks())) {
+				try (SeparateSession session = SeparateSession.openBelow(this.coordination, path,
+						ZnodeAccess.as(team.user()), LARGEST_ANSWER)) {
+					TeamStore.done(session.znodes().ensure(floor, FencingFloor.data(), ZnodeGrant.SHARED));
+				}
+			}
+		}
+		catch (KeeperException.NoAuthException | KeeperException.QuotaExceededException ex) {
+			log.warn("After a loss of data, the team {} must run 'roster raise-tokens': {}", path, ex.getMessage());
 		}
 	}
 

@@ -12,6 +12,7 @@ import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.ZnodeRoots;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -49,6 +50,16 @@ record TeamStore(Znodes znodes) {
 		}
 		Stat stat = Objects.requireNonNull(node.stat());
 		return new Stored(team, Long.toHexString(stat.getCzxid()), record, stat.getVersion());
+	}
+
+	/** The base of the floor that a root of locks had before a transaction. */
+	FencingFloor floor(String locks, long zxid) throws KeeperException, TimeoutException, InterruptedException {
+		FencingFloor floor = FencingFloor.NONE;
+		for (Node child : decided(this.znodes.list(locks)).nodes()) {
+			Node node = FencingFloor.isStoredIn(child.name()) ? read(child.path()) : null;
+			floor = (node != null && node.czxid() < zxid) ? floor.with(node.name()) : floor;
+		}
+		return floor;
 	}
 
 	/** A znode; {@code null} if it does not exist. */

@@ -125,7 +125,7 @@ class Teams {
 		}
 		TeamUsers users = TeamUsers.random(name);
 		List<Op> creation = creation(store.znodes(), name, TeamRecord.of(users, keys), quota);
-		creation.addAll(floor(store.znodes(), name, users));
+		creation.addAll(floor(store, name, users));
 		creation.add(change(Change.Action.CREATED, name, author).get());
 		Reply reply = TeamStore.decided(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
 		KeeperException failure = reply.failure();
@@ -146,17 +146,13 @@ class Teams {
 	 * A team that was lost with the ensemble, and is in no backup, is added again. So a
 	 * team's tokens begin at the ensemble's floor.
 	 */
-	private List<Op> floor(Znodes znodes, TeamName name, TeamUsers users)
+	private List<Op> floor(TeamStore store, TeamName name, TeamUsers users)
 			throws KeeperException, TimeoutException, InterruptedException {
-		FencingFloor floor = FencingFloor.NONE;
-		for (Node node : TeamStore.decided(znodes.list(this.locks)).nodes()) {
-			floor = floor.with(node.name());
-		}
 		List<ACL> acl = new ZnodeAccess(List.of(users.servers()), List.of(users.applications()),
-				List.of(new ACL(Perms.CREATE, znodes.access().own().get(0).id())))
+				List.of(new ACL(Perms.CREATE, store.znodes().access().own().get(0).id())))
 			.acl(ZnodeGrant.SHARED);
 		String root = name.path() + TeamRoots.DEFAULT.locks();
-		List<String> paths = floor.paths(root);
+		List<String> paths = store.floor(this.locks, Long.MAX_VALUE).paths(root);
 		return paths.isEmpty() ? List.of() : List.of(Op.create(root, EMPTY, acl, CreateMode.PERSISTENT),
 				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
 	}
