@@ -3,8 +3,10 @@ package io.roster.registry.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
@@ -20,6 +22,7 @@ import io.roster.registry.teams.TeamAccess;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,9 +91,10 @@ final class Backups {
 			Restore restore = new Restore(session, this.roots, survey, writes);
 			boolean isWhole = request.path() == null;
 			boolean isOther = isWhole && restore.isOfAnotherEnsemble();
+			Stat recorded = (record != null) ? record(session.znodes(), record) : new Stat();
 			TokenRaise raise = new TokenRaise(this.clock.instant(),
-					(record != null) ? record(session.znodes(), record) : 0, this.roots.locks(), survey.floors,
-					survey.lastZxid);
+					Instant.ofEpochMilli(Math.max(recorded.getCtime(), survey.lastChange)), recorded.getCzxid(),
+					this.roots.locks(), survey.floors, survey.lastZxid);
 			try {
 				boolean isRaised = isWhole && raise.run(session.znodes(), writes, "", this.roots.locks());
 				restore.run();
@@ -117,8 +121,9 @@ final class Backups {
 	void raiseTokens(Op record) throws KeeperException, TimeoutException, InterruptedException {
 		try (SeparateSession session = open()) {
 			RestoreWrites writes = new RestoreWrites(session.znodes(), false, SOME_PATHS);
-			TokenRaise raise = new TokenRaise(this.clock.instant(), record(session.znodes(), record),
-					this.roots.locks(), Map.of(), 0);
+			Stat recorded = record(session.znodes(), record);
+			TokenRaise raise = new TokenRaise(this.clock.instant(), Instant.ofEpochMilli(recorded.getCtime()),
+					recorded.getCzxid(), this.roots.locks(), Map.of(), 0);
 			raise.run(session.znodes(), writes, "", this.roots.locks());
 			new TeamRestore(this.coordination, TeamAccess.of(this.coordination, this.configured, Map.of()), writes,
 					raise)
@@ -132,12 +137,12 @@ final class Backups {
 		}
 	}
 
-	/** Returns the transaction. */
-	private static long record(Znodes znodes, Op record)
+	/** Returns the transaction, and the time of ZooKeeper's leader. */
+	private static Stat record(Znodes znodes, Op record)
 			throws KeeperException, TimeoutException, InterruptedException {
 		String parent = record.getPath().substring(0, record.getPath().lastIndexOf('/'));
 		Answers.decided(znodes.ensure(parent, ZnodeGrant.PRIVATE));
-		return Answers.done(znodes.commit(List.of(record))).node().czxid();
+		return Objects.requireNonNull(Answers.done(znodes.commit(List.of(record))).node().stat());
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.roster.registry.backup;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
@@ -19,12 +20,17 @@ import org.apache.zookeeper.Op;
  * One raise of the fencing tokens, for this installation and for its teams.
  *
  * @param now the time of day
+ * @param written the newest date of a znode, in the ensemble or in the backup
  * @param zxid a new transaction of the ensemble
  * @param ownLocks the root of this installation's locks
  * @param saved the floors in the backup, by the root of their locks
  * @param savedZxid the newest transaction in the backup
  */
-record TokenRaise(Instant now, long zxid, String ownLocks, Map<String, FencingFloor> saved, long savedZxid) {
+record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<String, FencingFloor> saved,
+		long savedZxid) {
+
+	/** Right clocks differ too, and each raise adds at least a second to the floor. */
+	private static final int SKEW_SECONDS = 60;
 
 	/**
 	 * Raises one floor, or lists it as refused.
@@ -52,6 +58,12 @@ record TokenRaise(Instant now, long zxid, String ownLocks, Map<String, FencingFl
 		if (raised.equals(stored.atLeast(before))) {
 			writes.refuse(locks,
 					"higher fencing tokens would not fit into 63 bits. Check the clock of this server, and fencing-epoch");
+			return false;
+		}
+		Instant past = Collections.max(List.of(this.written, stored.atLeast(before).date()));
+		if (this.now.plusSeconds(SKEW_SECONDS).isBefore(past)) {
+			writes.refuse(locks, "the fencing tokens may be too low: this server's clock shows " + this.now
+					+ ", but the data is from " + past + ". Correct the clocks, and run 'roster raise-tokens'");
 			return false;
 		}
 		return true;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static io.roster.registry.backup.Site.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Strings disasters together, each with a remedy of the manual, while clients hold locks
@@ -149,7 +150,12 @@ class DisasterModelTests {
 			this.story.add("clock wrong by " + error.toDays() + " days");
 			this.site.bootAfter(error);
 			if (error.isNegative() && this.random.nextBoolean()) {
-				restore();
+				if (this.backups.isEmpty()) {
+					assertThatThrownBy(this.site::raiseTokens).hasMessageContaining("clock");
+				}
+				else {
+					assertThat(this.site.restore(oftenNewest(this.backups).file(), false).tokensRaised()).isFalse();
+				}
 				this.site.awaitReplicas();
 			}
 			work();

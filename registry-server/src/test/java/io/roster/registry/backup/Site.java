@@ -42,7 +42,7 @@ final class Site implements AutoCloseable {
 	/** A rebuilt ensemble refuses a client until its session has ended. */
 	private static final Duration SESSION = Duration.ofSeconds(2);
 
-	private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-12-01T00:00:00Z"));
+	private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
 
 	private final Clock clock = new Clock() {
 

@@ -111,6 +111,15 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
+	 * The date that the base stands for.
+	 * @return what the clock showed at least when the floor was raised, if there were
+	 * fewer raises than seconds
+	 */
+	public Instant date() {
+		return BEGIN.plusSeconds(this.base - ELECTIONS);
+	}
+
+	/**
 	 * Whether tokens can be made with this floor.
 	 * @return whether they fit into 63 bits
 	 */
