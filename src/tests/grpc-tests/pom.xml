@@ -57,4 +57,22 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <!-- Host names come from a file that the tests change, without a cache. -->
+              <argLine>${test.jvm} -Djdk.net.hosts.file=target/test-classes/hosts -Djava.security.properties=target/test-classes/dns.security</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

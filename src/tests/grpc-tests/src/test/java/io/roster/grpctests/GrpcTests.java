@@ -3,14 +3,10 @@ package io.roster.grpctests;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,7 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
@@ -27,27 +22,13 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.roster.discovery.InstanceData;
-import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.reserve.ReserveFormat;
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TestCertificates;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.zookeeper.CreateMode;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.grpc.client.GrpcChannelFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,45 +39,9 @@ import static org.awaitility.Awaitility.await;
  * A channel to {@code discovery:///name} calls the instances that an HTTP client would
  * call, and loses no call that was not sent.
  */
-class GrpcTests {
+class GrpcTests extends ChannelFixture {
 
 	private static final int THREADS = 4;
-
-	private static LocalEnsemble ensemble;
-
-	private static ConfigurableApplicationContext caller;
-
-	private final String service = "s" + UUID.randomUUID().toString().substring(0, 8) + "s";
-
-	private final List<AutoCloseable> started = new ArrayList<>();
-
-	private Channel channel;
-
-	@BeforeAll
-	static void startTheCaller() {
-		Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
-		Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
-		ensemble = LocalEnsemble.start(1);
-		caller = run(Map.of("spring.grpc.server.enabled", "false", "spring.cloud.loadbalancer.zone", "north"));
-	}
-
-	@AfterAll
-	static void stopTheCaller() {
-		caller.close();
-		ensemble.close();
-	}
-
-	@BeforeEach
-	void openTheChannel() {
-		this.channel = channel(caller, this.service);
-	}
-
-	@AfterEach
-	void stop() throws Exception {
-		for (AutoCloseable each : this.started) {
-			each.close();
-		}
-	}
 
 	@Test
 	void aRollingUpdateOfServersWithAndWithoutHttpLosesNoCall() throws Exception {
@@ -140,12 +85,12 @@ class GrpcTests {
 		instance(this.service, "light", Map.of());
 		awaitAnswers(this.channel, "heavy", "light");
 		assertThat(count(this.channel, 400).get("heavy")).isBetween(290, 310);
-		caller.getBean(CuratorFramework.class)
+		this.caller.getBean(CuratorFramework.class)
 			.setData()
-			.forPath(heavy,
-					new String(caller.getBean(CuratorFramework.class).getData().forPath(heavy), StandardCharsets.UTF_8)
-						.replace("\"UP\"", "\"DRAINING\"")
-						.getBytes(StandardCharsets.UTF_8));
+			.forPath(heavy, new String(this.caller.getBean(CuratorFramework.class).getData().forPath(heavy),
+					StandardCharsets.UTF_8)
+				.replace("\"UP\"", "\"DRAINING\"")
+				.getBytes(StandardCharsets.UTF_8));
 		await().untilAsserted(() -> assertThat(count(this.channel, 20)).containsOnlyKeys("light"));
 	}
 
@@ -191,7 +136,7 @@ class GrpcTests {
 	void theReserveAnswersWhileNothingAtHomeDoes() throws Exception {
 		Server abroad = Who.serve((request) -> "abroad");
 		this.started.add(abroad::shutdownNow);
-		caller.getBean(CuratorFramework.class)
+		this.caller.getBean(CuratorFramework.class)
 			.create()
 			.creatingParentsIfNeeded()
 			.forPath(ReserveFormat.ROOT + "/" + this.service + "/west",
@@ -206,7 +151,7 @@ class GrpcTests {
 
 		// Both become suspects, and one of them still answers.
 		for (String path : List.of(first, back)) {
-			caller.getBean(CuratorFramework.class).delete().forPath(path);
+			this.caller.getBean(CuratorFramework.class).delete().forPath(path);
 		}
 		await().atMost(Duration.ofSeconds(20))
 			.untilAsserted(() -> assertThat(count(this.channel, 20)).containsOnlyKeys("abroad"));
@@ -245,12 +190,12 @@ class GrpcTests {
 		assertThat(Who.ask(channel(other, this.service), ""))
 			.isEqualTo("UNAVAILABLE: No service is called '" + this.service + "'");
 		other.close();
-		assertThat(Who.ask(channel(caller, this.service), "")).isEqualTo("here");
+		assertThat(Who.ask(channel(this.caller, this.service), "")).isEqualTo("here");
 	}
 
 	@Test
 	void aTargetWithTwoSlashesIsExplained() {
-		assertThatThrownBy(() -> caller.getBean(GrpcChannelFactory.class).createChannel("discovery://bikes"))
+		assertThatThrownBy(() -> this.caller.getBean(GrpcChannelFactory.class).createChannel("discovery://bikes"))
 			.hasMessageContaining("three slashes");
 	}
 
@@ -275,70 +220,6 @@ class GrpcTests {
 		}
 		assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
 		return answers;
-	}
-
-	private static void awaitAnswers(Channel channel, String... names) {
-		await().untilAsserted(() -> assertThat(count(channel, 10)).containsOnlyKeys(names));
-	}
-
-	private static Map<String, Integer> count(Channel channel, int calls) {
-		Map<String, Integer> answers = new TreeMap<>();
-		IntStream.range(0, calls).forEach((call) -> answers.merge(Who.ask(channel, ""), 1, Integer::sum));
-		return answers;
-	}
-
-	private static Channel channel(ApplicationContext application, String service) {
-		return application.getBean(GrpcChannelFactory.class).createChannel("discovery:///" + service);
-	}
-
-	private String instance(String name, String me, Map<String, String> metadata) throws Exception {
-		Server server = Who.serve((request) -> me);
-		this.started.add(server::shutdownNow);
-		return register(name, InstanceData.at("127.0.0.1", server.getPort()).withMetadata(metadata));
-	}
-
-	private static String register(String name, InstanceData data) throws Exception {
-		String path = caller.getBean(CuratorFramework.class)
-			.create()
-			.creatingParentsIfNeeded()
-			.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
-			.forPath("/servers/" + name, InstanceFormat.write(name, UUID.randomUUID().toString(), Instant.now(), data));
-		await().until(() -> !caller.getBean(DiscoveryClient.class).getInstances(name).isEmpty());
-		return path;
-	}
-
-	private ConfigurableApplicationContext server(String me, Map<String, String> properties) {
-		Map<String, String> all = new HashMap<>(Map.of("me", me, "spring.application.name", this.service,
-				"spring.grpc.server.port", "0", "spring.grpc.server.address", "127.0.0.1"));
-		all.putAll(properties);
-		ConfigurableApplicationContext server = run(all);
-		this.started.add(server);
-		return server;
-	}
-
-	private static ConfigurableApplicationContext run(Map<String, String> properties) {
-		return new SpringApplicationBuilder(Application.class)
-			.properties("spring.main.web-application-type=none", "spring.main.banner-mode=off",
-					"spring.main.register-shutdown-hook=false", "spring.cloud.zookeeper.session-timeout=40s",
-					"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
-					"spring.cloud.zookeeper.discovery.instance-host=127.0.0.1", "roster.discovery.startup-wait=20s",
-					"me=caller")
-			.run(properties.entrySet().stream().map((property) -> "--" + property).toArray(String[]::new));
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
-	static class Application {
-
-		/** A request that is not empty names the service to ask next. */
-		@Bean
-		BindableService who(ApplicationContext context) {
-			String me = context.getEnvironment().getRequiredProperty("me");
-			Map<String, Channel> channels = new ConcurrentHashMap<>();
-			return () -> Who.service((next) -> next.isEmpty() ? me
-					: me + " > " + Who.ask(channels.computeIfAbsent(next, (name) -> channel(context, name)), ""));
-		}
-
 	}
 
 }

@@ -16,9 +16,12 @@ import java.util.function.UnaryOperator;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
@@ -30,7 +33,10 @@ import io.grpc.stub.ServerCalls;
  */
 final class Who {
 
-	private static final MethodDescriptor<String, String> ONCE = method("Once", MethodDescriptor.MethodType.UNARY);
+	/** Sends what the request says: "nothing", the "headers", or one "event". */
+	static final MethodDescriptor<String, String> WATCH = method("Watch", MethodDescriptor.MethodType.SERVER_STREAMING);
+
+	static final MethodDescriptor<String, String> ONCE = method("Once", MethodDescriptor.MethodType.UNARY);
 
 	private static final MethodDescriptor<String, String> THRICE = method("Thrice",
 			MethodDescriptor.MethodType.SERVER_STREAMING);
@@ -67,7 +73,31 @@ final class Who {
 				.thenRunAsync(part, later)
 				.thenRunAsync(part, later)
 				.thenRun(answer::onCompleted);
-		})).build();
+		})).addMethod(WATCH, (call, headers) -> watch(call, answers)).build();
+	}
+
+	private static ServerCall.Listener<String> watch(ServerCall<String, String> call, UnaryOperator<String> answers) {
+		call.request(1);
+		return new ServerCall.Listener<>() {
+
+			@Override
+			public void onMessage(String request) {
+				if (!request.equals("nothing")) {
+					call.sendHeaders(new Metadata());
+				}
+				try {
+					String answer = answers.apply(request);
+					if (request.equals("event")) {
+						call.sendMessage(answer);
+						call.close(Status.OK, new Metadata());
+					}
+				}
+				catch (StatusRuntimeException ex) {
+					call.close(ex.getStatus(), new Metadata());
+				}
+			}
+
+		};
 	}
 
 	/** The answer, or the status of a failure. */
@@ -92,7 +122,7 @@ final class Who {
 		}
 	}
 
-	private static CallOptions deadline() {
+	static CallOptions deadline() {
 		return CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS);
 	}
 

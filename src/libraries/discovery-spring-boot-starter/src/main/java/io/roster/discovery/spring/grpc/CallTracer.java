@@ -1,34 +1,105 @@
 package io.roster.discovery.spring.grpc;
 
+import java.util.function.Function;
+import java.util.function.Supplier;
+
 import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.roster.discovery.balance.Call;
+import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.spring.loadbalancer.Attempt;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the end of a call as that of an HTTP request. A call is in progress until its
- * answer begins, so an open stream does not count.
+ * Reports what happened to one attempt, as for an HTTP request. The attempt begins with
+ * its first write: gRPC also makes tracers for calls that have already ended, and never
+ * closes those. Thread-safe.
  */
 final class CallTracer extends ClientStreamTracer {
 
-	private final Attempt attempt;
+	private final boolean stream;
 
-	CallTracer(Attempt attempt) {
-		this.attempt = attempt;
+	private final Supplier<Call> counts;
+
+	private final Function<Call, Attempt> observes;
+
+	private @Nullable Call count;
+
+	private @Nullable Attempt attempt;
+
+	/** Whether a stream has had its headers, and nothing after them. */
+	private boolean quiet;
+
+	private boolean endedByServer;
+
+	private boolean closed;
+
+	CallTracer(boolean stream, Supplier<Call> counts, Function<Call, Attempt> observes) {
+		this.stream = stream;
+		this.counts = counts;
+		this.observes = observes;
+	}
+
+	@Override
+	public synchronized void outboundHeaders() {
+		if (this.count == null && !this.closed) {
+			this.count = this.counts.get();
+			this.attempt = this.observes.apply(this.count);
+		}
+	}
+
+	/** The headers may still wait for the connection's thread. */
+	@Override
+	public void outboundMessage(int number) {
+		outboundHeaders();
+	}
+
+	/** An open stream is no load. Headers have no status, so its outcome comes later. */
+	@Override
+	public synchronized void inboundHeaders() {
+		if (this.stream && this.count != null) {
+			this.count.end(Outcome.UNKNOWN);
+			answered(200);
+			this.quiet = true;
+		}
 	}
 
 	@Override
 	public void inboundMessage(int number) {
-		this.attempt.answered(200);
+		answered(200);
 	}
 
 	@Override
-	public void streamClosed(Status status) {
-		switch (status.getCode()) {
-			case OK -> this.attempt.answered(200);
-			case CANCELLED -> this.attempt.close();
-			case UNKNOWN, INTERNAL, DATA_LOSS, UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED ->
-				this.attempt.answered(500);
-			default -> this.attempt.answered(400);
+	public synchronized void inboundTrailers(Metadata trailers) {
+		this.endedByServer = true;
+	}
+
+	/**
+	 * Many servers send no headers before the first event, so a cancelled stream is no
+	 * timeout.
+	 */
+	@Override
+	public synchronized void streamClosed(Status status) {
+		this.closed = true;
+		if (this.attempt != null && (this.endedByServer || !this.quiet)) {
+			switch (status.getCode()) {
+				case OK -> answered(200);
+				case CANCELLED -> this.attempt.end(this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED);
+				case RESOURCE_EXHAUSTED -> answered(429);
+				case UNKNOWN, INTERNAL, DATA_LOSS, UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED -> answered(500);
+				default -> answered(400);
+			}
+		}
+	}
+
+	private synchronized void answered(int status) {
+		if (this.quiet) {
+			this.quiet = false;
+			this.counts.get().end(Outcome.of(status));
+		}
+		else if (this.attempt != null) {
+			this.attempt.answered(status);
 		}
 	}
 

@@ -67,8 +67,8 @@ final class DiscoveryChannels<T extends ManagedChannelBuilder<T>>
 	/** The instance may be picked later, on another thread. */
 	@Override
 	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-		String current = this.lane.get();
-		return next.newCall(method, (current != null) ? options.withOption(InstancePicker.LANE, current) : options);
+		return next.newCall(method,
+				options.withOption(ChannelCall.KEY, new ChannelCall(method, this.lane.get(), this.discovery)));
 	}
 
 }

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executor;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
@@ -43,15 +45,20 @@ final class DiscoveryResolver extends NameResolver {
 
 	private final Discovery discovery;
 
-	private final SynchronizationContext channel;
+	private final Args channel;
 
-	/** Reading a service and resolving a host name may block. */
-	private final Executor offload;
+	/** By host, the last answer of DNS. Only one resolution runs at a time. */
+	private final Map<String, InetAddress> addresses = new HashMap<>();
+
+	/** By the id of the instance, why the last resolution got no address. */
+	private Map<String, Exception> errors = Map.of();
 
 	/** The fields are used in the channel's synchronization context. */
 	private @Nullable Listener2 listener;
 
 	private @Nullable Subscription subscription;
+
+	private SynchronizationContext.@Nullable ScheduledHandle retry;
 
 	private boolean resolving;
 
@@ -60,8 +67,7 @@ final class DiscoveryResolver extends NameResolver {
 	private DiscoveryResolver(String service, Discovery discovery, Args args) {
 		this.service = service;
 		this.discovery = discovery;
-		this.channel = args.getSynchronizationContext();
-		this.offload = Objects.requireNonNull(args.getOffloadExecutor());
+		this.channel = args;
 	}
 
 	/** Each address has the authority of its instance, whose name TLS checks. */
@@ -74,7 +80,7 @@ final class DiscoveryResolver extends NameResolver {
 	public void start(Listener2 listener) {
 		this.listener = listener;
 		this.subscription = this.discovery.reserves()
-			.subscribe(this.service, () -> this.channel.execute(this::refresh));
+			.subscribe(this.service, () -> this.channel.getSynchronizationContext().execute(this::refresh));
 		refresh();
 	}
 
@@ -84,9 +90,10 @@ final class DiscoveryResolver extends NameResolver {
 		if (this.listener != null && !this.resolving) {
 			this.outdated = false;
 			this.resolving = true;
-			this.offload.execute(() -> {
+			// Reading a service and resolving a host name may block.
+			Objects.requireNonNull(this.channel.getOffloadExecutor()).execute(() -> {
 				ResolutionResult result = resolve();
-				this.channel.execute(() -> resolved(result));
+				this.channel.getSynchronizationContext().execute(() -> resolved(result));
 			});
 		}
 	}
@@ -98,10 +105,18 @@ final class DiscoveryResolver extends NameResolver {
 			if (this.outdated) {
 				refresh();
 			}
+			else if ((this.retry == null || !this.retry.isPending())
+					&& this.errors.values().stream().anyMatch(IOException.class::isInstance)) {
+				// gRPC asks again only if a connection fails.
+				this.retry = this.channel.getSynchronizationContext()
+					.schedule(this::refresh, 1, TimeUnit.SECONDS, this.channel.getScheduledExecutorService());
+			}
 		}
 	}
 
 	private ResolutionResult resolve() {
+		Map<String, Exception> logged = this.errors;
+		this.errors = new HashMap<>();
 		ServiceLookup lookup = this.discovery.lookup();
 		List<Endpoint> home = endpoints(lookup.routable(this.service)
 			.stream()
@@ -116,17 +131,28 @@ final class DiscoveryResolver extends NameResolver {
 		}
 		this.discovery.reserves().read(this.service).block();
 		groups.put(Lists.RESERVE, endpoints(this.discovery.reserves().instances(this.service)));
-		List<String> order = this.discovery.reserves().areSuspects(home.stream().map(Endpoint::instance).toList())
-				? List.of(Lists.RESERVE, Lists.HOME) : List.of(Lists.HOME, Lists.RESERVE);
+		this.addresses.keySet()
+			.retainAll(groups.values()
+				.stream()
+				.flatMap(List::stream)
+				.map((each) -> each.instance().getHost())
+				.collect(Collectors.toSet()));
+		this.errors.forEach((id, error) -> {
+			if (!logged.containsKey(id)) {
+				logger.warn("The host or the gRPC port of {} is unknown, and only an earlier address gets calls: {}",
+						id, error.toString());
+			}
+		});
+		Lists lists = new Lists(this.service, this.discovery, groups,
+				!this.discovery.reserves().areSuspects(home.stream().map(Endpoint::instance).toList()),
+				this.errors.values().stream().findAny().map(Exception::toString).orElse(""));
 		return ResolutionResult.newBuilder()
 			.setAddressesOrError(StatusOr.fromValue(home.stream().map(Endpoint::address).toList()))
-			.setAttributes(Attributes.newBuilder()
-				.set(Lists.KEY, new Lists(this.service, this.discovery, groups, order))
-				.build())
+			.setAttributes(Attributes.newBuilder().set(Lists.KEY, lists).build())
 			.build();
 	}
 
-	private static List<Endpoint> endpoints(List<ServiceInstance> instances) {
+	private List<Endpoint> endpoints(List<ServiceInstance> instances) {
 		List<Endpoint> endpoints = new ArrayList<>();
 		for (ServiceInstance instance : instances) {
 			try {
@@ -134,18 +160,30 @@ final class DiscoveryResolver extends NameResolver {
 				String named = metadata.get(Instance.GRPC_PORT_KEY);
 				int port = (named != null) ? Integer.parseInt(named.strip()) : instance.getPort();
 				endpoints.add(new Endpoint(instance, new EquivalentAddressGroup(
-						new InetSocketAddress(InetAddress.getByName(instance.getHost()), port),
+						new InetSocketAddress(address(instance), port),
 						Attributes.newBuilder()
 							.set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE,
 									metadata.getOrDefault(Instance.GRPC_AUTHORITY_KEY, instance.getHost()) + ':' + port)
 							.build())));
 			}
 			catch (IOException | IllegalArgumentException ex) {
-				logger.warn("{} gets no gRPC calls, because its host or its port is wrong: {}",
-						instance.getInstanceId(), ex.toString());
+				this.errors.put(String.valueOf(instance.getInstanceId()), ex);
 			}
 		}
 		return endpoints;
+	}
+
+	/** The last address stays while DNS fails, and so does its connection. */
+	private InetAddress address(ServiceInstance instance) throws IOException {
+		try {
+			InetAddress address = InetAddress.getByName(instance.getHost());
+			this.addresses.put(instance.getHost(), address);
+			return address;
+		}
+		catch (IOException ex) {
+			this.errors.put(String.valueOf(instance.getInstanceId()), ex);
+			return Optional.ofNullable(this.addresses.get(instance.getHost())).orElseThrow(() -> ex);
+		}
 	}
 
 	@Override
@@ -167,9 +205,11 @@ final class DiscoveryResolver extends NameResolver {
 	 * @param service the name that the channel uses
 	 * @param discovery the beans of the channel's application
 	 * @param groups by the name of a lane, {@link #HOME} or {@link #RESERVE}
-	 * @param order the last two, as a call tries them
+	 * @param registeredAtHome whether an instance at home is no suspect
+	 * @param unresolved why an instance has no address; empty if all have one
 	 */
-	record Lists(String service, Discovery discovery, Map<String, List<Endpoint>> groups, List<String> order) {
+	record Lists(String service, Discovery discovery, Map<String, List<Endpoint>> groups, boolean registeredAtHome,
+			String unresolved) {
 
 		static final Attributes.Key<Lists> KEY = Attributes.Key.create(Lists.class.getName());
 

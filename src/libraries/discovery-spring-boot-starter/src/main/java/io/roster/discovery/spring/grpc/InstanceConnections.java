@@ -88,7 +88,7 @@ final class InstanceConnections extends LoadBalancer {
 		this.lists.groups().forEach((name, endpoints) -> {
 			if (!endpoints.isEmpty()) {
 				groups.put(name, this.needed.contains(name) ? connect(endpoints, before)
-						: new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, true, () -> need(name)));
+						: new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, () -> need(name)));
 			}
 		});
 		before.values().forEach(Link::close);
@@ -100,23 +100,23 @@ final class InstanceConnections extends LoadBalancer {
 	}
 
 	private InstancePicker.Group connect(List<Endpoint> endpoints, Map<List<Object>, Link> before) {
-		List<ServiceInstance> ready = new ArrayList<>();
+		List<ServiceInstance> instances = new ArrayList<>();
 		IdentityHashMap<ServiceInstance, Subchannel> subchannels = new IdentityHashMap<>();
 		boolean connects = false;
-		boolean soon = false;
 		for (Endpoint endpoint : endpoints) {
 			Link link = this.links.computeIfAbsent(
 					List.of(String.valueOf(endpoint.instance().getInstanceId()), endpoint.address()),
 					(key) -> Objects.requireNonNullElseGet(before.remove(key), () -> new Link(endpoint.address())));
 			if (link.state == ConnectivityState.READY) {
-				ready.add(endpoint.instance());
 				subchannels.put(endpoint.instance(), link.subchannel);
 			}
 			connects |= link.state == ConnectivityState.CONNECTING;
-			soon |= link.state == ConnectivityState.CONNECTING && link.timer.isPending();
+			if (link.state == ConnectivityState.READY
+					|| (link.state == ConnectivityState.CONNECTING && link.timer.isPending())) {
+				instances.add(endpoint.instance());
+			}
 		}
-		return new InstancePicker.Group(List.copyOf(ready), subchannels, connects, soon, () -> {
-		});
+		return new InstancePicker.Group(List.copyOf(instances), subchannels, connects, null);
 	}
 
 	@Override

@@ -4,36 +4,26 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientStreamTracer;
 import io.grpc.LoadBalancer.PickResult;
 import io.grpc.LoadBalancer.PickSubchannelArgs;
 import io.grpc.LoadBalancer.Subchannel;
 import io.grpc.LoadBalancer.SubchannelPicker;
-import io.grpc.Metadata;
 import io.grpc.Status;
-import io.roster.discovery.balance.LeastRequests;
-import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.balance.Attempts;
+import io.roster.discovery.balance.Attempts.Place;
+import io.roster.discovery.balance.Candidate;
+import io.roster.discovery.spring.RosterServiceInstance;
 import io.roster.discovery.spring.grpc.DiscoveryResolver.Lists;
-import io.roster.discovery.spring.loadbalancer.Attempt;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Chooses the instance of a call: in its lane, else at home, else in the reserve. Only a
- * connected instance gets a call, so none has to be sent twice. Immutable.
+ * Offers a call the instances of its places, in the order that {@link Attempts} gives.
+ * Immutable.
  */
 final class InstancePicker extends SubchannelPicker {
-
-	static final CallOptions.Key<String> LANE = CallOptions.Key.create("lane");
-
-	private static final Metadata.Key<String> BAGGAGE = Metadata.Key.of(Baggage.HEADER,
-			Metadata.ASCII_STRING_MARSHALLER);
 
 	private final Lists lists;
 
@@ -49,84 +39,70 @@ final class InstancePicker extends SubchannelPicker {
 	}
 
 	@Override
-	public PickResult pickSubchannel(PickSubchannelArgs call) {
-		String named = Baggage.lane(baggage(call.getHeaders()));
-		String lane = (named != null) ? named : call.getCallOptions().getOption(LANE);
-		int route = call.getMethodDescriptor().getFullMethodName().hashCode();
-		List<Group> ordered = Stream.concat(Stream.ofNullable(lane), this.lists.order().stream())
-			.map(this.groups::get)
-			.filter(Objects::nonNull)
-			.toList();
-		for (Group group : ordered) {
-			Optional<ServiceInstance> chosen = group.ready().isEmpty() ? Optional.empty()
-					: balancer(group).chooseUsable(group.ready(), group.ready(), route);
-			if (chosen.isPresent()) {
-				return send(group, chosen.get(), lane, route);
+	public PickResult pickSubchannel(PickSubchannelArgs args) {
+		ChannelCall call = args.getCallOptions().getOption(ChannelCall.KEY);
+		if (call == null) {
+			// An interceptor has replaced the options.
+			call = new ChannelCall(args.getMethodDescriptor(), null, this.lists.discovery());
+		}
+		String lane = call.lane(args.getHeaders());
+		List<Group> offered = new ArrayList<>();
+		for (Place place : call.places(lane != null, this.lists.registeredAtHome())) {
+			Group group = this.groups
+				.get((place == Place.LANE) ? lane : (place == Place.HOME) ? Lists.HOME : Lists.RESERVE);
+			if (group == null) {
+				continue;
 			}
-			if (group.connectsSoon()) {
+			if (group.need() != null) {
 				group.need().run();
 				return PickResult.withNoResult();
 			}
+			PickResult result = call.pick(group, place);
+			if (result != null) {
+				return result;
+			}
+			offered.add(group);
 		}
-		return lastResort(ordered, lane, route);
+		return lastResort(call, offered);
 	}
 
-	private PickResult lastResort(List<Group> ordered, @Nullable String lane, int route) {
-		for (Group group : ordered) {
-			if (!group.ready().isEmpty()) {
-				return send(group, balancer(group).choose(group.ready(), group.ready(), route).orElseThrow(), lane,
-						route);
+	private PickResult lastResort(ChannelCall call, List<Group> offered) {
+		for (Group group : offered) {
+			PickResult result = call.pick(group, null);
+			if (result != null) {
+				return result;
 			}
 		}
-		if (ordered.stream().anyMatch(Group::connects)) {
+		if (offered.stream().anyMatch(Group::connects)) {
 			return PickResult.withNoResult();
 		}
 		String service = this.lists.service();
+		String reason = offered.isEmpty() ? this.lists.unresolved() : String.valueOf(this.failure.getDescription());
 		return PickResult.withError(Status.UNAVAILABLE.withCause(this.failure.getCause())
-			.withDescription(ordered.isEmpty() ? this.lists.discovery().lookup().explainMissing(service)
-					: "No instance of '" + service + "' accepts a connection: " + this.failure.getDescription()));
-	}
-
-	private LeastRequests<ServiceInstance> balancer(Group group) {
-		return this.lists.discovery().balancer(group.ready().get(0));
-	}
-
-	private PickResult send(Group group, ServiceInstance instance, @Nullable String lane, int route) {
-		return PickResult.withSubchannel(Objects.requireNonNull(group.subchannels().get(instance)),
-				new ClientStreamTracer.Factory() {
-
-					@Override
-					public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info,
-							Metadata headers) {
-						if (lane != null) {
-							String baggage = Baggage.withDefaultLane(baggage(headers), lane);
-							headers.discardAll(BAGGAGE);
-							headers.put(BAGGAGE, baggage);
-						}
-						return new CallTracer(Attempt.begun(instance, balancer(group).begin(instance, route),
-								InstancePicker.this.lists.discovery().observations()));
-					}
-
-				});
-	}
-
-	private static List<String> baggage(Metadata headers) {
-		List<String> lines = new ArrayList<>();
-		Objects.requireNonNullElse(headers.getAll(BAGGAGE), List.<String>of()).forEach(lines::add);
-		return lines;
+			.withDescription(reason.isEmpty() ? this.lists.discovery().lookup().explainMissing(service)
+					: "No instance of '" + service + "' accepts a connection: " + reason));
 	}
 
 	/**
 	 * The instances at home, in a lane, or in the reserve.
 	 *
-	 * @param ready those that are connected
-	 * @param subchannels their connections
-	 * @param connects whether a connection is being made
-	 * @param connectsSoon whether a call should rather wait for it than go elsewhere
-	 * @param need makes the connections, if no call has needed them before
+	 * @param instances those that are connected, or have just begun to connect
+	 * @param ready the connections that are made
+	 * @param connects whether a connection is being made, for however long
+	 * @param need makes the connections; {@code null} once a call has needed them
 	 */
-	record Group(List<ServiceInstance> ready, IdentityHashMap<ServiceInstance, Subchannel> subchannels,
-			boolean connects, boolean connectsSoon, Runnable need) {
+	record Group(List<ServiceInstance> instances, IdentityHashMap<ServiceInstance, Subchannel> ready, boolean connects,
+			@Nullable Runnable need) {
+
+		/** The connected instances of the same zone and weight. */
+		List<ServiceInstance> readyLike(ServiceInstance instance) {
+			return this.ready.keySet().stream().filter((other) -> kind(other).equals(kind(instance))).toList();
+		}
+
+		private static List<Object> kind(ServiceInstance instance) {
+			Candidate known = ((RosterServiceInstance) instance).candidate();
+			return List.of(String.valueOf(known.zone()), known.weight());
+		}
 
 	}
 

@@ -9,8 +9,9 @@
  * the reserve, after each change.</li>
  * <li>{@code InstanceConnections} keeps a connection to each instance that calls
  * need.</li>
- * <li>{@code InstancePicker} lets {@code LeastRequests} choose among those that are
- * connected, as for HTTP. {@code CallTracer} tells it how the call has ended.</li>
+ * <li>{@code InstancePicker} offers the {@code ChannelCall} its places. There,
+ * {@code LeastRequests} chooses as for HTTP. {@code CallTracer} reports how the attempt
+ * has ended.</li>
  * </ol>
  */
 @NullMarked

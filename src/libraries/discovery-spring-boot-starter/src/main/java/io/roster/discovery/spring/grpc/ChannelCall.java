@@ -1,0 +1,128 @@
+package io.roster.discovery.spring.grpc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientStreamTracer;
+import io.grpc.LoadBalancer.PickResult;
+import io.grpc.LoadBalancer.Subchannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.micrometer.observation.Observation;
+import io.roster.discovery.balance.Attempts;
+import io.roster.discovery.balance.Attempts.Place;
+import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.grpc.InstancePicker.Group;
+import io.roster.discovery.spring.loadbalancer.Attempt;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * One call, through all its attempts. gRPC repeats a call by the channel's service
+ * config, and picks again for a waiting call whenever a connection changes. Thread-safe.
+ */
+final class ChannelCall {
+
+	static final CallOptions.Key<ChannelCall> KEY = CallOptions.Key.create(ChannelCall.class.getName());
+
+	private static final Metadata.Key<String> BAGGAGE = Metadata.Key.of(Baggage.HEADER,
+			Metadata.ASCII_STRING_MARSHALLER);
+
+	/** The service config limits them. */
+	private final Attempts attempts = new Attempts(Integer.MAX_VALUE, false);
+
+	private final MethodDescriptor<?, ?> method;
+
+	private final @Nullable String lane;
+
+	private final Discovery discovery;
+
+	private final @Nullable Observation parent;
+
+	/** The instance of the attempt that is not sent yet. */
+	private @Nullable ServiceInstance chosen;
+
+	ChannelCall(MethodDescriptor<?, ?> method, @Nullable String lane, Discovery discovery) {
+		this.method = method;
+		this.lane = lane;
+		this.discovery = discovery;
+		this.parent = discovery.observations().getCurrentObservation();
+	}
+
+	@Nullable String lane(Metadata headers) {
+		String named = Baggage.lane(baggage(headers));
+		return (named != null) ? named : this.lane;
+	}
+
+	synchronized List<Place> places(boolean inLane, boolean registeredAtHome) {
+		return this.attempts.places(inLane, registeredAtHome);
+	}
+
+	/**
+	 * Chooses in one place. The call waits for the connection to its instance, unless an
+	 * equal instance is connected and usable.
+	 * @param place {@code null} for the last resort
+	 * @return {@code null} if the call should look in its next place
+	 */
+	synchronized @Nullable PickResult pick(Group group, @Nullable Place place) {
+		ServiceInstance instance = (this.chosen != null && group.instances().contains(this.chosen)) ? this.chosen
+				: choose(group, group.instances(), place);
+		if (instance != null && !group.ready().containsKey(instance)) {
+			instance = Objects.requireNonNullElse(choose(group, group.readyLike(instance), place), instance);
+		}
+		if (instance == null) {
+			return null;
+		}
+		this.chosen = instance;
+		Subchannel subchannel = group.ready().get(instance);
+		return (subchannel != null) ? PickResult.withSubchannel(subchannel, tracers(instance))
+				: PickResult.withNoResult();
+	}
+
+	private @Nullable ServiceInstance choose(Group group, List<ServiceInstance> preferred, @Nullable Place place) {
+		return preferred.isEmpty() ? null
+				: this.discovery.balancer(preferred.get(0))
+					.choose(group.instances(), preferred, route(), this.attempts, place)
+					.orElse(null);
+	}
+
+	private ClientStreamTracer.Factory tracers(ServiceInstance instance) {
+		return new ClientStreamTracer.Factory() {
+
+			@Override
+			public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+				return send(instance, headers);
+			}
+
+		};
+	}
+
+	private synchronized CallTracer send(ServiceInstance instance, Metadata headers) {
+		this.chosen = null;
+		// With hedging, the next attempt begins before this one ends.
+		this.attempts.repeatAfter(Outcome.UNKNOWN, 0);
+		if (this.lane != null) {
+			String baggage = Baggage.withDefaultLane(baggage(headers), this.lane);
+			headers.discardAll(BAGGAGE);
+			headers.put(BAGGAGE, baggage);
+		}
+		return new CallTracer(this.method.getType() != MethodDescriptor.MethodType.UNARY,
+				() -> this.discovery.balancer(instance).begin(instance, route()), (count) -> Observation
+					.tryScoped(this.parent, () -> Attempt.begun(instance, count, this.discovery.observations())));
+	}
+
+	private int route() {
+		return this.method.getFullMethodName().hashCode();
+	}
+
+	private static List<String> baggage(Metadata headers) {
+		List<String> lines = new ArrayList<>();
+		Objects.requireNonNullElse(headers.getAll(BAGGAGE), List.<String>of()).forEach(lines::add);
+		return lines;
+	}
+
+}
