@@ -5,21 +5,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.roster.discovery.lane.Baggage;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
-import org.springframework.cloud.client.circuitbreaker.CircuitBreaker;
-import org.springframework.cloud.client.circuitbreaker.CircuitBreakerFactory;
-import org.springframework.cloud.client.circuitbreaker.ConfigBuilder;
+import org.springframework.cloud.circuitbreaker.resilience4j.Resilience4JCircuitBreakerFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ApplicationContext;
@@ -28,7 +23,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
-import org.springframework.http.HttpHeaders;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
@@ -90,16 +84,6 @@ final class Hops {
 			return new NettyReactiveWebServerFactory();
 		}
 
-		/** The tracing of the gateway does this. A real one would trace all tests. */
-		@Bean
-		HttpHeadersFilter tracing() {
-			return (headers, exchange) -> {
-				HttpHeaders sent = HttpHeaders.copyOf(headers);
-				sent.put("baggage", Baggage.withLane(headers.getOrEmpty("baggage"), null));
-				return sent;
-			};
-		}
-
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -134,38 +118,12 @@ final class Hops {
 
 	}
 
-	/** Runs calls on other threads, as Resilience4j does for its time limit. */
-	public static class Breakers extends CircuitBreakerFactory<Object, ConfigBuilder<Object>> {
-
-		@Override
-		public CircuitBreaker create(String id) {
-			return new CircuitBreaker() {
-				@Override
-				public <T> T run(Supplier<T> work, Function<Throwable, T> fallback) {
-					return CompletableFuture.supplyAsync(work, (task) -> new Thread(task).start())
-						.exceptionally(fallback)
-						.join();
-				}
-			};
-		}
-
-		@Override
-		protected ConfigBuilder<Object> configBuilder(String id) {
-			return Object::new;
-		}
-
-		@Override
-		public void configureDefault(Function<String, Object> configuration) {
-		}
-
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@EnableAsync
 	@EnableFeignClients(clients = FeignCalls.class)
 	@ImportHttpServices(group = "calls", types = Calls.class)
-	@Import({ Clients.class, Later.class, Breakers.class, Blocking.class })
+	@Import({ Clients.class, Later.class, Blocking.class })
 	static class OnServlets {
 
 		/** Its few threads serve all lanes in turn. */
@@ -232,7 +190,7 @@ final class Hops {
 					this.beans.getBean("propagating", ThreadPoolTaskExecutor.class).submit(call::get).get();
 				case "mono" -> late;
 				case "callable" -> (Callable<String>) call::get;
-				case "breaker" -> this.beans.getBean(Breakers.class).create("next").run(call);
+				case "breaker" -> this.beans.getBean(Resilience4JCircuitBreakerFactory.class).create("next").run(call);
 				default -> throw new IllegalArgumentException(next.client());
 			};
 		}

@@ -91,7 +91,8 @@ class LaneTests {
 		Znodes.of(roster).ensure("/roster", ZnodeGrant.PRIVATE).get(30, TimeUnit.SECONDS).required();
 		for (String name : List.of("prices", "prices@anna", "orders", "orders@bob")) {
 			start(name, Hops.OnServlets.class, WebApplicationType.SERVLET,
-					"spring.http.serviceclient.calls.base-url=lb://nobody");
+					"spring.http.serviceclient.calls.base-url=lb://nobody", Neighbours.RESILIENCE4J,
+					"resilience4j.timelimiter.configs.default.timeout-duration=2m");
 		}
 		start("bikes", Hops.Reactive.class, WebApplicationType.REACTIVE);
 		start("bikes@anna", Hops.Reactive.class, WebApplicationType.REACTIVE);

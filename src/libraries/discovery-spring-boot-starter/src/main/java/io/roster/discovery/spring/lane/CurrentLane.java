@@ -1,13 +1,9 @@
 package io.roster.discovery.spring.lane;
 
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
-import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
@@ -64,7 +60,7 @@ public final class CurrentLane {
 	static @Nullable String enter(@Nullable String lane) {
 		String before = OF_THREAD.get();
 		if (lane != null) {
-			Subscriptions.follow();
+			ChainInLane.follow();
 			OF_THREAD.set(lane);
 		}
 		else if (before != null) {
@@ -73,31 +69,15 @@ public final class CurrentLane {
 		return before;
 	}
 
-	/**
-	 * A chain that a thread in a lane subscribes to stays in this lane on other threads.
-	 * The hook comes with the first lane, so that other applications do not pay for it.
-	 */
-	private static final class Subscriptions {
-
-		private static volatile boolean followed;
-
-		static void follow() {
-			if (!followed) {
-				Hooks.onLastOperator(KEY, Subscriptions::inLaneOfThread);
-				followed = true;
-			}
+	/** Does some work on this thread, in a lane or in none. */
+	static <T extends @Nullable Object> T in(@Nullable String lane, Supplier<T> work) {
+		String before = enter(lane);
+		try {
+			return work.get();
 		}
-
-		private static Publisher<Object> inLaneOfThread(Publisher<Object> chain) {
-			String lane = OF_THREAD.get();
-			if (lane == null) {
-				return chain;
-			}
-			UnaryOperator<Context> inLane = (context) -> context.hasKey(KEY) ? context : context.put(KEY, lane);
-			return (chain instanceof Mono<Object> mono) ? mono.contextWrite(inLane)
-					: (chain instanceof Flux<Object> flux) ? flux.contextWrite(inLane) : chain;
+		finally {
+			enter(before);
 		}
-
 	}
 
 }

@@ -8,6 +8,7 @@ import org.springframework.cloud.gateway.config.HttpClientCustomizer;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
@@ -26,8 +27,13 @@ final class GatewayLanes implements GlobalFilter, Ordered, HttpClientCustomizer 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
 		String lane = Baggage.lane(exchange.getRequest().getHeaders().getOrEmpty(Baggage.HEADER));
-		return (lane == null) ? chain.filter(exchange)
-				: chain.filter(exchange).contextWrite((context) -> context.put(GatewayLanes.class, lane));
+		return (lane == null) ? chain.filter(exchange) : chain.filter(exchange).contextWrite((context) -> {
+			if (!lane.equals(context.getOrDefault(CurrentLane.KEY, null))) {
+				// A filter has set this lane, so the key of the response cache lacks it.
+				exchange.getResponse().getHeaders().add(HttpHeaders.CACHE_CONTROL, "private");
+			}
+			return context.put(GatewayLanes.class, lane);
+		});
 	}
 
 	@Override

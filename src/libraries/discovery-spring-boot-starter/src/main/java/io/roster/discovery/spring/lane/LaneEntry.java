@@ -1,12 +1,16 @@
 package io.roster.discovery.spring.lane;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
@@ -16,10 +20,17 @@ import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.lane.Shares;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
 
 /** Decides the lane of a request that the application serves. */
 final class LaneEntry implements AutoCloseable {
+
+	/** Tracing makes baggage of this header, if it is among its remote fields. */
+	static final String FIELD = "lane";
+
+	/** Whether a value of {@link #FIELD} could move a request into a lane. */
+	private final Predicate<String> becomesLane;
 
 	private final @Nullable String own;
 
@@ -35,7 +46,8 @@ final class LaneEntry implements AutoCloseable {
 
 	private volatile Shares shares = Shares.NONE;
 
-	LaneEntry(LaneProperties properties, boolean isGateway, Coordination coordination) {
+	LaneEntry(LaneProperties properties, boolean isGateway, Coordination coordination, Predicate<String> becomesLane) {
+		this.becomesLane = becomesLane;
 		this.own = properties.ownLane();
 		this.properties = properties.lanes();
 		this.allowed = this.properties.allowedLanes();
@@ -49,31 +61,37 @@ final class LaneEntry implements AutoCloseable {
 
 	/**
 	 * Decides once for a request.
-	 * @param baggage the lines of its header
-	 * @param headers finds a header by its name
+	 * @param headers finds the lines of a header by its name
 	 * @param cookies finds the value of a cookie by its name
 	 */
-	Decision decide(List<String> baggage, Function<String, @Nullable String> headers,
-			Function<String, @Nullable String> cookies) {
+	Decision decide(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
+		List<String> baggage = headers.apply(Baggage.HEADER);
 		String asked = Baggage.lane(baggage);
 		String lane = (asked != null && isAllowed(asked)) ? asked
 				: (this.own != null) ? this.own : draw(headers, cookies);
+		Map<String, List<String>> corrected = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		// A later hop may read a lane that is not valid here.
-		boolean stays = Objects.equals(lane, asked) && (this.mirror == null || baggage.isEmpty());
-		return new Decision(lane, stays ? null : Baggage.withLane(baggage, lane));
+		if (!Objects.equals(lane, asked) || (this.mirror != null && !baggage.isEmpty())) {
+			corrected.put(Baggage.HEADER, Baggage.withLane(baggage, lane));
+		}
+		List<String> field = new ArrayList<>(headers.apply(FIELD));
+		if (field.removeIf((value) -> !value.equals(lane) && this.becomesLane.test(value))) {
+			corrected.put(FIELD, field);
+		}
+		return new Decision(lane, corrected);
 	}
 
 	private boolean isAllowed(String lane) {
 		return this.mirror == null || this.allowed.contains(lane) || this.allowed.contains(LaneProperties.Entry.ALL);
 	}
 
-	private @Nullable String draw(Function<String, @Nullable String> headers,
-			Function<String, @Nullable String> cookies) {
+	private @Nullable String draw(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
 		Shares now = this.shares;
 		if (now.lanes().isEmpty()) {
 			return null;
 		}
-		Optional<String> user = find(this.properties.stickyHeader(), headers)
+		Optional<String> user = find(this.properties.stickyHeader(),
+				(name) -> CollectionUtils.firstElement(headers.apply(name)))
 			.or(() -> find(this.properties.stickyCookie(), cookies));
 		return user.isPresent() ? now.ofUser(user.get()) : now.ofRequest(this.requests.incrementAndGet());
 	}
@@ -94,9 +112,9 @@ final class LaneEntry implements AutoCloseable {
 	 * Where a request goes.
 	 *
 	 * @param lane its lane, {@code null} for none
-	 * @param baggage the new lines of its header, {@code null} if they stay
+	 * @param headers the new lines of the headers that change; none removes a header
 	 */
-	record Decision(@Nullable String lane, @Nullable List<String> baggage) {
+	record Decision(@Nullable String lane, Map<String, List<String>> headers) {
 
 	}
 

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
-import io.roster.discovery.lane.Baggage;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
@@ -56,7 +56,7 @@ final class LaneFilter extends OncePerRequestFilter implements Ordered {
 				: decide(request);
 		String before = CurrentLane.enter(decision.lane());
 		try {
-			chain.doFilter((decision.baggage() != null) ? new WithBaggage(request, decision.baggage()) : request,
+			chain.doFilter(decision.headers().isEmpty() ? request : new WithHeaders(request, decision.headers()),
 					response);
 		}
 		finally {
@@ -65,8 +65,8 @@ final class LaneFilter extends OncePerRequestFilter implements Ordered {
 	}
 
 	private LaneEntry.Decision decide(HttpServletRequest request) {
-		LaneEntry.Decision decision = this.entry.decide(Collections.list(request.getHeaders(Baggage.HEADER)),
-				request::getHeader, (name) -> {
+		LaneEntry.Decision decision = this.entry.decide((name) -> Collections.list(request.getHeaders(name)),
+				(name) -> {
 					Cookie cookie = WebUtils.getCookie(request, name);
 					return (cookie != null) ? cookie.getValue() : null;
 				});
@@ -92,34 +92,32 @@ final class LaneFilter extends OncePerRequestFilter implements Ordered {
 
 	}
 
-	private static final class WithBaggage extends HttpServletRequestWrapper {
+	private static final class WithHeaders extends HttpServletRequestWrapper {
 
-		private final List<String> baggage;
+		private final Map<String, List<String>> headers;
 
-		WithBaggage(HttpServletRequest request, List<String> baggage) {
+		WithHeaders(HttpServletRequest request, Map<String, List<String>> headers) {
 			super(request);
-			this.baggage = baggage;
+			this.headers = headers;
 		}
 
 		@Override
 		public @Nullable String getHeader(String name) {
-			return Baggage.HEADER.equalsIgnoreCase(name) ? this.baggage.stream().findFirst().orElse(null)
-					: super.getHeader(name);
+			List<String> lines = this.headers.get(name);
+			return (lines != null) ? lines.stream().findFirst().orElse(null) : super.getHeader(name);
 		}
 
 		@Override
 		public Enumeration<String> getHeaders(String name) {
-			return Baggage.HEADER.equalsIgnoreCase(name) ? Collections.enumeration(this.baggage)
-					: super.getHeaders(name);
+			List<String> lines = this.headers.get(name);
+			return (lines != null) ? Collections.enumeration(lines) : super.getHeaders(name);
 		}
 
 		@Override
 		public Enumeration<String> getHeaderNames() {
 			List<String> names = Collections.list(super.getHeaderNames());
-			names.removeIf(Baggage.HEADER::equalsIgnoreCase);
-			if (!this.baggage.isEmpty()) {
-				names.add(Baggage.HEADER);
-			}
+			names.removeIf(this.headers::containsKey);
+			this.headers.keySet().stream().filter((name) -> getHeader(name) != null).forEach(names::add);
 			return Collections.enumeration(names);
 		}
 

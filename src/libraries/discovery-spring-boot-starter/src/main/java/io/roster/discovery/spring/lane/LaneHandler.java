@@ -1,9 +1,8 @@
 package io.roster.discovery.spring.lane;
 
 import java.util.List;
+import java.util.Map;
 
-import io.roster.discovery.lane.Baggage;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.http.HttpCookie;
@@ -26,22 +25,21 @@ final class LaneHandler implements HttpHandlerDecoratorFactory {
 	@Override
 	public HttpHandler apply(HttpHandler next) {
 		return (request, response) -> {
-			LaneEntry.Decision decision = this.entry.decide(request.getHeaders().getOrEmpty(Baggage.HEADER),
-					request.getHeaders()::getFirst, (name) -> {
-						HttpCookie cookie = request.getCookies().getFirst(name);
-						return (cookie != null) ? cookie.getValue() : null;
-					});
-			Mono<Void> served = next.handle(withBaggage(request, decision.baggage()), response);
+			LaneEntry.Decision decision = this.entry.decide(request.getHeaders()::getOrEmpty, (name) -> {
+				HttpCookie cookie = request.getCookies().getFirst(name);
+				return (cookie != null) ? cookie.getValue() : null;
+			});
+			Mono<Void> served = next.handle(withHeaders(request, decision.headers()), response);
 			String lane = decision.lane();
 			return (lane != null) ? served.contextWrite((context) -> context.put(CurrentLane.KEY, lane)) : served;
 		};
 	}
 
-	private static ServerHttpRequest withBaggage(ServerHttpRequest request, @Nullable List<String> baggage) {
-		return (baggage == null) ? request : request.mutate().headers((headers) -> {
-			headers.remove(Baggage.HEADER);
-			baggage.forEach((line) -> headers.add(Baggage.HEADER, line));
-		}).build();
+	private static ServerHttpRequest withHeaders(ServerHttpRequest request, Map<String, List<String>> changed) {
+		return changed.isEmpty() ? request : request.mutate().headers((headers) -> changed.forEach((name, lines) -> {
+			headers.remove(name);
+			lines.forEach((line) -> headers.add(name, line));
+		})).build();
 	}
 
 }

@@ -9,12 +9,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.roster.discovery.lane.Baggage;
 
 /** Serves a gRPC call in its lane. Each of its events may come on another thread. */
 final class LaneInterceptor implements ServerInterceptor {
-
-	private final Metadata.Key<String> baggage = Metadata.Key.of(Baggage.HEADER, Metadata.ASCII_STRING_MARSHALLER);
 
 	private final LaneEntry entry;
 
@@ -25,24 +22,22 @@ final class LaneInterceptor implements ServerInterceptor {
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
 			ServerCallHandler<Q, A> next) {
-		List<String> lines = new ArrayList<>();
-		Objects.requireNonNullElse(headers.getAll(this.baggage), List.<String>of()).forEach(lines::add);
-		LaneEntry.Decision decision = this.entry.decide(lines,
-				(name) -> headers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)), (name) -> null);
-		if (decision.baggage() != null) {
-			headers.discardAll(this.baggage);
-			decision.baggage().forEach((line) -> headers.put(this.baggage, line));
-		}
-		if (decision.lane() == null) {
-			return next.startCall(call, headers);
-		}
-		String before = CurrentLane.enter(decision.lane());
-		try {
-			return new InLane<>(next.startCall(call, headers), decision.lane());
-		}
-		finally {
-			CurrentLane.enter(before);
-		}
+		LaneEntry.Decision decision = this.entry.decide((name) -> {
+			List<String> lines = new ArrayList<>();
+			Objects.requireNonNullElse(headers.getAll(key(name)), List.<String>of()).forEach(lines::add);
+			return lines;
+		}, (name) -> null);
+		decision.headers().forEach((name, lines) -> {
+			headers.discardAll(key(name));
+			lines.forEach((line) -> headers.put(key(name), line));
+		});
+		String lane = decision.lane();
+		return (lane == null) ? next.startCall(call, headers)
+				: new InLane<>(CurrentLane.in(lane, () -> next.startCall(call, headers)), lane);
+	}
+
+	private static Metadata.Key<String> key(String name) {
+		return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
 	}
 
 	private static final class InLane<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {

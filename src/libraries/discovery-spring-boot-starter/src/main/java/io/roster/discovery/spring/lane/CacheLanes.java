@@ -1,0 +1,35 @@
+package io.roster.discovery.spring.lane;
+
+import java.util.List;
+
+import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.lane.Lanes;
+
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.gateway.filter.factory.cache.keygenerator.CacheKeyGenerator;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.server.ServerWebExchange;
+
+/** Adds the lane to the keys of the WebFlux gateway's response cache. */
+final class CacheLanes implements BeanPostProcessor {
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		return !(bean instanceof CacheKeyGenerator keys) ? bean : new CacheKeyGenerator() {
+			@Override
+			public String generateKey(ServerHttpRequest request, List<String> varyHeaders) {
+				return keys.generateKey(request, varyHeaders) + laneOf(request);
+			}
+
+			@Override
+			public String generateKey(ServerWebExchange exchange, List<String> varyHeaders) {
+				return keys.generateKey(exchange, varyHeaders) + laneOf(exchange.getRequest());
+			}
+		};
+	}
+
+	private static String laneOf(ServerHttpRequest request) {
+		return Lanes.registeredName("", Baggage.lane(request.getHeaders().getOrEmpty(Baggage.HEADER)));
+	}
+
+}

@@ -1,0 +1,63 @@
+package io.roster.discovery.spring.lane;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.lane.Lanes;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The lanes that have instances, without the lane of this instance. Thread-safe. */
+final class OtherLanes {
+
+	private static final Logger logger = LoggerFactory.getLogger(OtherLanes.class);
+
+	private final Directory directory;
+
+	private final @Nullable String own;
+
+	/** With the revision of the directory that they are from. */
+	private volatile Map.Entry<String, Set<String>> running = Map.entry("", Set.of());
+
+	private List<String> withoutRoute = List.of();
+
+	OtherLanes(Directory directory, @Nullable String own) {
+		this.directory = directory;
+		this.own = own;
+	}
+
+	Set<String> running() {
+		String revision = this.directory.revision();
+		Map.Entry<String, Set<String>> known = this.running;
+		if (!known.getKey().equals(revision)) {
+			known = Map.entry(revision,
+					names().map(Lanes::laneOf)
+						.filter((lane) -> lane != null && !lane.equals(this.own))
+						.collect(Collectors.toSet()));
+			this.running = known;
+		}
+		return known.getValue();
+	}
+
+	/** A route of the locator would also take normal requests from other routes. */
+	synchronized void logMissingRoutes() {
+		Set<String> names = names().collect(Collectors.toSet());
+		List<String> missing = names.stream().filter((name) -> !names.contains(Lanes.serviceOf(name))).toList();
+		missing.stream()
+			.filter((name) -> !this.withoutRoute.contains(name))
+			.forEach((name) -> logger.warn("The discovery locator makes no route to {}, which runs only in a lane. "
+					+ "It needs a route of its own, to lb://{}", name, Lanes.serviceOf(name)));
+		this.withoutRoute = missing;
+	}
+
+	private Stream<String> names() {
+		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
+	}
+
+}

@@ -1,0 +1,99 @@
+package io.roster.discovery.spring.lane;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import io.github.resilience4j.bulkhead.Bulkhead;
+import io.github.resilience4j.bulkhead.ThreadPoolBulkhead;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.core.Registry;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.NativeDetector;
+
+/**
+ * Gives a thread in a lane its own copy of each circuit breaker and bulkhead that it
+ * takes from a registry. The copies are in no registry, so health and meters ignore them.
+ * A lane without instances has only normal calls, and gets no copies.
+ */
+final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
+
+	/** By name, because an application may lack the classes of bulkheads. */
+	private static final Set<String> LOOKUPS = Set.of("circuitBreaker", "bulkhead");
+
+	private final Map<Key, Object> copies = new ConcurrentHashMap<>();
+
+	private final Supplier<OtherLanes> lanes;
+
+	Resilience4jLanes(Supplier<OtherLanes> lanes) {
+		this.lanes = lanes;
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		if (!(bean instanceof Registry) || NativeDetector.inNativeImage()) {
+			return bean;
+		}
+		ProxyFactory proxy = new ProxyFactory(bean);
+		proxy.addAdvice((MethodInterceptor) this::lookUp);
+		return proxy.getProxy(bean.getClass().getClassLoader());
+	}
+
+	private @Nullable Object lookUp(MethodInvocation call) throws Throwable {
+		Object normal = call.proceed();
+		String lane = CurrentLane.ofThread();
+		if (lane == null || normal == null || !LOOKUPS.contains(call.getMethod().getName()) || isSetByHand(normal)
+				|| !this.lanes.get().running().contains(lane)) {
+			return normal;
+		}
+		Key key = new Key(normal, lane);
+		if (!this.copies.containsKey(key)) {
+			keepOnly(this.lanes.get().running());
+		}
+		return this.copies.computeIfAbsent(key, Key::copy);
+	}
+
+	/** No call changes these states. */
+	private static boolean isSetByHand(Object normal) {
+		return normal instanceof CircuitBreaker breaker && switch (breaker.getState()) {
+			case FORCED_OPEN, DISABLED, METRICS_ONLY -> true;
+			default -> false;
+		};
+	}
+
+	private void keepOnly(Set<String> running) throws Exception {
+		for (Key key : Set.copyOf(this.copies.keySet())) {
+			if (!running.contains(key.lane()) && this.copies.remove(key) instanceof AutoCloseable threads) {
+				threads.close();
+			}
+		}
+	}
+
+	@Override
+	public void destroy() throws Exception {
+		keepOnly(Set.of());
+	}
+
+	private record Key(Object normal, String lane) {
+
+		Object copy() {
+			if (this.normal instanceof CircuitBreaker breaker) {
+				return CircuitBreaker.of(breaker.getName() + '@' + this.lane, breaker.getCircuitBreakerConfig());
+			}
+			if (this.normal instanceof Bulkhead bulkhead) {
+				return Bulkhead.of(bulkhead.getName() + '@' + this.lane, bulkhead.getBulkheadConfig());
+			}
+			ThreadPoolBulkhead pool = (ThreadPoolBulkhead) this.normal;
+			return ThreadPoolBulkhead.of(pool.getName() + '@' + this.lane, pool.getBulkheadConfig());
+		}
+
+	}
+
+}
