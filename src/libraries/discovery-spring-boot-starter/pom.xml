@@ -346,7 +346,16 @@
           <classpathDependencyExcludes>
             <exclude>io.grpc:grpc-api</exclude>
             <exclude>org.springframework.grpc:spring-grpc-core</exclude>
+            <exclude>io.github.openfeign:feign-core</exclude>
           </classpathDependencyExcludes>
+          <!-- The Feign of the newest Spring Cloud, which sends an empty body in another way. -->
+          <additionalClasspathDependencies>
+            <dependency>
+              <groupId>io.github.openfeign</groupId>
+              <artifactId>feign-core</artifactId>
+              <version>13.17</version>
+            </dependency>
+          </additionalClasspathDependencies>
         </configuration>
       </plugin>
       <plugin>

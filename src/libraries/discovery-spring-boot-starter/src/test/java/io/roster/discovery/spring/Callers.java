@@ -101,6 +101,8 @@ final class Callers implements AutoCloseable {
 	static {
 		// a busy machine starts an application in seconds
 		Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
+		// or a wait fails for an exception in the thread of another case
+		Awaitility.doNotCatchUncaughtExceptionsByDefault();
 	}
 
 	private static final String TUTORIALS = "OfTutorials";
@@ -114,6 +116,8 @@ final class Callers implements AutoCloseable {
 	private final Map<String, Object> clients = new ConcurrentHashMap<>();
 
 	private final List<Observation.Context> observed = new CopyOnWriteArrayList<>();
+
+	private final Set<Observation.Context> running = ConcurrentHashMap.newKeySet();
 
 	private Callers(LocalEnsemble ensemble, List<String> properties) {
 		this.consumer = add(ensemble, Consumer.class, WebApplicationType.NONE, properties,
@@ -347,6 +351,15 @@ final class Callers implements AutoCloseable {
 			.sum();
 	}
 
+	/**
+	 * An attempt leaves the requests in flight before its ejection and its trace are
+	 * recorded.
+	 */
+	boolean hasRecordedAll(String service) {
+		return inFlight(service) == 0 && this.running.stream()
+			.noneMatch((attempt) -> ("attempt " + service).equals(attempt.getContextualName()));
+	}
+
 	/** The nodes that at least one caller passes over. */
 	Set<String> passedOver(String service) {
 		return this.all.stream()
@@ -387,9 +400,17 @@ final class Callers implements AutoCloseable {
 		}
 
 		@Override
+		public void onStart(Observation.Context context) {
+			if (Attempt.OBSERVATION.equals(context.getName())) {
+				Callers.this.running.add(context);
+			}
+		}
+
+		@Override
 		public void onStop(Observation.Context context) {
 			if (Attempt.OBSERVATION.equals(context.getName())) {
 				Callers.this.observed.add(context);
+				Callers.this.running.remove(context);
 			}
 		}
 

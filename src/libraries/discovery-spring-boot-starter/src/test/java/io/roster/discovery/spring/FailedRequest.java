@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
+import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.spring.loadbalancer.ConnectionFailure;
 
 import org.springframework.core.io.InputStreamResource;
@@ -44,6 +45,8 @@ final class FailedRequest implements AutoCloseable {
 
 	private final Thread caller = Thread.currentThread();
 
+	private boolean returned;
+
 	FailedRequest(Callers callers, ClientKind client, RequestKind request, Failure failure, String service) {
 		this.callers = callers;
 		this.client = client;
@@ -66,8 +69,11 @@ final class FailedRequest implements AutoCloseable {
 		await().until(() -> this.callers.inFlight(this.service) == 0);
 	}
 
-	void interruptCaller() {
-		this.caller.interrupt();
+	/** A late interrupt would hit the next case of this thread. */
+	synchronized void interruptCaller() {
+		if (!this.returned) {
+			this.caller.interrupt();
+		}
 	}
 
 	/** Sends the request. */
@@ -81,7 +87,7 @@ final class FailedRequest implements AutoCloseable {
 		String path = NUMBERS.incrementAndGet() + "/" + this.failure.name();
 		int before = this.callers.observedAttempts(this.service).size();
 		String outcome = outcome(ClientKind.uri(this.service, path));
-		await().until(() -> this.callers.inFlight(this.service) == 0 && this.first.isIdle() && this.second.isIdle());
+		await().until(() -> this.callers.hasRecordedAll(this.service) && this.first.isIdle() && this.second.isIdle());
 		List<HttpMessage> carriedOut = Stream.of(this.first, this.second)
 			.flatMap((peer) -> peer.requests().stream())
 			.filter((received) -> received.path().endsWith(path))
@@ -95,8 +101,7 @@ final class FailedRequest implements AutoCloseable {
 			.stream()
 			.skip(before)
 			.map(Observation.Context::getError)
-			.anyMatch((error) -> ConnectionFailure.of(error) == ConnectionFailure.OTHER
-					&& ConnectionFailure.isReadTimeout(error));
+			.anyMatch((error) -> ConnectionFailure.of(error) == Outcome.FAILED);
 		if (this.failure == Failure.CONNECTION_REFUSED_AFTER_A_FILTER) {
 			outcome = carriedOut.stream()
 				.map((received) -> received.headers().get(UserFilters.KEY))
@@ -136,7 +141,10 @@ final class FailedRequest implements AutoCloseable {
 			return text.toString();
 		}
 		finally {
-			Thread.interrupted();
+			synchronized (this) {
+				this.returned = true;
+				Thread.interrupted();
+			}
 		}
 	}
 

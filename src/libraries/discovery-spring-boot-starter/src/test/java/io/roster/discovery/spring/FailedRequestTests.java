@@ -27,7 +27,7 @@ import org.springframework.http.HttpMethod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What becomes of a request that fails, with every client and
+ * The contract for a request that fails, with every client and
  * {@linkplain HttpLibrary#tested() HTTP library}.
  */
 @Tag("slow")
@@ -80,10 +80,16 @@ class FailedRequestTests {
 			| refused, after a filter, connect timeout | webmvc gateway | jetty             | put, post | 0 error | Jetty reads the body before it connects.    |
 			""";
 
-	/** The connect timeout is Roster's. */
+	/**
+	 * A busy machine can miss Roster's connect timeout, which {@link FailoverTests}
+	 * checks.
+	 */
 	private static final List<String> SETTINGS = List.of("roster.discovery.suspect-grace=0",
-			"spring.http.clients.read-timeout=8s", "spring.cloud.openfeign.client.config.default.read-timeout=8000",
-			"spring.cloud.gateway.server.webflux.httpclient.response-timeout=8s");
+			"spring.http.clients.read-timeout=10s", "spring.cloud.openfeign.client.config.default.read-timeout=10000",
+			"spring.http.clients.connect-timeout=6s",
+			"spring.cloud.openfeign.client.config.default.connect-timeout=6000",
+			"spring.cloud.gateway.server.webflux.httpclient.connect-timeout=6000",
+			"spring.cloud.gateway.server.webflux.httpclient.response-timeout=10s");
 
 	private static final Pattern SECRETS = Pattern.compile("[\\w-]+=\\[[^]]*secret");
 

@@ -75,7 +75,7 @@ public interface Peer extends AutoCloseable {
 	static Peer refusing(int port) {
 		Socket bound = new Socket();
 		try {
-			bound.setReuseAddress(true);
+			bound.setReuseAddress(port != 0);
 			bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
 		}
 		catch (IOException ex) {

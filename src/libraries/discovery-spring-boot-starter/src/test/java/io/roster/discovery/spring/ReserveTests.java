@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.http.HttpMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -84,6 +85,36 @@ class ReserveTests {
 
 			callers.register(this.service, back.port());
 			await().until(() -> client.call(callers, HttpMethod.GET, this.service) == back.port());
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void theLastInstanceAtHomeComesBeforeTheReserve(ClientKind client) throws Exception {
+		try (Peer home = Peer.answeringAtOnce(); Peer abroad = Peer.answeringAtOnce()) {
+			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
+			for (int i = 0; i < 12; i++) {
+				callers.register(this.service, Peer.refusingPort());
+			}
+			callers.register(this.service, home.port());
+			assertThat(answers(client)).containsOnly(home.port());
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void anUploadThatAllAtHomeRefuseEjectsNobody(ClientKind client) throws Exception {
+		try (Peer.Dropping one = Peer.dropping();
+				Peer.Dropping other = Peer.dropping();
+				ScriptedPeer abroad = new ScriptedPeer((request, answer) -> answer.ok())) {
+			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
+			callers.replaceInstances(this.service, one, "1", List.of(other));
+			assertThat(catchException(
+					() -> client.send(callers, HttpMethod.PUT, ClientKind.uri(this.service), "a".repeat(200_000))))
+				.isNotNull();
+			await().until(() -> one.dropped() + other.dropped() > 0 && callers.inFlight(this.service) == 0);
+			assertThat(callers.ejected(this.service)).isEmpty();
+			assertThat(abroad.requests()).isEmpty();
 		}
 	}
 

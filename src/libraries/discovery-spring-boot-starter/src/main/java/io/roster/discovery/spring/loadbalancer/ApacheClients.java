@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.io.InputStream;
 import java.net.URI;
 
 import org.apache.hc.client5.http.RouteInfo;
@@ -11,6 +12,9 @@ import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuil
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.Method;
+import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +47,26 @@ final class ApacheClients {
 					if (attempt == null) {
 						return chain.proceed(request, scope);
 					}
-					attempt.sentAlone();
+					attempt.alone = true;
 					ClassicHttpResponse answer = chain.proceed(request, scope);
 					attempt.answered(answer.getCode());
 					return answer;
 				});
+	}
+
+	/**
+	 * For a builder of the application, whose retry strategy cannot be read, and must
+	 * stay for its other calls. No strategy repeats a request whose body is a stream.
+	 */
+	static void sendPostsOnce(HttpClientBuilder client) {
+		client.addExecInterceptorAfter(ChainElement.RETRY.name(), Failover.class.getName(), (request, scope, chain) -> {
+			ClassicHttpResponse answer = chain.proceed(request, scope);
+			if (answer.getCode() >= HttpStatus.SC_CLIENT_ERROR && !Method.isIdempotent(request.getMethod())
+					&& sending(scope.route) != null) {
+				request.setEntity(new InputStreamEntity(InputStream.nullInputStream(), null));
+			}
+			return answer;
+		});
 	}
 
 	private static @Nullable Attempt sending(@Nullable RouteInfo route) {
@@ -78,7 +97,7 @@ final class ApacheClients {
 			ConnectionConfig usual = (config != null) ? config.build() : null;
 			if (usual != null && usual.getConnectTimeout().equals(ConnectionConfig.DEFAULT.getConnectTimeout())) {
 				ConnectionConfig balanced = ConnectionConfig.copy(usual)
-					.setConnectTimeout(Timeout.of(ConnectTimeout.DEFAULT))
+					.setConnectTimeout(Timeout.of(Failover.CONNECT_TIMEOUT))
 					.build();
 				connections.setConnectionConfigResolver((route) -> (sending(route) != null) ? balanced : usual);
 			}

@@ -1,27 +1,21 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
-import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
-import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
+import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Call;
 import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.lane.Lanes;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 
 /**
@@ -45,11 +39,20 @@ public final class Attempt implements AutoCloseable {
 
 	private static final int LONGEST_CONNECT_MILLIS = 1_000;
 
+	/** A smaller body fits into the buffers, so its client can read an early answer. */
+	private static final int UPLOAD_BYTES = 64 * 1024;
+
 	private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
 	private final @Nullable Observation parent;
 
-	private final boolean reported;
+	/** {@code null} if the client has no adapter, which would report its exchange. */
+	private final @Nullable Attempts attempts;
+
+	/** How the attempt before this one failed; {@code null} for the first one. */
+	final @Nullable Throwable earlier;
+
+	private long begunAt;
 
 	private @Nullable ServiceInstance instance;
 
@@ -59,65 +62,41 @@ public final class Attempt implements AutoCloseable {
 
 	private boolean ended;
 
-	private @Nullable ConnectionFailure failure;
+	private @Nullable Outcome outcome;
 
-	private volatile boolean last;
+	/** The client follows no redirect within the exchange: nobody else can fail in it. */
+	volatile boolean alone;
 
-	private volatile boolean alone;
+	/** A gateway waits for its own client. A timeout is then no fault of the instance. */
+	volatile boolean awaitsBody;
 
-	private volatile boolean awaitsBody;
+	/** A part of a stream has been passed on, so the request cannot be sent again. */
+	volatile boolean consumed;
 
-	/**
-	 * Makes an attempt that is not sent yet, of a client that reports its exchange.
-	 * @param parent the client's own observation; {@code null} for that of the thread
-	 */
-	Attempt(@Nullable Observation parent) {
-		this(parent, true);
-	}
+	private volatile boolean upload;
 
-	private Attempt(@Nullable Observation parent, boolean reported) {
+	Attempt(@Nullable Attempts attempts, @Nullable Observation parent, @Nullable Throwable earlier) {
+		this.attempts = attempts;
 		this.parent = parent;
-		this.reported = reported;
+		this.earlier = earlier;
 	}
 
-	/**
-	 * Makes an attempt of a reactive client, which carries its observation in the
-	 * subscriber's context, and ends it when the request is cancelled too.
-	 * @param request sends the request
-	 */
-	static <T> Mono<T> using(Function<Attempt, Mono<T>> request) {
-		return Mono.deferContextual((context) -> Mono
-			.using(() -> new Attempt(context.getOrDefault(ObservationThreadLocalAccessor.KEY, null)), request));
+	/** The attempt that an adapter has left in its request or thread, or a new one. */
+	static Attempt of(@Nullable RequestData request) {
+		Attempt left = (request != null && request.getAttributes().get(ATTRIBUTE) instanceof Attempt own) ? own
+				: CURRENT.get();
+		return (left != null && left.instance() == null) ? left : new Attempt(null, null, null);
 	}
 
-	/**
-	 * The attempt that the client has left in its request or on this thread, or a new
-	 * one.
-	 */
-	static Attempt of(Request<?> request) {
-		if (attributes(request).get(ATTRIBUTE) instanceof Attempt attempt) {
-			return attempt;
-		}
-		Attempt current = CURRENT.get();
-		return (current != null && current.instance() == null) ? current : new Attempt(null, false);
+	Attempts attempts() {
+		return (this.attempts != null) ? this.attempts : new Attempts(1, false);
 	}
 
-	/** Counts the attempts of a request, from 1. */
-	Attempt numbered(int number, FailoverPolicy policy) {
-		this.last = policy.isLast(number);
-		return this;
-	}
-
-	/** Whether a request has failed before, and gets no attempt after this one. */
-	static boolean isLast(Request<?> request) {
-		Attempt attempt = (attributes(request).get(ATTRIBUTE) instanceof Attempt own) ? own : CURRENT.get();
-		return attempt != null && attempt.last && attempt.instance() == null;
-	}
-
-	/** What the client says about its request; not every client does. */
-	static Map<String, Object> attributes(Request<?> request) {
-		RequestData data = ServiceBalancers.data(request);
-		return (data != null) ? data.getAttributes() : Map.of();
+	/** The attempt after this failed one, if the request gets one. */
+	synchronized @Nullable Attempt next(Throwable failure) {
+		return (this.outcome != null && !this.consumed
+				&& attempts().repeatAfter(this.outcome, System.nanoTime() - this.begunAt))
+						? new Attempt(this.attempts, this.parent, failure) : null;
 	}
 
 	/**
@@ -125,7 +104,8 @@ public final class Attempt implements AutoCloseable {
 	 * call. The end of this attempt then says nothing.
 	 */
 	synchronized Attempt takeOver() {
-		Attempt taken = new Attempt(this.parent);
+		Attempt taken = new Attempt(this.attempts, this.parent, null);
+		taken.begunAt = this.begunAt;
 		taken.instance = this.instance;
 		taken.call = this.call;
 		taken.observation = this.observation;
@@ -155,12 +135,7 @@ public final class Attempt implements AutoCloseable {
 			return request.send();
 		}
 		finally {
-			if (outer != null) {
-				CURRENT.set(outer);
-			}
-			else {
-				CURRENT.remove();
-			}
+			CURRENT.set(outer);
 		}
 	}
 
@@ -172,7 +147,7 @@ public final class Attempt implements AutoCloseable {
 	 * @return the attempt
 	 */
 	public static Attempt begun(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
-		Attempt attempt = new Attempt(null);
+		Attempt attempt = new Attempt(null, null, null);
 		attempt.begin(chosen, begun, registry);
 		return attempt;
 	}
@@ -185,6 +160,7 @@ public final class Attempt implements AutoCloseable {
 		}
 		this.instance = chosen;
 		this.call = begun;
+		this.begunAt = System.nanoTime();
 		this.observation = Observation.createNotStarted(OBSERVATION, registry)
 			.contextualName("attempt " + chosen.getServiceId())
 			.lowCardinalityKeyValue("service", Lanes.serviceOf(chosen.getServiceId()))
@@ -197,10 +173,6 @@ public final class Attempt implements AutoCloseable {
 		this.observation.start();
 	}
 
-	/**
-	 * Where the request was sent to.
-	 * @return {@code null} before that
-	 */
 	synchronized @Nullable ServiceInstance instance() {
 		return this.instance;
 	}
@@ -209,14 +181,6 @@ public final class Attempt implements AutoCloseable {
 		ServiceInstance chosen = instance();
 		return chosen != null && uri.getHost() != null && bare(chosen.getHost()).equalsIgnoreCase(bare(uri.getHost()))
 				&& port(chosen.getPort(), uri) == port(uri.getPort(), uri);
-	}
-
-	/** The address may be resolved, and then spells IPv6 in its own way. */
-	boolean isTo(InetSocketAddress address) {
-		ServiceInstance chosen = instance();
-		return chosen != null && (chosen.getPort() < 0 || chosen.getPort() == address.getPort())
-				&& (chosen.getHost().equalsIgnoreCase(address.getHostString())
-						|| (chosen.getHost().contains(":") && address.getAddress() instanceof Inet6Address));
 	}
 
 	/** Without the brackets that an IPv6 address has in a URI. */
@@ -232,29 +196,16 @@ public final class Attempt implements AutoCloseable {
 		return ("https".equalsIgnoreCase(uri.getScheme()) || "wss".equalsIgnoreCase(uri.getScheme())) ? 443 : 80;
 	}
 
-	/**
-	 * The client follows redirects only after the exchange with the instance, if at all:
-	 * nobody else can fail in it.
-	 */
-	void sentAlone() {
-		this.alone = true;
+	/** Tells the length of the body, which is negative for a stream. */
+	void sends(long bytes) {
+		this.upload = bytes < 0 || bytes > UPLOAD_BYTES;
 	}
 
-	/**
-	 * Says whether a gateway waits for the body from its own client. A timeout meanwhile
-	 * is not the fault of the instance.
-	 */
-	void awaitsBody(boolean awaits) {
-		this.awaitsBody = awaits;
-	}
-
-	/**
-	 * Runs the exchange with the instance, and reports how it ended.
-	 */
-	<T> T exchange(Sending<T> exchange, Status<T> status) throws IOException {
+	/** Runs the exchange with the instance, and reports how it ended. */
+	<T> T exchange(Sending<T> exchange, Failover.Blocking<T, Integer> status) throws IOException {
 		try {
 			T answer = exchange.send();
-			answered(status.of(answer));
+			answered(status.apply(answer));
 			return answer;
 		}
 		catch (IOException ex) {
@@ -263,14 +214,10 @@ public final class Attempt implements AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			// Jetty's client has one for a request that the instance has not processed
-			if (ConnectionFailure.of(ex) == ConnectionFailure.OTHER) {
-				throw ex;
+			if (ConnectionFailure.of(ex) != Outcome.UNKNOWN && failedHereOrElsewhere(ex).isOfConnection()) {
+				throw new IOException(ex.getMessage(), ex);
 			}
-			failedHereOrElsewhere(ex);
-			if (failure() == ConnectionFailure.OTHER) {
-				throw ex;
-			}
-			throw new IOException(ex.getMessage(), ex);
+			throw ex;
 		}
 	}
 
@@ -279,20 +226,12 @@ public final class Attempt implements AutoCloseable {
 	 * the instance is asked, which blocks. Whoever has refused a request, the instance
 	 * may have carried it out.
 	 */
-	void failedHereOrElsewhere(Throwable cause) {
-		ConnectionFailure how = ConnectionFailure.of(cause);
-		if (!this.alone && how == ConnectionFailure.NEVER_SENT && acceptsConnections()) {
-			endedElsewhere(cause);
+	Outcome failedHereOrElsewhere(Throwable cause) {
+		Outcome how = ConnectionFailure.of(cause);
+		if (!this.alone && how == Outcome.REFUSED && acceptsConnections()) {
+			return exchanged(Outcome.UNKNOWN, cause);
 		}
-		else {
-			failed((!this.alone && how == ConnectionFailure.NOT_PROCESSED) ? ConnectionFailure.NO_ANSWER : how, cause);
-		}
-	}
-
-	/** The same for a client that must not be blocked. */
-	Mono<Void> failedHereOrElsewhereLater(Throwable cause) {
-		Mono<Void> report = Mono.fromRunnable(() -> failedHereOrElsewhere(cause));
-		return this.alone ? report : report.subscribeOn(Schedulers.boundedElastic());
+		return (!this.alone && how == Outcome.NOT_PROCESSED) ? exchanged(Outcome.DROPPED, cause) : failed(cause);
 	}
 
 	private boolean acceptsConnections() {
@@ -315,85 +254,54 @@ public final class Attempt implements AutoCloseable {
 	 * @param status as in HTTP
 	 */
 	public void answered(int status) {
-		exchanged(ConnectionFailure.OTHER);
-		observe(status);
+		synchronized (this) {
+			this.outcome = Outcome.of(status);
+			if (!this.ended && status > 0) {
+				this.observation.lowCardinalityKeyValue("status", status / 100 + "xx");
+			}
+		}
 		end("answered", null, Outcome.of(status));
 	}
 
-	private synchronized void observe(int status) {
-		if (!this.ended && status > 0) {
-			this.observation.lowCardinalityKeyValue("status", status / 100 + "xx");
+	/** The exchange failed. After an answer, something else did, such as a redirect. */
+	Outcome failed(Throwable cause) {
+		Outcome how = ConnectionFailure.of(cause);
+		if (how == Outcome.UNKNOWN && this.attempts != null && ConnectionFailure.isNoHttp(cause)) {
+			how = Outcome.FAILED;
 		}
+		return exchanged((how == Outcome.DROPPED && this.upload) ? Outcome.UPLOAD_DROPPED : how, cause);
+	}
+
+	/** The source of the body, or the caller of a gateway, ended the exchange. */
+	void endedElsewhere(Throwable cause) {
+		exchanged(Outcome.UNKNOWN, cause);
+	}
+
+	/** An interceptor may send the request more than once. The furthest one counts. */
+	private Outcome exchanged(Outcome how, Throwable cause) {
+		Outcome furthest;
+		synchronized (this) {
+			furthest = (this.outcome == null || this.outcome.compareTo(how) < 0) ? how : this.outcome;
+			this.outcome = furthest;
+		}
+		end(how.isOfConnection() ? "refused" : "failed", cause,
+				(this.awaitsBody && !how.isOfConnection()) ? Outcome.UNKNOWN : how);
+		return furthest;
 	}
 
 	/**
-	 * The client's call has an answer. If that came from the instance, it has been
-	 * reported before, by all clients that can. So an interceptor has made this one.
+	 * The client's call has ended. An adapter has reported the exchange before, so this
+	 * end is that of an interceptor. So is a bare timeout: HTTP libraries wrap theirs.
 	 */
-	void completed(int status) {
-		if (this.reported) {
-			end("answered", null, Outcome.UNKNOWN);
+	void completed(int status, @Nullable Throwable cause) {
+		if (this.attempts != null || cause instanceof TimeoutException) {
+			end((cause != null) ? "failed" : "answered", cause, Outcome.UNKNOWN);
+		}
+		else if (cause != null) {
+			failed(cause);
 		}
 		else {
 			answered(status);
-		}
-	}
-
-	/**
-	 * The exchange with the instance failed. After an answer, something else did: a
-	 * redirect, for example.
-	 */
-	void failed(@Nullable Throwable cause) {
-		failed(ConnectionFailure.of(cause), cause);
-	}
-
-	private void failed(ConnectionFailure how, @Nullable Throwable cause) {
-		exchanged(how);
-		if (how != ConnectionFailure.OTHER) {
-			end("refused", cause, (how == ConnectionFailure.NO_ANSWER) ? Outcome.DROPPED : Outcome.REFUSED);
-		}
-		else {
-			boolean ofInstance = ConnectionFailure.isReadTimeout(cause)
-					|| (this.reported && ConnectionFailure.isNoHttp(cause));
-			end("failed", cause, (ofInstance && !this.awaitsBody) ? Outcome.FAILED : Outcome.UNKNOWN);
-		}
-	}
-
-	/** An interceptor may send the request more than once. */
-	private synchronized void exchanged(ConnectionFailure how) {
-		if (this.failure == null || this.failure.compareTo(how) < 0) {
-			this.failure = how;
-		}
-	}
-
-	/**
-	 * How the exchange with the instance failed.
-	 * @return {@link ConnectionFailure#OTHER} also if it did not fail, or never began
-	 */
-	synchronized ConnectionFailure failure() {
-		return (this.failure != null) ? this.failure : ConnectionFailure.OTHER;
-	}
-
-	/**
-	 * Something else than the instance ended the exchange: the source of the body, for
-	 * example, or the caller of a gateway.
-	 */
-	void endedElsewhere(Throwable cause) {
-		exchanged(ConnectionFailure.OTHER);
-		end("failed", cause, Outcome.UNKNOWN);
-	}
-
-	/**
-	 * The client's call failed. If the exchange with the instance was the cause, that has
-	 * been reported before, by all clients that can.
-	 */
-	void ended(@Nullable Throwable cause) {
-		// HTTP clients wrap their timeouts: a bare one comes from a filter
-		if (this.reported || cause instanceof TimeoutException) {
-			end("failed", cause, Outcome.UNKNOWN);
-		}
-		else {
-			failed(cause);
 		}
 	}
 
@@ -411,7 +319,7 @@ public final class Attempt implements AutoCloseable {
 		end("unknown", null, this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED);
 	}
 
-	private void end(String outcome, @Nullable Throwable cause, Outcome end) {
+	private void end(String tag, @Nullable Throwable cause, Outcome end) {
 		Call running;
 		synchronized (this) {
 			running = this.ended ? null : this.call;
@@ -419,7 +327,7 @@ public final class Attempt implements AutoCloseable {
 		}
 		if (running != null) {
 			running.end(end);
-			this.observation.lowCardinalityKeyValue("outcome", outcome);
+			this.observation.lowCardinalityKeyValue("outcome", tag);
 			if (cause != null) {
 				this.observation.error(cause);
 			}
@@ -432,23 +340,9 @@ public final class Attempt implements AutoCloseable {
 	 *
 	 * @param <T> the answer
 	 */
-	@FunctionalInterface
 	interface Sending<T> {
 
 		T send() throws IOException;
-
-	}
-
-	/**
-	 * Reads the status of an answer. A client may return before it has the answer, and
-	 * then waits here.
-	 *
-	 * @param <T> the answer
-	 */
-	@FunctionalInterface
-	interface Status<T> {
-
-		int of(T answer) throws IOException;
 
 	}
 

@@ -17,38 +17,11 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
+import io.roster.discovery.balance.Outcome;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.HttpMethod;
-
-/**
- * How the connection to an instance failed. This decides whether a request may be sent to
- * another instance. For a later constant, it is more likely that the instance has
- * processed the request.
- */
-public enum ConnectionFailure {
-
-	/** No connection was opened, so the request was not sent. */
-	NEVER_SENT,
-
-	/** The instance refused the request without processing it. */
-	NOT_PROCESSED,
-
-	/**
-	 * The connection ended without an answer. The instance may have processed the
-	 * request.
-	 */
-	NO_ANSWER,
-
-	/**
-	 * Any other failure, for example a timeout. It does not show whether the instance
-	 * accepts requests.
-	 */
-	OTHER;
-
-	/** RFC 9110, section 9.2.2. */
-	private static final Set<HttpMethod> IDEMPOTENT = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS,
-			HttpMethod.TRACE, HttpMethod.PUT, HttpMethod.DELETE);
+/** Translates the exceptions of the HTTP libraries into an {@link Outcome}. */
+public final class ConnectionFailure {
 
 	private static final Set<Class<? extends Throwable>> BEFORE_SENDING = Set.of(ConnectException.class,
 			HttpConnectTimeoutException.class, NoRouteToHostException.class, UnknownHostException.class,
@@ -72,48 +45,52 @@ public enum ConnectionFailure {
 	/** The JDK's client refuses by itself what the connection has no room for. */
 	private static final String NO_ROOM = "too many concurrent streams";
 
-	private static final String NETTY_READ_TIMEOUT = "io.netty.handler.timeout.ReadTimeoutException";
-
 	/**
 	 * Of Reactor Netty, Jetty, and the gateway on WebFlux. A subclass of
 	 * {@link TimeoutException} comes from a full pool of connections.
 	 */
-	private static final Set<String> READ_TIMEOUTS = Set.of(NETTY_READ_TIMEOUT, TimeoutException.class.getName(),
-			"org.springframework.cloud.gateway.support.TimeoutException");
+	private static final Set<String> READ_TIMEOUTS = Set.of("io.netty.handler.timeout.ReadTimeoutException",
+			TimeoutException.class.getName(), "org.springframework.cloud.gateway.support.TimeoutException");
 
 	/** Reactor Netty's patience, which comes in an IOException from its blocking side. */
-	private static final Set<String> NETTY_TIMEOUTS = Set.of(NETTY_READ_TIMEOUT,
-			"io.netty.handler.timeout.WriteTimeoutException");
+	private static final String NETTY_WRITE_TIMEOUT = "io.netty.handler.timeout.WriteTimeoutException";
 
 	/** What Reactor Netty throws for a pooled connection that the server has closed. */
 	private static final String REACTOR_NETTY_ABORTED = "reactor.netty.channel.AbortedException";
 
-	/**
-	 * The caller's patience or life, and an answer that is none. A socket's timeout is an
-	 * InterruptedIOException.
-	 */
-	private static final Set<Class<? extends Throwable>> NOT_THE_CONNECTION = Set.of(HttpTimeoutException.class,
-			InterruptedIOException.class, InterruptedException.class, ClosedByInterruptException.class,
+	/** A full pool of connections, and an answer that is none. */
+	private static final Set<Class<? extends Throwable>> NOT_THE_CONNECTION = Set.of(InterruptedIOException.class,
 			TimeoutException.class, ProtocolException.class);
 
-	public static ConnectionFailure of(@Nullable Throwable failure) {
-		if (isCausedBy(failure, ConnectionFailure::isBeforeSending)) {
-			return NEVER_SENT;
-		}
-		if (isCausedBy(failure, ConnectionFailure::isUnprocessedStream)) {
-			return NOT_PROCESSED;
-		}
-		return (isCausedBy(failure, ConnectionFailure::isOfTheConnection)
-				&& !isCausedBy(failure, ConnectionFailure::isOfTheCaller)) ? NO_ANSWER : OTHER;
+	private ConnectionFailure() {
 	}
 
-	/**
-	 * Whether the HTTP client's timeout for the answer has expired.
-	 * @param failure a failure of the exchange that is {@link #OTHER}
-	 */
-	public static boolean isReadTimeout(@Nullable Throwable failure) {
-		return isCausedBy(failure, (cause) -> cause instanceof SocketTimeoutException
-				|| cause instanceof HttpTimeoutException || READ_TIMEOUTS.contains(cause.getClass().getName()));
+	public static Outcome of(@Nullable Throwable failure) {
+		if (isCausedBy(failure, ConnectionFailure::isBeforeSending)) {
+			return Outcome.REFUSED;
+		}
+		if (isCausedBy(failure, ConnectionFailure::isUnprocessedStream)) {
+			return Outcome.NOT_PROCESSED;
+		}
+		if (isCausedBy(failure, ConnectionFailure::isReadTimeout)) {
+			return Outcome.FAILED;
+		}
+		if (isCausedBy(failure, ConnectionFailure::isInterrupt)) {
+			return Outcome.CANCELLED;
+		}
+		return (isCausedBy(failure, ConnectionFailure::isOfTheConnection)
+				&& !isCausedBy(failure, ConnectionFailure::isOfTheCaller)) ? Outcome.DROPPED : Outcome.UNKNOWN;
+	}
+
+	private static boolean isReadTimeout(Throwable cause) {
+		return cause instanceof SocketTimeoutException || cause instanceof HttpTimeoutException
+				|| READ_TIMEOUTS.contains(cause.getClass().getName());
+	}
+
+	/** The text is that of a socket in a virtual thread. */
+	private static boolean isInterrupt(Throwable cause) {
+		return cause instanceof InterruptedException || cause instanceof ClosedByInterruptException
+				|| "Closed by interrupt".equals(cause.getMessage());
 	}
 
 	/**
@@ -130,7 +107,7 @@ public enum ConnectionFailure {
 	 * the connection: of a full pool, for example. A wrong certificate does.
 	 */
 	private static boolean isOfTheCaller(Throwable cause) {
-		return isInstance(cause, NOT_THE_CONNECTION) || NETTY_TIMEOUTS.contains(cause.getClass().getName())
+		return isInstance(cause, NOT_THE_CONNECTION) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
 				|| NO_ROOM.equals(cause.getMessage()) || (cause.getCause() == null && !isOfTheConnection(cause)
 						&& !(cause instanceof GeneralSecurityException));
 	}
@@ -156,13 +133,6 @@ public enum ConnectionFailure {
 
 	private static boolean isOfTheConnection(Throwable cause) {
 		return cause instanceof IOException || cause.getClass().getName().equals(REACTOR_NETTY_ABORTED);
-	}
-
-	/**
-	 * Whether the same request may be sent to another instance.
-	 */
-	boolean allowsAnother(HttpMethod method) {
-		return this == NEVER_SENT || this == NOT_PROCESSED || (this == NO_ANSWER && IDEMPOTENT.contains(method));
 	}
 
 	private static boolean isCausedBy(@Nullable Throwable failure, Predicate<Throwable> kind) {

@@ -45,8 +45,8 @@ import org.springframework.web.reactive.function.client.WebClient;
 class FailoverConfiguration {
 
 	@Bean
-	FailoverPolicy rosterFailoverPolicy(RosterDiscoveryProperties properties) {
-		return new FailoverPolicy(properties.failover().maxAttempts());
+	Failover rosterFailover(RosterDiscoveryProperties properties) {
+		return new Failover(properties.failover().maxAttempts());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -57,8 +57,8 @@ class FailoverConfiguration {
 		@Bean
 		@Primary
 		FailoverInterceptor rosterFailoverInterceptor(LoadBalancerClient client,
-				LoadBalancerRequestFactory requestFactory, FailoverPolicy policy, CurrentLane lane) {
-			return new FailoverInterceptor(client, requestFactory, policy, lane);
+				LoadBalancerRequestFactory requestFactory, Failover failover, CurrentLane lane) {
+			return new FailoverInterceptor(client, requestFactory, failover, lane);
 		}
 
 		@Bean
@@ -133,10 +133,10 @@ class FailoverConfiguration {
 		@Bean
 		@Primary
 		FailoverExchangeFilter rosterFailoverExchangeFilter(ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-				ObjectProvider<List<LoadBalancerClientRequestTransformer>> transformers, FailoverPolicy policy,
+				ObjectProvider<List<LoadBalancerClientRequestTransformer>> transformers, Failover failover,
 				CurrentLane lane) {
 			return new FailoverExchangeFilter(loadBalancers, transformers.getIfAvailable(Collections::emptyList),
-					policy, lane);
+					failover, lane);
 		}
 
 	}
@@ -151,8 +151,8 @@ class FailoverConfiguration {
 		}
 
 		@Bean
-		GatewayAttempts rosterGatewayAttempts() {
-			return new GatewayAttempts();
+		GatewayAttempts rosterGatewayAttempts(Failover failover) {
+			return new GatewayAttempts(failover);
 		}
 
 	}
@@ -162,8 +162,8 @@ class FailoverConfiguration {
 	static class WebFluxGatewayConfiguration {
 
 		@Bean
-		FailoverGatewayFilter rosterFailoverGatewayFilter(FailoverPolicy policy) {
-			return new FailoverGatewayFilter(policy);
+		FailoverGatewayFilter rosterFailoverGatewayFilter(Failover failover) {
+			return new FailoverGatewayFilter(failover);
 		}
 
 		@Bean
@@ -188,7 +188,7 @@ class FailoverConfiguration {
 	static class FeignConfiguration {
 
 		@Bean
-		static FailoverFeignClient.Replacement rosterFeignClientReplacement(BeanFactory beans) {
+		static FailoverFeignClient.Replacement rosterFeignClientReplacement(ConfigurableListableBeanFactory beans) {
 			return new FailoverFeignClient.Replacement(beans);
 		}
 

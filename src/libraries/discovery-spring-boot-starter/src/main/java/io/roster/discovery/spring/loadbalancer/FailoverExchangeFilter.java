@@ -6,6 +6,7 @@ import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
@@ -17,25 +18,26 @@ import org.springframework.web.reactive.function.client.ExchangeFunction;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 
 /**
- * The rule of {@link FailoverInterceptor} for the {@code WebClient}. A body that is a
- * stream goes to another instance only as long as nobody has begun to read it.
+ * The adapter of {@link Failover} for the {@code WebClient}. A body that is a stream goes
+ * to another instance only as long as nobody has begun to read it.
  */
 final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunction {
 
-	private final FailoverPolicy policy;
+	private final Failover failover;
 
 	private final CurrentLane lane;
 
 	FailoverExchangeFilter(ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-			List<LoadBalancerClientRequestTransformer> transformers, FailoverPolicy policy, CurrentLane lane) {
+			List<LoadBalancerClientRequestTransformer> transformers, Failover failover, CurrentLane lane) {
 		super(loadBalancers, transformers);
-		this.policy = policy;
+		this.failover = failover;
 		this.lane = lane;
 	}
 
 	@Override
 	public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-		return Mono.deferContextual((context) -> attempt(inLane(request, this.lane.get(context)), next, 1));
+		return Mono.deferContextual((context) -> this.failover.sendAsync(request.method(),
+				(attempt) -> send(inLane(request, this.lane.get(context)), next, attempt)));
 	}
 
 	/**
@@ -55,25 +57,13 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		}).build();
 	}
 
-	private Mono<ClientResponse> attempt(ClientRequest request, ExchangeFunction next, int number) {
-		return Attempt.using((attempt) -> {
-			ObservedBody body = new ObservedBody(request.body(), attempt);
-			return once(request, body, next, attempt.numbered(number, this.policy)).onErrorResume((failure) -> {
-				boolean another = !body.isConsumed()
-						&& this.policy.allowsAnother(number, request.method(), attempt.failure());
-				return another ? attempt(request, next, number + 1) : Mono.error(failure);
-			});
-		});
-	}
-
-	private Mono<ClientResponse> once(ClientRequest request, ObservedBody body, ExchangeFunction next,
-			Attempt attempt) {
+	private Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next, Attempt attempt) {
+		ObservedBody body = new ObservedBody(request.body(), attempt);
 		ClientRequest own = ClientRequest.from(request).body(body).attribute(Attempt.ATTRIBUTE, attempt).build();
 		return super.filter(own,
 				(sent) -> next.exchange(sent)
 					.doOnNext((answer) -> report(answer, attempt))
-					.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure)))
-					.contextWrite((context) -> context.put(Attempt.class, attempt)));
+					.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure))));
 	}
 
 	/** An answer that a filter has made has no request to the instance. */
@@ -83,21 +73,18 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		}
 	}
 
-	private static Mono<Void> report(Throwable failure, Attempt attempt) {
-		return isOfTheExchange(failure, attempt) ? attempt.failedHereOrElsewhereLater(failure) : Mono.empty();
-	}
-
 	/**
 	 * The filters behind this one may call others, and fail because of them. They may
 	 * also make an exception of their own from that of the exchange.
 	 */
-	private static boolean isOfTheExchange(Throwable failure, Attempt attempt) {
+	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof WebClientRequestException request && attempt.isTo(request.getUri())) {
-				return true;
+				Mono<Void> report = Mono.fromRunnable(() -> attempt.failedHereOrElsewhere(failure));
+				return attempt.alone ? report : report.subscribeOn(Schedulers.boundedElastic());
 			}
 		}
-		return false;
+		return Mono.empty();
 	}
 
 }

@@ -1,12 +1,15 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URL;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.openfeign.FeignClientProperties;
@@ -29,47 +33,39 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 
 /**
- * The rule of {@link FailoverInterceptor} for OpenFeign.
+ * The adapter of {@link Failover} for OpenFeign.
  */
 final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 
 	/** The one client that follows a redirect with the headers of the first request. */
 	private static final String WITH_SAME_HEADERS = "feign.http2client.Http2Client";
 
+	private static final Set<String> DEFAULT_CLIENTS = Set.of("feign.Client$Default", "feign.DefaultClient");
+
 	private static final int FEIGN_CONNECT_MILLIS = new Request.Options().connectTimeoutMillis();
 
-	private final FailoverPolicy policy;
+	private final Failover failover;
 
 	private final CurrentLane lane;
 
 	private final @Nullable FeignClientProperties properties;
 
-	FailoverFeignClient(Client client, LoadBalancerClient loadBalancer, LoadBalancerClientFactory loadBalancers,
-			List<LoadBalancerFeignRequestTransformer> transformers, FailoverPolicy policy, CurrentLane lane,
-			@Nullable FeignClientProperties properties) {
-		super((request, options) -> exchange(client, request, options), loadBalancer, loadBalancers, transformers);
-		this.policy = policy;
-		this.lane = lane;
-		this.properties = properties;
+	private FailoverFeignClient(Client client, boolean ownTls, BeanFactory beans) {
+		super((request, options) -> exchange(client, ownTls, request, options), beans.getBean(LoadBalancerClient.class),
+				beans.getBean(LoadBalancerClientFactory.class),
+				beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList());
+		this.failover = beans.getBean(Failover.class);
+		this.lane = beans.getBean(CurrentLane.class);
+		this.properties = beans.getBeanProvider(FeignClientProperties.class).getIfUnique();
 	}
 
 	@Override
 	public Response execute(Request request, Request.Options options) throws IOException {
 		Request.Options balanced = hasOwnConnectTimeout(options) ? options
-				: new Request.Options(ConnectTimeout.DEFAULT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
+				: new Request.Options(Failover.CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
 						options.readTimeoutUnit(), options.isFollowRedirects());
-		for (int number = 1;; number++) {
-			Attempt attempt = new Attempt(null).numbered(number, this.policy);
-			try (attempt) {
-				return attempt.onThisThread(() -> super.execute(inLane(request), balanced));
-			}
-			catch (IOException ex) {
-				if (!this.policy.allowsAnother(number, HttpMethod.valueOf(request.httpMethod().name()),
-						attempt.failure())) {
-					throw ex;
-				}
-			}
-		}
+		return Failover.send(this.failover.first(HttpMethod.valueOf(request.httpMethod().name()), null),
+				(attempt) -> super.execute(inLane(request), balanced));
 	}
 
 	private Request inLane(Request request) {
@@ -98,15 +94,21 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/** Follows a {@link Redirect} after the exchange with the instance. */
-	private static Response exchange(Client client, Request request, Request.Options options) throws IOException {
+	private static Response exchange(Client client, boolean ownTls, Request request, Request.Options options)
+			throws IOException {
 		URI uri = URI.create(request.url());
 		Attempt attempt = Attempt.sending(uri);
 		if (attempt == null) {
 			return client.execute(request, options);
 		}
-		Request once = sentOnce(request);
-		attempt.sentAlone();
-		Response answer = attempt.exchange(() -> client.execute(once, withoutRedirects(options)), Response::status);
+		boolean emptyPost = request.httpMethod() == Request.HttpMethod.POST && request.length() == 0;
+		boolean ofJdk = DEFAULT_CLIENTS.contains(client.getClass().getName());
+		Request once = emptyPost ? withEmptyBody(request, ofJdk) : request;
+		// Feign's default client does not show its settings for TLS.
+		Client sender = (emptyPost && ofJdk && !(ownTls && "https".equals(uri.getScheme()))) ? new EmptyPostClient()
+				: client;
+		attempt.alone = true;
+		Response answer = attempt.exchange(() -> sender.execute(once, withoutRedirects(options)), Response::status);
 		Redirect redirect = Redirect.of(HttpMethod.valueOf(request.httpMethod().name()), uri, answer.status(),
 				answer.headers().getOrDefault(HttpHeaders.LOCATION, List.of()).stream().findFirst().orElse(null),
 				!client.getClass().getName().equals(WITH_SAME_HEADERS));
@@ -129,11 +131,13 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * itself if the connection ends without an answer, unless the request has a body of a
 	 * fixed length.
 	 */
-	private static Request sentOnce(Request request) {
-		if (request.httpMethod() != Request.HttpMethod.POST || request.body() != null) {
-			return request;
+	private static Request withEmptyBody(Request request, boolean ofJdk) {
+		Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		if (ofJdk) {
+			// Without a type, that client declares a form, which Spring answers with 415.
+			headers.put(HttpHeaders.CONTENT_TYPE, List.of(""));
 		}
-		Map<String, Collection<String>> headers = new HashMap<>(request.headers());
+		headers.putAll(request.headers());
 		headers.put(HttpHeaders.CONTENT_LENGTH, List.of("0"));
 		return Request.create(request.httpMethod(), request.url(), headers, new byte[0], request.charset(),
 				request.requestTemplate());
@@ -144,34 +148,44 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				options.readTimeoutUnit(), false);
 	}
 
+	/** Newer versions of Feign treat an empty body as none, and fix no length. */
+	private static final class EmptyPostClient extends Client.Default {
+
+		EmptyPostClient() {
+			super(null, null);
+		}
+
+		@Override
+		public HttpURLConnection getConnection(URL url) throws IOException {
+			HttpURLConnection connection = super.getConnection(url);
+			connection.setDoOutput(true);
+			connection.setFixedLengthStreamingMode(0);
+			return connection;
+		}
+
+	}
+
 	/**
 	 * Puts it in the place of Spring Cloud's clients, also of the one that repeats what
 	 * has timed out.
 	 */
-	static final class Replacement implements BeanPostProcessor {
-
-		private final BeanFactory beans;
-
-		Replacement(BeanFactory beans) {
-			this.beans = beans;
-		}
+	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
 			if (bean instanceof RetryableFeignBlockingLoadBalancerClient client) {
-				return failingOver(client.getDelegate());
+				return failingOver(client.getDelegate(), name);
 			}
 			// a subclass is the application's own
 			return (bean.getClass() == FeignBlockingLoadBalancerClient.class)
-					? failingOver(((FeignBlockingLoadBalancerClient) bean).getDelegate()) : bean;
+					? failingOver(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name) : bean;
 		}
 
-		private FailoverFeignClient failingOver(Client client) {
-			return new FailoverFeignClient(client, this.beans.getBean(LoadBalancerClient.class),
-					this.beans.getBean(LoadBalancerClientFactory.class),
-					this.beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList(),
-					this.beans.getBean(FailoverPolicy.class), this.beans.getBean(CurrentLane.class),
-					this.beans.getBeanProvider(FeignClientProperties.class).getIfUnique());
+		private FailoverFeignClient failingOver(Client client, String name) {
+			String source = this.beans.containsBeanDefinition(name)
+					? this.beans.getBeanDefinition(name).getFactoryBeanName() : null;
+			return new FailoverFeignClient(client, source == null || !source.startsWith("org.springframework.cloud."),
+					this.beans);
 		}
 
 	}

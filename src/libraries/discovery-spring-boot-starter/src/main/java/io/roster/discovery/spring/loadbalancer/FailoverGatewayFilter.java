@@ -1,8 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.net.URI;
-import java.util.Map;
-import java.util.function.Consumer;
 
 import io.micrometer.observation.Observation;
 import io.roster.discovery.spring.loadbalancer.FailoverWebSocketClient.BalancedExchange;
@@ -17,21 +15,16 @@ import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
- * The rule of {@link FailoverInterceptor} for Spring Cloud Gateway on WebFlux: everything
- * from the choice of an instance on is done again. A body goes to another instance only
- * as long as nothing of it has been read.
+ * The adapter of {@link Failover} for Spring Cloud Gateway on WebFlux: everything from
+ * the choice of an instance on is done again. A body goes to another instance only as
+ * long as nothing of it has been read.
  */
-final class FailoverGatewayFilter implements GlobalFilter, Ordered {
-
-	private final FailoverPolicy policy;
-
-	FailoverGatewayFilter(FailoverPolicy policy) {
-		this.policy = policy;
-	}
+record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered {
 
 	@Override
 	public int getOrder() {
@@ -44,8 +37,8 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 		if (url == null || !isBalanced(exchange, url)) {
 			return chain.filter(exchange);
 		}
-		ObservedRequest request = new ObservedRequest(exchange);
-		return attempt(exchange.mutate().request(request).build(), request, url, chain, 1)
+		return this.failover
+			.sendAsync(exchange.getRequest().getMethod(), (attempt) -> send(exchange, url, chain, attempt))
 			.contextWrite((context) -> context.put(BalancedExchange.class, new BalancedExchange(exchange, url)));
 	}
 
@@ -54,19 +47,27 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 				|| "lb".equals(exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR));
 	}
 
-	private Mono<Void> attempt(ServerWebExchange exchange, ObservedRequest request, URI url, GatewayFilterChain chain,
-			int number) {
-		return Attempt.using((attempt) -> {
-			exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt.numbered(number, this.policy));
-			return chain.filter(exchange).onErrorResume((failure) -> {
-				if (request.consumed || exchange.getResponse().isCommitted()
-						|| !this.policy.allowsAnother(number, request.getMethod(), attempt.failure())) {
-					return Mono.error(failure);
-				}
-				reset(exchange, url, failure);
-				return attempt(exchange, request, url, chain, number + 1);
-			});
-		});
+	private static Mono<Void> send(ServerWebExchange exchange, URI url, GatewayFilterChain chain, Attempt attempt) {
+		if (attempt.earlier != null) {
+			reset(exchange, url, attempt.earlier);
+		}
+		exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
+		return chain.filter(exchange.mutate().request(observed(exchange.getRequest(), attempt)).build())
+			.doOnError((failure) -> exchange.getResponse().isCommitted(), attempt::endedElsewhere);
+	}
+
+	private static ServerHttpRequest observed(ServerHttpRequest request, Attempt attempt) {
+		return new ServerHttpRequestDecorator(request) {
+
+			@Override
+			public Flux<DataBuffer> getBody() {
+				return super.getBody().doOnSubscribe((subscription) -> attempt.awaitsBody = true)
+					.doOnNext((buffer) -> attempt.consumed = true)
+					.doOnComplete(() -> attempt.awaitsBody = false)
+					.doOnError(attempt::endedElsewhere);
+			}
+
+		};
 	}
 
 	private static void reset(ServerWebExchange exchange, URI url, Throwable failure) {
@@ -100,8 +101,7 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 			exchange.getAttributes().remove(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
 			return chain.filter(exchange)
 				.doOnSuccess((nothing) -> report(exchange, null, attempt))
-				.doOnError((failure) -> report(exchange, failure, attempt))
-				.contextWrite((context) -> context.put(Attempt.class, attempt));
+				.doOnError((failure) -> report(exchange, failure, attempt));
 		}
 
 		/**
@@ -115,33 +115,6 @@ final class FailoverGatewayFilter implements GlobalFilter, Ordered {
 			}
 			else if (failure != null && ServerWebExchangeUtils.isAlreadyRouted(exchange)) {
 				attempt.failed(failure);
-			}
-		}
-
-	}
-
-	private static final class ObservedRequest extends ServerHttpRequestDecorator {
-
-		private final Map<String, Object> attributes;
-
-		private volatile boolean consumed;
-
-		ObservedRequest(ServerWebExchange exchange) {
-			super(exchange.getRequest());
-			this.attributes = exchange.getAttributes();
-		}
-
-		@Override
-		public Flux<DataBuffer> getBody() {
-			return super.getBody().doOnSubscribe((subscription) -> tell((attempt) -> attempt.awaitsBody(true)))
-				.doOnNext((buffer) -> this.consumed = true)
-				.doOnComplete(() -> tell((attempt) -> attempt.awaitsBody(false)))
-				.doOnError((failure) -> tell((attempt) -> attempt.endedElsewhere(failure)));
-		}
-
-		private void tell(Consumer<Attempt> report) {
-			if (this.attributes.get(Attempt.ATTRIBUTE) instanceof Attempt attempt) {
-				report.accept(attempt);
 			}
 		}
 

@@ -16,39 +16,26 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.support.HttpRequestWrapper;
 
-/**
- * Sends a request whose instance could not be connected to to the next one, and one whose
- * connection ended without an answer too, if its method is idempotent. The load balancer
- * passes the instance over by then. A timeout is the caller's: it is not tried again.
- */
+/** The adapter of {@link Failover} for {@code RestClient} and {@code RestTemplate}. */
 final class FailoverInterceptor extends LoadBalancerInterceptor {
 
-	private final FailoverPolicy policy;
+	private final Failover failover;
 
 	private final CurrentLane lane;
 
-	FailoverInterceptor(LoadBalancerClient client, LoadBalancerRequestFactory requestFactory, FailoverPolicy policy,
+	FailoverInterceptor(LoadBalancerClient client, LoadBalancerRequestFactory requestFactory, Failover failover,
 			CurrentLane lane) {
 		super(client, requestFactory);
-		this.policy = policy;
+		this.failover = failover;
 		this.lane = lane;
 	}
 
 	@Override
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
-		for (int number = 1;; number++) {
-			Attempt attempt = new Attempt(null).numbered(number, this.policy);
-			try (attempt) {
-				return attempt.onThisThread(() -> super.intercept(new OwnHeaders(request, this.lane.get()), body,
+		return Failover.send(this.failover.first(request.getMethod(), null),
+				(attempt) -> super.intercept(new OwnHeaders(request, this.lane.get()), body,
 						(one, content) -> send(attempt, execution, one, content)));
-			}
-			catch (IOException | RuntimeException ex) {
-				if (!this.policy.allowsAnother(number, request.getMethod(), attempt.failure())) {
-					throw ex;
-				}
-			}
-		}
 	}
 
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,

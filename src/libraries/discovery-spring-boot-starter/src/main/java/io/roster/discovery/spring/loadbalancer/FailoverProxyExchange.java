@@ -2,15 +2,17 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 import io.roster.discovery.lane.Lanes;
 import jakarta.servlet.http.HttpServletRequest;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -21,34 +23,21 @@ import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpRequest;
-import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The rule of {@link FailoverInterceptor} for Spring Cloud Gateway on WebMVC. Its load
- * balancer filter has chosen the first instance; each further one is chosen here. A body
- * goes to another instance only as long as nothing of it has been read.
+ * The adapter of {@link Failover} for Spring Cloud Gateway on WebMVC. Its load balancer
+ * filter has chosen the first instance; each further one is chosen here. A body goes to
+ * another instance only as long as nothing of it has been read.
  */
-final class FailoverProxyExchange implements ProxyExchange {
-
-	private final ProxyExchange exchange;
-
-	private final ObjectProvider<LoadBalancerClient> loadBalancer;
-
-	private final FailoverPolicy policy;
-
-	FailoverProxyExchange(ProxyExchange exchange, ObjectProvider<LoadBalancerClient> loadBalancer,
-			FailoverPolicy policy) {
-		this.exchange = exchange;
-		this.loadBalancer = loadBalancer;
-		this.policy = policy;
-	}
+record FailoverProxyExchange(ProxyExchange gateway,
+		ObjectProvider<LoadBalancerClient> loadBalancer) implements ProxyExchange {
 
 	@Override
 	public RequestBuilder request(ServerRequest request) {
-		return this.exchange.request(request);
+		return this.gateway.request(request);
 	}
 
 	@Override
@@ -57,37 +46,26 @@ final class FailoverProxyExchange implements ProxyExchange {
 		ServiceInstance instance = (attempt != null) ? attempt.instance() : null;
 		// the fallback of a route may be another one, which has the same attributes
 		if (attempt == null || instance == null || !attempt.isTo(uri(request))) {
-			return this.exchange.exchange(request);
+			return this.gateway.exchange(request);
 		}
-		ObservedServletRequest served = new ObservedServletRequest(request.getServerRequest().servletRequest(),
-				attempt);
-		Request observed = hasBody(served) ? observed(request, served) : request;
-		for (int number = 1;; number++) {
-			try {
-				return attempt
-					.onThisThread(sending(observed, attempt, number, Lanes.serviceOf(instance.getServiceId())));
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
-			catch (RuntimeException ex) {
-				if (served.isRead() || !this.policy.allowsAnother(number, request.getMethod(), attempt.failure())) {
-					throw ex;
-				}
-				attempt = new Attempt(null).numbered(number + 1, this.policy);
-				served.next(attempt);
-			}
-		}
-	}
-
-	private Attempt.Sending<ServerResponse> sending(Request request, Attempt attempt, int number, String service) {
-		return (number == 1) ? () -> send(request, attempt)
-				: () -> this.loadBalancer.getObject().execute(service, new NextRequest(request, attempt));
-	}
-
-	private ServerResponse send(Request request, Attempt attempt) {
+		String service = Lanes.serviceOf(instance.getServiceId());
 		try {
-			ServerResponse answer = this.exchange.exchange(request);
+			return Failover.send(attempt,
+					(each) -> (each.earlier == null) ? send(request, uri(request), each) : this.loadBalancer.getObject()
+						.execute(service, new NextRequest(request, (next) -> send(request, uri(request, next), each))));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private ServerResponse send(Request request, URI uri, Attempt attempt) {
+		RequestBuilder copy = request(observed(request.getServerRequest(), attempt)).method(request.getMethod())
+			.headers(request.getHeaders())
+			.uri(uri);
+		request.getResponseConsumers().forEach(copy::responseConsumer);
+		try {
+			ServerResponse answer = this.gateway.exchange(copy.build());
 			attempt.answered(answer.statusCode().value());
 			return answer;
 		}
@@ -97,27 +75,16 @@ final class FailoverProxyExchange implements ProxyExchange {
 		}
 	}
 
-	private static boolean hasBody(HttpServletRequest request) {
-		try {
-			return !request.getInputStream().isFinished();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private Request observed(Request request, ObservedServletRequest served) {
-		List<HttpMessageConverter<?>> converters = request.getServerRequest().messageConverters();
-		return copy(request, ServerRequest.create(served, converters), uri(request));
-	}
-
-	private Request copy(Request request, ServerRequest served, URI uri) {
-		RequestBuilder copy = this.exchange.request(served)
-			.method(request.getMethod())
-			.headers(request.getHeaders())
-			.uri(uri);
-		request.getResponseConsumers().forEach(copy::responseConsumer);
-		return copy.build();
+	/**
+	 * Replaces only the source of the body. A copy of the request would have its own
+	 * attributes, where the filters of the route would not find the answer.
+	 */
+	private static ServerRequest observed(ServerRequest request, Attempt attempt) {
+		HttpServletRequest served = new ObservedServletRequest(request.servletRequest(), attempt);
+		return (ServerRequest) Proxy.newProxyInstance(ServerRequest.class.getClassLoader(),
+				new Class<?>[] { ServerRequest.class },
+				(proxy, method, arguments) -> method.getName().equals("servletRequest") ? served
+						: AopUtils.invokeJoinpointUsingReflection(request, method, arguments));
 	}
 
 	private static URI uri(Request request) {
@@ -135,22 +102,14 @@ final class FailoverProxyExchange implements ProxyExchange {
 	}
 
 	/** Tells the load balancer the method and the path, as the first attempt does. */
-	private final class NextRequest implements HttpRequestLoadBalancerRequest<ServerResponse>, HttpRequest {
-
-		private final Request request;
-
-		private final Attempt attempt;
-
-		private final Map<String, Object> attributes = new HashMap<>();
-
-		NextRequest(Request request, Attempt attempt) {
-			this.request = request;
-			this.attempt = attempt;
-		}
+	private record NextRequest(Request request, Function<ServiceInstance, ServerResponse> send)
+			implements
+				HttpRequestLoadBalancerRequest<ServerResponse>,
+				HttpRequest {
 
 		@Override
 		public ServerResponse apply(ServiceInstance instance) {
-			return send(copy(this.request, this.request.getServerRequest(), uri(this.request, instance)), this.attempt);
+			return this.send.apply(instance);
 		}
 
 		@Override
@@ -175,7 +134,7 @@ final class FailoverProxyExchange implements ProxyExchange {
 
 		@Override
 		public Map<String, Object> getAttributes() {
-			return this.attributes;
+			return new HashMap<>();
 		}
 
 	}
@@ -183,19 +142,12 @@ final class FailoverProxyExchange implements ProxyExchange {
 	/**
 	 * Puts it before the gateway's own, which serves all kinds of routes.
 	 */
-	static final class Replacement implements BeanPostProcessor {
-
-		private final BeanFactory beans;
-
-		Replacement(BeanFactory beans) {
-			this.beans = beans;
-		}
+	record Replacement(BeanFactory beans) implements BeanPostProcessor {
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
-			return (bean instanceof ProxyExchange exchange) ? new FailoverProxyExchange(exchange,
-					this.beans.getBeanProvider(LoadBalancerClient.class), this.beans.getBean(FailoverPolicy.class))
-					: bean;
+			return (bean instanceof ProxyExchange exchange)
+					? new FailoverProxyExchange(exchange, this.beans.getBeanProvider(LoadBalancerClient.class)) : bean;
 		}
 
 	}

@@ -2,16 +2,17 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.net.URI;
 import java.util.List;
+import java.util.function.Function;
 
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.WebsocketClientSpec;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.reactive.socket.WebSocketHandler;
 import org.springframework.web.reactive.socket.WebSocketSession;
@@ -20,10 +21,10 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The rule of {@link FailoverInterceptor} for the WebSocket routes of Spring Cloud
- * Gateway on WebFlux. The gateway accepts the browser's WebSocket first. It connects to
- * the instance afterwards, when its filters have ended, so {@link FailoverGatewayFilter}
- * sees no failure. An attempt lasts until the instance has answered the handshake.
+ * The adapter of {@link Failover} for the WebSocket routes of Spring Cloud Gateway on
+ * WebFlux. The gateway accepts the browser's WebSocket first. It connects to the instance
+ * afterwards, when its filters have ended, so {@link FailoverGatewayFilter} sees no
+ * failure. An attempt lasts until the instance has answered the handshake.
  */
 final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 
@@ -47,10 +48,35 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		return Mono.deferContextual((context) -> {
 			Attempt attempt = context.getOrDefault(Attempt.class, null);
 			BalancedExchange balanced = context.getOrDefault(BalancedExchange.class, null);
-			return (attempt != null && balanced != null && attempt.isTo(url))
-					? new Handshakes(balanced, url, headers, handler).send(attempt, url, 1)
-					: this.client.execute(url, headers, handler);
+			if (attempt == null || balanced == null || !attempt.isTo(url)) {
+				return this.client.execute(url, headers, handler);
+			}
+			return Failover.sendAsync(attempt.takeOver(), (each) -> {
+				Function<URI, Mono<Void>> handshake = (to) -> this.client
+					.execute(to, headers, new Opened(handler, each))
+					.doOnError((failure) -> ReactorNettyClients.report(failure, each));
+				return (each.earlier == null) ? handshake.apply(url)
+						: choose(balanced, each, (chosen) -> Mono.defer(() -> handshake.apply(url(url, chosen))));
+			});
 		});
+	}
+
+	/** Of all filters, only that of the load balancer runs again. */
+	private Mono<Void> choose(BalancedExchange balanced, Attempt attempt, GatewayFilterChain then) {
+		balanced.exchange().getAttributes().put(Attempt.ATTRIBUTE, attempt);
+		balanced.exchange().getAttributes().put(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR, balanced.url());
+		return this.beans.getBean(ReactiveLoadBalancerClientFilter.class).filter(balanced.exchange(), then);
+	}
+
+	/** The filters behind the load balancer may have changed the path. */
+	private static URI url(URI first, ServerWebExchange chosen) {
+		URI instance = chosen.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
+		return UriComponentsBuilder.fromUri(first)
+			.scheme(List.of("https", "wss").contains(instance.getScheme()) ? "wss" : "ws")
+			.host(instance.getHost())
+			.port(instance.getPort())
+			.build(ServerWebExchangeUtils.containsEncodedParts(first))
+			.toUri();
 	}
 
 	/**
@@ -60,65 +86,6 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	 * @param url the URL with the name of the service
 	 */
 	record BalancedExchange(ServerWebExchange exchange, URI url) {
-	}
-
-	/** The handshakes with instances for one WebSocket of a browser. */
-	private final class Handshakes {
-
-		private final BalancedExchange balanced;
-
-		private final URI first;
-
-		private final HttpHeaders headers;
-
-		private final WebSocketHandler handler;
-
-		Handshakes(BalancedExchange balanced, URI first, HttpHeaders headers, WebSocketHandler handler) {
-			this.balanced = balanced;
-			this.first = first;
-			this.headers = headers;
-			this.handler = handler;
-		}
-
-		Mono<Void> send(Attempt ofFilters, URI url, int number) {
-			return Mono.using(ofFilters::takeOver, (attempt) -> once(attempt, url).onErrorResume((failure) -> {
-				return policy().allowsAnother(number, HttpMethod.GET, attempt.failure()) ? sendToNext(number + 1)
-						: Mono.error(failure);
-			}));
-		}
-
-		private FailoverPolicy policy() {
-			return FailoverWebSocketClient.this.beans.getBean(FailoverPolicy.class);
-		}
-
-		private Mono<Void> once(Attempt attempt, URI url) {
-			return FailoverWebSocketClient.this.client.execute(url, this.headers, new Opened(this.handler, attempt))
-				.doOnError((failure) -> ReactorNettyClients.report(failure, attempt))
-				.contextWrite((context) -> context.put(Attempt.class, attempt));
-		}
-
-		/** Of all filters, only that of the load balancer runs again. */
-		private Mono<Void> sendToNext(int number) {
-			ServerWebExchange exchange = this.balanced.exchange();
-			return Attempt.using((attempt) -> {
-				exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt.numbered(number, policy()));
-				exchange.getAttributes().put(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR, this.balanced.url());
-				return FailoverWebSocketClient.this.beans.getBean(ReactiveLoadBalancerClientFilter.class)
-					.filter(exchange, (chosen) -> Mono.defer(() -> send(attempt, url(chosen), number)));
-			});
-		}
-
-		/** The filters behind the load balancer may have changed the path. */
-		private URI url(ServerWebExchange chosen) {
-			URI instance = chosen.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
-			return UriComponentsBuilder.fromUri(this.first)
-				.scheme(List.of("https", "wss").contains(instance.getScheme()) ? "wss" : "ws")
-				.host(instance.getHost())
-				.port(instance.getPort())
-				.build(ServerWebExchangeUtils.containsEncodedParts(this.first))
-				.toUri();
-		}
-
 	}
 
 	private record Opened(WebSocketHandler handler, Attempt attempt) implements WebSocketHandler {
@@ -139,13 +106,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	/**
 	 * Puts it in the place of the gateway's client. A subclass is the application's own.
 	 */
-	static final class Replacement implements BeanPostProcessor {
-
-		private final BeanFactory beans;
-
-		Replacement(BeanFactory beans) {
-			this.beans = beans;
-		}
+	record Replacement(BeanFactory beans) implements BeanPostProcessor {
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {

@@ -17,22 +17,14 @@ import org.springframework.http.client.ClientHttpResponse;
  * the chain. So it sees the end of the chain, where nothing but the exchange with the
  * instance is left, and no other interceptor can be taken for the instance.
  */
-final class FirstInterceptor implements ClientHttpRequestInterceptor {
+record FirstInterceptor(ClientHttpRequestInterceptor loadBalancer,
+		@Nullable ClientHttpRequestInterceptor behind) implements ClientHttpRequestInterceptor {
 
 	/** The interceptors behind the load balancer may go on with another thread. */
 	static final String ATTEMPT = FirstInterceptor.class.getName();
 
-	private final ClientHttpRequestInterceptor loadBalancer;
-
-	private final @Nullable ClientHttpRequestInterceptor behind;
-
 	FirstInterceptor(ClientHttpRequestInterceptor loadBalancer) {
 		this(loadBalancer, null);
-	}
-
-	private FirstInterceptor(ClientHttpRequestInterceptor loadBalancer, @Nullable ClientHttpRequestInterceptor behind) {
-		this.loadBalancer = loadBalancer;
-		this.behind = behind;
 	}
 
 	@Override

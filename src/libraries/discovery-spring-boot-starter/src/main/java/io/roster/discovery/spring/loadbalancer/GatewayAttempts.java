@@ -1,11 +1,10 @@
 package io.roster.discovery.spring.loadbalancer;
 
-import java.util.Map;
-
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 
@@ -14,13 +13,13 @@ import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
  * {@link FailoverProxyExchange} finds it: the gateway's load balancer filter gives the
  * attributes of the served request as those of its own.
  */
-final class GatewayAttempts implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+record GatewayAttempts(Failover failover) implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
 	@Override
 	public void onStart(Request<Object> request) {
-		Map<String, Object> attributes = Attempt.attributes(request);
-		if (attributes.containsKey(MvcUtils.GATEWAY_ORIGINAL_REQUEST_URL_ATTR)) {
-			attributes.put(Attempt.ATTRIBUTE, new Attempt(null));
+		RequestData data = ServiceBalancers.data(request);
+		if (data != null && data.getAttributes().containsKey(MvcUtils.GATEWAY_ORIGINAL_REQUEST_URL_ATTR)) {
+			data.getAttributes().put(Attempt.ATTRIBUTE, this.failover.first(data.getHttpMethod(), null));
 		}
 	}
 

@@ -25,18 +25,13 @@ import org.springframework.http.client.reactive.ClientHttpConnector;
  * <p>
  * Spring looks at all methods of a bean, which therefore name no class of a library.
  */
-final class HttpClientReplacement implements BeanPostProcessor {
-
-	private final ConfigurableListableBeanFactory beans;
-
-	HttpClientReplacement(ConfigurableListableBeanFactory beans) {
-		this.beans = beans;
-	}
+record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof HttpComponentsClientHttpRequestFactoryBuilder builder) {
-			return builder.withHttpClientCustomizer(ApacheClients::observe);
+			return (isOfSpringBoot(name) ? builder : builder.withHttpClientCustomizer(ApacheClients::sendPostsOnce))
+				.withHttpClientCustomizer(ApacheClients::observe);
 		}
 		if (bean instanceof ClientHttpRequestFactoryBuilder<?> builder && isOfSpringBoot(name)) {
 			return replaced(builder, isCustomized(ClientHttpRequestFactoryBuilderCustomizer.class));

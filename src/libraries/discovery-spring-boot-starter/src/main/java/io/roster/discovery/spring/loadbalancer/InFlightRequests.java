@@ -14,8 +14,10 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpHeaders;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -57,7 +59,13 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
 		if (response.getServer() != null) {
 			ServiceInstance instance = this.balancers.unwrap(response.getServer());
-			Attempt attempt = Attempt.of(request);
+			RequestData data = ServiceBalancers.data(request);
+			Attempt attempt = Attempt.of(data);
+			if (data != null && data.getHeaders() != null) {
+				HttpHeaders headers = data.getHeaders();
+				attempt.sends(headers.containsHeader(HttpHeaders.TRANSFER_ENCODING) ? -1
+						: Math.max(0, headers.getContentLength()));
+			}
 			Call call = this.balancers.of(instance.getServiceId()).begin(instance, ServiceBalancers.route(request));
 			attempt.begin(instance, call, this.observations);
 			end(this.attempts.put(new Key(request, this.abandoned), attempt));
@@ -67,14 +75,10 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
 		Attempt attempt = this.attempts.remove(new Key(completion.getLoadBalancerRequest(), null));
-		if (attempt == null) {
-			return;
+		if (attempt != null && completion.status() != CompletionContext.Status.DISCARD) {
+			attempt.completed(status(completion.getClientResponse()), completion.getThrowable());
 		}
-		switch (completion.status()) {
-			case SUCCESS -> attempt.completed(status(completion.getClientResponse()));
-			case FAILED -> attempt.ended(completion.getThrowable());
-			case DISCARD -> attempt.close();
-		}
+		end(attempt);
 	}
 
 	/**

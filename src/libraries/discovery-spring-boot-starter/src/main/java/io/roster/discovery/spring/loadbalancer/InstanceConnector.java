@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
 
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.http.client.HttpRedirects;
 import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
@@ -29,42 +27,16 @@ import org.springframework.http.client.reactive.JettyClientHttpConnector;
  * The same as {@link InstanceRequestFactory}, for the {@code WebClient}. It finds the
  * {@link Attempt} in the subscriber's context.
  */
-final class InstanceConnector implements ClientHttpConnector, DisposableBean {
-
-	private final ClientHttpConnectorBuilder<?> builder;
-
-	private final HttpClientSettings settings;
-
-	private final ClientHttpConnector usual;
-
-	private final boolean customized;
-
-	private @Nullable ClientHttpConnector balanced;
+final class InstanceConnector extends ClientPair<ClientHttpConnector> implements ClientHttpConnector {
 
 	InstanceConnector(ClientHttpConnectorBuilder<?> builder, @Nullable HttpClientSettings settings,
 			boolean customized) {
-		this.builder = builder;
-		this.settings = (settings != null) ? settings : HttpClientSettings.defaults();
-		this.usual = builder.build(this.settings);
-		this.customized = customized;
+		super(builder::build, settings, customized);
 	}
 
-	/** A second client, which only applications with load-balanced calls need. */
-	private synchronized ClientHttpConnector balanced() {
-		ClientHttpConnector client = this.balanced;
-		if (client == null) {
-			HttpClientSettings own = this.settings
-				.orElse(HttpClientSettings.defaults().withConnectTimeout(connectTimeout()));
-			own = this.customized ? own : own.withRedirects(HttpRedirects.DONT_FOLLOW);
-			client = own.equals(this.settings) ? this.usual : this.builder.build(own);
-			this.balanced = client;
-		}
-		return client;
-	}
-
-	private Duration connectTimeout() {
-		return (this.usual instanceof JettyClientHttpConnector) ? ConnectTimeout.within(this.settings.readTimeout())
-				: ConnectTimeout.DEFAULT;
+	@Override
+	boolean timesWholeExchange() {
+		return this.usual instanceof JettyClientHttpConnector;
 	}
 
 	@Override
@@ -83,7 +55,7 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 			return balanced().connect(method, uri, request)
 				.doOnNext((answer) -> attempt.answered(answer.getStatusCode().value()));
 		}
-		attempt.sentAlone();
+		attempt.alone = true;
 		HttpHeaders headers = new HttpHeaders();
 		return balanced().connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))
 			.doOnError(attempt::failed)
@@ -127,16 +99,6 @@ final class InstanceConnector implements ClientHttpConnector, DisposableBean {
 			.doOnNext(DataBufferUtils.releaseConsumer())
 			.then(Mono.defer(() -> balanced().connect(redirect.method(), redirect.uri(), next)))
 			.flatMap((second) -> followed(second, redirect.method(), redirect.uri(), headers, next, most - 1));
-	}
-
-	@Override
-	public synchronized void destroy() throws Exception {
-		if (this.usual instanceof AutoCloseable client) {
-			client.close();
-		}
-		if (this.balanced != this.usual && this.balanced instanceof AutoCloseable client) {
-			client.close();
-		}
 	}
 
 	/** A request whose headers somebody changes or reads at the last moment. */

@@ -4,11 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.http.client.HttpRedirects;
@@ -25,47 +23,20 @@ import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
 /**
  * The HTTP client that Spring Boot has configured. It sends a load-balanced request as an
- * exchange with the instance alone, with the {@link ConnectTimeout}, and follows a
- * {@link Redirect} after it. All other requests go their usual way. A client that the
- * application has customized follows its redirects itself.
+ * exchange with the instance alone, with the {@link Failover#CONNECT_TIMEOUT}, and
+ * follows a {@link Redirect} after it. All other requests go their usual way. A client
+ * that the application has customized follows its redirects itself.
  */
-final class InstanceRequestFactory implements ClientHttpRequestFactory, DisposableBean {
-
-	private final ClientHttpRequestFactoryBuilder<?> builder;
-
-	private final HttpClientSettings settings;
-
-	private final ClientHttpRequestFactory usual;
-
-	private final boolean customized;
-
-	private @Nullable ClientHttpRequestFactory balanced;
+final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> implements ClientHttpRequestFactory {
 
 	InstanceRequestFactory(ClientHttpRequestFactoryBuilder<?> builder, @Nullable HttpClientSettings settings,
 			boolean customized) {
-		this.builder = builder;
-		this.settings = (settings != null) ? settings : HttpClientSettings.defaults();
-		this.usual = builder.build(this.settings);
-		this.customized = customized;
+		super(builder::build, settings, customized);
 	}
 
-	/** A second client, which only applications with load-balanced calls need. */
-	private synchronized ClientHttpRequestFactory balanced() {
-		ClientHttpRequestFactory client = this.balanced;
-		if (client == null) {
-			HttpClientSettings own = this.settings
-				.orElse(HttpClientSettings.defaults().withConnectTimeout(connectTimeout()));
-			own = this.customized ? own : own.withRedirects(HttpRedirects.DONT_FOLLOW);
-			client = own.equals(this.settings) ? this.usual : this.builder.build(own);
-			this.balanced = client;
-		}
-		return client;
-	}
-
-	private Duration connectTimeout() {
-		return (this.usual instanceof JdkClientHttpRequestFactory
-				|| this.usual instanceof JettyClientHttpRequestFactory)
-						? ConnectTimeout.within(this.settings.readTimeout()) : ConnectTimeout.DEFAULT;
+	@Override
+	boolean timesWholeExchange() {
+		return this.usual instanceof JdkClientHttpRequestFactory || this.usual instanceof JettyClientHttpRequestFactory;
 	}
 
 	@Override
@@ -87,16 +58,6 @@ final class InstanceRequestFactory implements ClientHttpRequestFactory, Disposab
 		boolean simple = this.usual instanceof SimpleClientHttpRequestFactory;
 		return this.settings.redirects() != HttpRedirects.DONT_FOLLOW && (!simple || method.equals(HttpMethod.GET))
 				&& !(redirect.leavesTls(from) && (simple || this.usual instanceof JdkClientHttpRequestFactory));
-	}
-
-	@Override
-	public synchronized void destroy() throws Exception {
-		if (this.usual instanceof DisposableBean client) {
-			client.destroy();
-		}
-		if (this.balanced != this.usual && this.balanced instanceof DisposableBean client) {
-			client.destroy();
-		}
 	}
 
 	private final class InstanceRequest extends AbstractClientHttpRequest implements StreamingHttpOutputMessage {
@@ -140,7 +101,7 @@ final class InstanceRequestFactory implements ClientHttpRequestFactory, Disposab
 
 		@Override
 		protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
-			this.attempt.sentAlone();
+			this.attempt.alone = true;
 			ClientHttpResponse answer = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
 					FirstInterceptor::status);
 			return follow(answer, this.method, this.uri, HttpHeaders.copyOf(headers), this.body);

@@ -1,8 +1,12 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.roster.discovery.balance.Attempts;
+import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.lane.Lanes;
@@ -54,7 +58,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private final AtomicBoolean missing = new AtomicBoolean();
 
-	private volatile Home home = new Home(List.of(), List.of(), false);
+	private volatile Home home = new Home(List.of(), List.of(), true);
 
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
 			String service, ServiceLookup lookup, ReserveLookup reserves) {
@@ -68,37 +72,56 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	@Override
 	@SuppressWarnings("rawtypes") // the interface has it so
 	public Mono<Response<ServiceInstance>> choose(Request request) {
-		String lane = lane(request);
-		// More instances may be dead than a request has attempts.
-		boolean last = Attempt.isLast(request);
+		RequestData data = ServiceBalancers.data(request);
+		Attempts attempts = Attempt.of(data).attempts();
+		String lane = (data != null && data.getHeaders() != null)
+				? Baggage.lane(data.getHeaders().getOrEmpty(Baggage.HEADER)) : null;
 		if (lane == null) {
-			return chooseNormal(request, last);
+			return choose(request, attempts, List.of());
 		}
 		// Nothing is read or kept for a lane without instances: anybody can invent one.
 		String name = Lanes.registeredName(this.lookup.name(this.service), lane);
-		return this.lookup.ready(name).then(Mono.defer(() -> {
-			List<ServiceInstance> listed = this.lookup.routable(name);
-			List<ServiceInstance> inLane = this.reserves.areSuspects(listed) ? List.of() : listed;
-			ServiceInstance chosen = last ? null : usable(inLane, inLane, request);
-			return (chosen != null) ? Mono.just(response(chosen)) : chooseNormal(request, last && inLane.isEmpty());
-		}));
+		return this.lookup.ready(name).then(Mono.defer(() -> choose(request, attempts, this.lookup.routable(name))));
 	}
 
-	private static @Nullable String lane(Request<?> request) {
-		RequestData data = ServiceBalancers.data(request);
-		return (data != null && data.getHeaders() != null) ? Baggage.lane(data.getHeaders().getOrEmpty(Baggage.HEADER))
-				: null;
-	}
-
-	private Mono<Response<ServiceInstance>> chooseNormal(Request<?> request, boolean last) {
+	private Mono<Response<ServiceInstance>> choose(Request<?> request, Attempts attempts, List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
 		ServiceInstanceListSupplier whole = withoutPreferences(supplier);
-		Mono<List<ServiceInstance>> preferred = supplier.get(request).next();
-		return (whole == supplier) ? preferred.flatMap((all) -> choose(all, all, request, last))
-				: whole.get(request)
-					.next()
-					.zipWith(preferred)
-					.flatMap((both) -> choose(both.getT1(), both.getT2(), request, last));
+		boolean inLane = !lane.isEmpty() && !this.reserves.areSuspects(lane);
+		return supplier.get(request).next().flatMap((preferred) -> {
+			Mono<List<ServiceInstance>> all = (whole == supplier) ? Mono.just(preferred) : whole.get(request).next();
+			return all.map(this::home)
+				.flatMap(
+						(known) -> choose(new Search(attempts, ServiceBalancers.route(request), lane, known, preferred),
+								attempts.places(inLane, !known.suspects()).iterator()));
+		});
+	}
+
+	/** Looks in one place after the other. The reserve is read when it is needed. */
+	private Mono<Response<ServiceInstance>> choose(Search search, Iterator<Place> places) {
+		if (!places.hasNext()) {
+			return Mono.just(lastResort(search));
+		}
+		Place place = places.next();
+		Mono<List<ServiceInstance>> listed = switch (place) {
+			case LANE -> Mono.just(search.lane());
+			case HOME -> Mono.just(search.home().atHome());
+			case RESERVE ->
+				this.reserves.read(this.service).then(Mono.fromSupplier(() -> this.reserves.instances(this.service)));
+		};
+		return listed
+			.flatMap((there) -> choose(search, there, place).map(Mono::just).orElseGet(() -> choose(search, places)));
+	}
+
+	private Optional<Response<ServiceInstance>> choose(Search search, List<ServiceInstance> there,
+			@Nullable Place place) {
+		if (there.isEmpty()) {
+			return Optional.empty();
+		}
+		boolean ofSupplier = place == null || place == Place.HOME;
+		return this.balancers.of(there.get(0).getServiceId())
+			.choose(there, ofSupplier ? search.preferred() : there, search.route(), search.attempts(), place)
+			.map(ofSupplier ? this::selected : DefaultResponse::new);
 	}
 
 	/**
@@ -122,26 +145,6 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return supplier;
 	}
 
-	private Mono<Response<ServiceInstance>> choose(List<ServiceInstance> all, List<ServiceInstance> preferred,
-			Request<?> request, boolean last) {
-		Home known = home(all);
-		List<ServiceInstance> atHome = known.atHome();
-		ServiceInstance chosen = usable(atHome, preferred, request);
-		// The last attempt goes where the others did not.
-		if (chosen != null && last == known.suspects()) {
-			return Mono.just(selected(chosen));
-		}
-		return this.reserves.read(this.service).then(Mono.fromSupplier(() -> {
-			List<ServiceInstance> reserve = this.reserves.instances(this.service);
-			ServiceInstance abroad = usable(reserve, reserve, request);
-			if (abroad != null) {
-				return response(abroad);
-			}
-			return (chosen != null) ? selected(chosen)
-					: lastResort(!atHome.isEmpty() ? atHome : !reserve.isEmpty() ? reserve : all, preferred, request);
-		}));
-	}
-
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private Home home(List<ServiceInstance> all) {
 		Home known = this.home;
@@ -154,27 +157,15 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return known;
 	}
 
-	private @Nullable ServiceInstance usable(List<ServiceInstance> instances, List<ServiceInstance> preferred,
-			Request<?> request) {
-		return instances.isEmpty() ? null
-				: balancer(instances).chooseUsable(instances, preferred, ServiceBalancers.route(request)).orElse(null);
-	}
-
 	/** A request that may fail is better than one that fails for certain. */
-	private Response<ServiceInstance> lastResort(List<ServiceInstance> instances, List<ServiceInstance> preferred,
-			Request<?> request) {
-		if (!instances.isEmpty()) {
-			return selected(
-					balancer(instances).choose(instances, preferred, ServiceBalancers.route(request)).orElseThrow());
-		}
-		if (!this.missing.getAndSet(true)) {
+	private Response<ServiceInstance> lastResort(Search search) {
+		Optional<Response<ServiceInstance>> chosen = choose(search, search.home().atHome(), null)
+			.or(() -> choose(search, this.reserves.instances(this.service), null))
+			.or(() -> choose(search, search.home().all(), null));
+		if (chosen.isEmpty() && !this.missing.getAndSet(true)) {
 			logger.warn(this.lookup.explainMissing(this.service));
 		}
-		return new EmptyResponse();
-	}
-
-	private LeastRequests<ServiceInstance> balancer(List<ServiceInstance> instances) {
-		return this.balancers.of(instances.get(0).getServiceId());
+		return chosen.orElseGet(EmptyResponse::new);
 	}
 
 	private Response<ServiceInstance> selected(ServiceInstance chosen) {
@@ -182,11 +173,12 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		if (this.instances.obtain() instanceof SelectedInstanceCallback callback) {
 			callback.selectedServiceInstance(chosen);
 		}
-		return response(chosen);
+		return new DefaultResponse(chosen);
 	}
 
-	private static Response<ServiceInstance> response(ServiceInstance chosen) {
-		return new DefaultResponse(chosen);
+	/** What one attempt chooses from. */
+	private record Search(Attempts attempts, int route, List<ServiceInstance> lane, Home home,
+			List<ServiceInstance> preferred) {
 	}
 
 	/** A list of the supplier, and those of its instances that are at home. */

@@ -5,6 +5,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.reactive.ClientHttpRequest;
 import org.springframework.http.client.reactive.ClientHttpRequestDecorator;
 import org.springframework.web.reactive.function.BodyInserter;
@@ -14,22 +15,8 @@ import org.springframework.web.reactive.function.BodyInserter;
  * stream cannot when its reading has begun. If the application cannot make the body, no
  * instance is to blame.
  */
-final class ObservedBody implements BodyInserter<Object, ClientHttpRequest> {
-
-	private final BodyInserter<?, ? super ClientHttpRequest> body;
-
-	private final Attempt attempt;
-
-	private volatile boolean consumed;
-
-	ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body, Attempt attempt) {
-		this.body = body;
-		this.attempt = attempt;
-	}
-
-	boolean isConsumed() {
-		return this.consumed;
-	}
+record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
+		Attempt attempt) implements BodyInserter<Object, ClientHttpRequest> {
 
 	@Override
 	public Mono<Void> insert(ClientHttpRequest request, Context context) {
@@ -41,10 +28,11 @@ final class ObservedBody implements BodyInserter<Object, ClientHttpRequest> {
 		});
 	}
 
-	private <T> Publisher<T> observed(Publisher<T> content) {
+	private <T> Publisher<T> observed(Publisher<T> content, HttpHeaders headers) {
+		this.attempt.sends(headers.getContentLength());
 		return (content instanceof Mono<T> value) ? value.doOnError(this.attempt::endedElsewhere)
 				: Flux.from(content)
-					.doOnSubscribe((subscription) -> this.consumed = true)
+					.doOnSubscribe((subscription) -> this.attempt.consumed = true)
 					.doOnError(this.attempt::endedElsewhere);
 	}
 
@@ -59,13 +47,13 @@ final class ObservedBody implements BodyInserter<Object, ClientHttpRequest> {
 		@Override
 		public Mono<Void> writeWith(Publisher<? extends DataBuffer> content) {
 			this.written = true;
-			return super.writeWith(observed(content));
+			return super.writeWith(observed(content, getHeaders()));
 		}
 
 		@Override
 		public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> content) {
 			this.written = true;
-			return super.writeAndFlushWith(observed(content));
+			return super.writeAndFlushWith(observed(content, getHeaders()));
 		}
 
 		@Override

@@ -8,28 +8,16 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 
 /**
- * A served request that knows whether something of its body has been read, and so cannot
- * be sent once more. If its client has gone, it tells the attempt to pass it on: no
- * instance is to blame for that.
+ * A served request that tells its attempt when something of its body has been read, and
+ * so cannot be sent once more. If its client has gone, no instance is to blame for that.
  */
 final class ObservedServletRequest extends HttpServletRequestWrapper {
 
-	private volatile boolean read;
-
-	private volatile Attempt attempt;
+	private final Attempt attempt;
 
 	ObservedServletRequest(HttpServletRequest request, Attempt attempt) {
 		super(request);
 		this.attempt = attempt;
-	}
-
-	/** Passes the request on once more. */
-	void next(Attempt next) {
-		this.attempt = next;
-	}
-
-	boolean isRead() {
-		return this.read;
 	}
 
 	@Override
@@ -55,12 +43,12 @@ final class ObservedServletRequest extends HttpServletRequestWrapper {
 			return observed(() -> this.input.read(bytes, offset, length));
 		}
 
-		private int observed(Reading reading) throws IOException {
-			ObservedServletRequest.this.read = true;
-			ObservedServletRequest.this.attempt.awaitsBody(true);
+		private int observed(Attempt.Sending<Integer> reading) throws IOException {
+			ObservedServletRequest.this.attempt.consumed = true;
+			ObservedServletRequest.this.attempt.awaitsBody = true;
 			try {
-				int result = reading.read();
-				ObservedServletRequest.this.attempt.awaitsBody(result >= 0 && !isFinished());
+				int result = reading.send();
+				ObservedServletRequest.this.attempt.awaitsBody = result >= 0 && !isFinished();
 				return result;
 			}
 			catch (IOException ex) {
@@ -83,12 +71,6 @@ final class ObservedServletRequest extends HttpServletRequestWrapper {
 		public void setReadListener(ReadListener listener) {
 			this.input.setReadListener(listener);
 		}
-
-	}
-
-	private interface Reading {
-
-		int read() throws IOException;
 
 	}
 

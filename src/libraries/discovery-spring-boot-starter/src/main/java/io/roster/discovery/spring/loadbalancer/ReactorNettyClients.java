@@ -1,6 +1,7 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
@@ -19,9 +20,11 @@ import reactor.netty.http.client.HttpClientInfos;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.util.context.ContextView;
 
+import org.springframework.cloud.client.ServiceInstance;
+
 /**
  * Lets a client of Reactor Netty report to the {@link Attempt} in the subscriber's
- * context, and gives the connections of attempts the {@link ConnectTimeout}.
+ * context, and gives the connections of attempts the {@link Failover#CONNECT_TIMEOUT}.
  */
 final class ReactorNettyClients {
 
@@ -37,7 +40,7 @@ final class ReactorNettyClients {
 	static HttpClient observed(HttpClient client) {
 		return withConnectTimeout(client)
 			.doOnRequestError((request, failure) -> attempt(request, request.uri()).ifPresent((attempt) -> {
-				attempt.sentAlone();
+				attempt.alone = true;
 				report(failure, attempt);
 			}))
 			.doOnRedirect((answer, connection) -> answered(answer))
@@ -86,14 +89,19 @@ final class ReactorNettyClients {
 			ChannelConfig config = handler.channel().config();
 			if (config.getConnectTimeoutMillis() == NO_OWN_TIMEOUT_MILLIS
 					&& isInstance(remote, ReactorNetty.getChannelContext(handler.channel()))) {
-				config.setConnectTimeoutMillis((int) ConnectTimeout.DEFAULT.toMillis());
+				config.setConnectTimeoutMillis((int) Failover.CONNECT_TIMEOUT.toMillis());
 			}
 			super.connect(handler, remote, local, promise);
 		}
 
 		private static boolean isInstance(SocketAddress remote, @Nullable ContextView context) {
 			Attempt attempt = (context != null) ? context.getOrDefault(Attempt.class, null) : null;
-			return attempt != null && remote instanceof InetSocketAddress address && attempt.isTo(address);
+			ServiceInstance chosen = (attempt != null) ? attempt.instance() : null;
+			// The address may be resolved, and then spells IPv6 in its own way.
+			return chosen != null && remote instanceof InetSocketAddress address
+					&& (chosen.getPort() < 0 || chosen.getPort() == address.getPort())
+					&& (chosen.getHost().equalsIgnoreCase(address.getHostString())
+							|| (chosen.getHost().contains(":") && address.getAddress() instanceof Inet6Address));
 		}
 
 	}

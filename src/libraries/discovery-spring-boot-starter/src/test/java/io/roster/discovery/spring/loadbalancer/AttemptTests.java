@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.http.HttpMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,7 @@ class AttemptTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", -1, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Attempt(null)) {
+		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance), ObservationRegistry.NOOP);
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1:80/"))).isTrue();
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1/"))).isTrue();
@@ -49,14 +50,14 @@ class AttemptTests {
 	@Test
 	void aTimeoutWhileAGatewayWaitsForItsClientDoesNot() {
 		assertThat(isEjectedFor((attempt) -> {
-			attempt.awaitsBody(true);
+			attempt.awaitsBody = true;
 			attempt.failed(new SocketTimeoutException("Read timed out"));
 		})).isFalse();
 	}
 
 	@Test
 	void anAnswerThatNoExchangeHasReportedDoesNot() {
-		assertThat(isEjectedFor((attempt) -> attempt.completed(500))).isFalse();
+		assertThat(isEjectedFor((attempt) -> attempt.completed(500, null))).isFalse();
 	}
 
 	/** All attempts at one of three instances end in the same way. */
@@ -71,7 +72,7 @@ class AttemptTests {
 		balancer.choose(instances);
 		for (int i = 0; i < 60; i++) {
 			ServiceInstance instance = instances.get(i % 3);
-			Attempt attempt = new Attempt(null);
+			Attempt attempt = new Failover(1).first(HttpMethod.GET, null);
 			attempt.begin(instance, balancer.begin(instance), ObservationRegistry.NOOP);
 			if (i % 3 == 0) {
 				end.accept(attempt);

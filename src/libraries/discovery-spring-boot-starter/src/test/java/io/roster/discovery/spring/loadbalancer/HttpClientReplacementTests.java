@@ -19,6 +19,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.netty.channel.ChannelOption;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
+import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.spring.Peer;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.DefaultHttpRequestRetryStrategy;
@@ -173,7 +174,7 @@ class HttpClientReplacementTests {
 		return CompletableFuture.supplyAsync(() -> {
 			long start = System.nanoTime();
 			Throwable failure = catchThrowable(() -> send(client, this.silent.port(), balanced));
-			assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(ConnectionFailure.NEVER_SENT);
+			assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(Outcome.REFUSED);
 			return Duration.ofNanos(System.nanoTime() - start);
 		}, (call) -> {
 			Thread thread = new Thread(call);
@@ -187,7 +188,7 @@ class HttpClientReplacementTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", port, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Attempt(null)) {
+		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance), ObservationRegistry.NOOP);
 			client.post(uri, balanced ? attempt : null);
 		}
