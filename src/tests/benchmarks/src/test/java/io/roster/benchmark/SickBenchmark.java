@@ -42,6 +42,8 @@ final class SickBenchmark {
 	private static final Set<SickRow> FIRST_ROUND = EnumSet.of(SickRow.ERRORS, SickRow.RARE_ERRORS,
 			SickRow.DEAD_BY_COOKIE, SickRow.DEAD_PREFERRED);
 
+	private static final Set<SickRow> SECOND_ROUND = EnumSet.of(SickRow.SHEDDING, SickRow.FROZEN);
+
 	private final String connectString;
 
 	private final Path folder;
@@ -70,8 +72,11 @@ final class SickBenchmark {
 			}
 			load(runs, Duration.ZERO);
 			measure(runs.stream().filter((run) -> FIRST_ROUND.contains(run.service.row())).toList());
+			measure(runs.stream().filter((run) -> SECOND_ROUND.contains(run.service.row())).toList());
 			// The last round has the calls that may never end.
-			measure(runs.stream().filter((run) -> !FIRST_ROUND.contains(run.service.row())).toList());
+			measure(runs.stream()
+				.filter((run) -> !FIRST_ROUND.contains(run.service.row()) && !SECOND_ROUND.contains(run.service.row()))
+				.toList());
 			report(contenders);
 		}
 		finally {
@@ -145,7 +150,7 @@ final class SickBenchmark {
 		String text = percent((double) result.failed() / result.calls()) + " (" + result.failed() + "), "
 				+ ((result.open() * 100 > result.calls()) ? open : "") + Samples.text(result.p99());
 		return text + switch (service.row()) {
-			case LIGHT -> "; share " + percent(service.share(SickService.SPECIAL));
+			case LIGHT, SHEDDING -> "; share " + percent(service.share(SickService.SPECIAL));
 			case SILENT -> "; slowest " + open + Samples.text(result.slowest());
 			case POST -> "; most arrivals " + service.mostArrivalsOfAPost();
 			case STARTING -> IntStream.range(0, SickService.QUARTERS)

@@ -5,6 +5,10 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import io.github.resilience4j.timelimiter.TimeLimiter;
 
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
@@ -24,6 +28,10 @@ final class SickCalls {
 
 	private final HttpClient webSockets = HttpClient.newHttpClient();
 
+	private final TimeLimiter limiter = TimeLimiter.ofDefaults();
+
+	private final ExecutorService threads = Executors.newCachedThreadPool();
+
 	SickCalls(RestClient balanced) {
 		this.balanced = balanced;
 	}
@@ -37,10 +45,21 @@ final class SickCalls {
 		RestClient client = (uri.getPort() < 0) ? this.balanced : this.direct;
 		switch (row) {
 			case DEAD_WEBSOCKET -> awaitGreeting(URI.create(url.replace("http:", "ws:")));
+			case FROZEN -> limit(() -> client.get().uri(uri).retrieve().toBodilessEntity());
 			case POST -> client.post().uri(uri).body("order").retrieve().toBodilessEntity();
 			case DEAD_BY_COOKIE ->
 				client.get().uri(uri).cookie(COOKIE, SickService.id(SickService.SPECIAL)).retrieve().toBodilessEntity();
 			default -> client.get().uri(uri).retrieve().toBodilessEntity();
+		}
+	}
+
+	/** As Spring Cloud CircuitBreaker does: it interrupts the call after a second. */
+	private void limit(Runnable call) {
+		try {
+			this.limiter.executeFutureSupplier(() -> this.threads.submit(call, true));
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException(ex);
 		}
 	}
 

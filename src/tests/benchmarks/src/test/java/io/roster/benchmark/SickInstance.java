@@ -25,8 +25,8 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
 /**
- * An HTTP server on loopback that can die or fall silent. It needs no thread of its own.
- * While it lives, it passes every health check, and greets every WebSocket.
+ * An HTTP server on loopback that can die, freeze or fall silent. It needs no thread of
+ * its own. While it lives, it passes every health check, and greets every WebSocket.
  */
 final class SickInstance implements Closeable {
 
@@ -41,6 +41,8 @@ final class SickInstance implements Closeable {
 	private final DisposableServer server;
 
 	private final InetSocketAddress address;
+
+	private volatile boolean frozen;
 
 	/**
 	 * Starts to listen.
@@ -57,6 +59,9 @@ final class SickInstance implements Closeable {
 	}
 
 	private Publisher<Void> handle(HttpServerRequest request, HttpServerResponse response) {
+		if (this.frozen) {
+			return Mono.never();
+		}
 		if (request.uri().equals(HEALTH)) {
 			return response.status(204).send();
 		}
@@ -71,6 +76,11 @@ final class SickInstance implements Closeable {
 
 	int port() {
 		return this.address.getPort();
+	}
+
+	/** Accepts connections, and answers neither requests nor health checks. */
+	void freeze() {
+		this.frozen = true;
 	}
 
 	/** Refuses connections. A socket that does not listen keeps others from the port. */

@@ -26,7 +26,11 @@ enum SickRow {
 
 	POST("9", "answers a `POST` with 503", 2),
 
-	STARTING("10", "has just started, and is slow for half of the time", 10);
+	STARTING("10", "has just started, and is slow for half of the time", 10),
+
+	SHEDDING("11", "takes one request at a time, and answers 429 to further ones", 40),
+
+	FROZEN("12", "is frozen, and the caller has a time limiter of 1 s", 10);
 
 	private final String number;
 

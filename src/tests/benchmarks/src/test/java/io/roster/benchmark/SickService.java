@@ -56,6 +56,11 @@ final class SickService implements Closeable {
 
 	private long beginning;
 
+	/**
+	 * Until when an instance that sheds load is busy, in nanoseconds from the beginning.
+	 */
+	private long busyUntil;
+
 	SickService(String name, SickRow row, Duration time) {
 		this.name = name;
 		this.row = row;
@@ -97,6 +102,7 @@ final class SickService implements Closeable {
 	void begin() throws IOException {
 		switch (this.row) {
 			case SILENT -> this.instances.get(SPECIAL).fallSilent();
+			case FROZEN -> this.instances.get(SPECIAL).freeze();
 			case DEAD_WEBSOCKET -> this.instances.get(SPECIAL).die();
 			case DEAD_BY_COOKIE, DEAD_PREFERRED -> this.instances.get(preferred()).die();
 			default -> {
@@ -132,6 +138,13 @@ final class SickService implements Closeable {
 			case ERRORS, RARE_ERRORS, LIGHT_ERRORS -> new Answer(500, Duration.ZERO);
 			case HALF_ERRORS -> (arrivals(SPECIAL) % 2 == 0) ? HEALTHY : new Answer(500, Duration.ZERO);
 			case POST -> new Answer(503, Duration.ZERO);
+			case SHEDDING -> {
+				if (elapsed < this.busyUntil) {
+					yield new Answer(429, Duration.ZERO);
+				}
+				this.busyUntil = elapsed + HEALTHY.delay().toNanos();
+				yield HEALTHY;
+			}
 			case STARTING -> {
 				double cold = Math.max(0, 1 - (double) elapsed / warmUp().toNanos());
 				yield new Answer(HEALTHY.status(), HEALTHY.delay().plusNanos((long) (cold * COLD.toNanos())));
