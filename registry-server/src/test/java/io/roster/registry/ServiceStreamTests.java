@@ -86,6 +86,25 @@ class ServiceStreamTests extends RegistryTest {
 		}
 	}
 
+	/**
+	 * An import of 0.1.0-preview.3 takes any current heartbeat for the end of the lists.
+	 */
+	@Test
+	void theFirstCurrentHeartbeatFollowsAllSnapshotsAndSaysSo() throws Exception {
+		this.nodes.add("before-the-end", 9001);
+		awaitSnapshotOfOne("before-the-end");
+		try (EventReader reader = this.api.stream("/api/v1/stream")) {
+			boolean listed = false;
+			Event event = reader.nextOfAll();
+			while (!event.name().equals("heartbeat") || event.data().get("stale").asBoolean()) {
+				listed |= event.data().path("name").asString("").equals("before-the-end");
+				event = reader.nextOfAll();
+			}
+			assertThat(listed).isTrue();
+			assertThat(event.data().get("complete").asBoolean()).isTrue();
+		}
+	}
+
 	@Test
 	void moreServicesThanTheBufferHasRoomForAreNoReasonToCutAReaderOff() throws Exception {
 		for (int i = 0; i < 150; i++) {

@@ -1,5 +1,7 @@
 package io.roster.registry.catalog;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -31,6 +33,20 @@ class ServiceStream implements StreamSource {
 	/** The revision that the reader has, if it has one. */
 	private final @Nullable String lastEventId;
 
+	/** The services that were sent before the stream was complete. */
+	private final Set<String> sent = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean complete;
+
+	/**
+	 * An import of 0.1.0-preview.3 takes any heartbeat that is not stale for the end of
+	 * the snapshots.
+	 */
+	@Override
+	public boolean beginsWithHeartbeat() {
+		return this.service != null;
+	}
+
 	@Override
 	public Runnable subscribe(Consumer<StreamEvent> events) {
 		AtomicBoolean first = new AtomicBoolean(true);
@@ -39,16 +55,29 @@ class ServiceStream implements StreamSource {
 			if (!first.getAndSet(false) || !event.revision().equals(this.lastEventId)) {
 				events.accept(told(event));
 			}
+			if (!this.complete) {
+				this.sent.add(event.service());
+			}
 		};
 		Subscription subscription = (this.service != null) ? this.directory.subscribe(this.service, listener)
 				: this.directory.subscribe(listener);
+		if (!beginsWithHeartbeat()) {
+			events.accept(heartbeat());
+		}
 		return subscription::close;
 	}
 
 	@Override
 	public StreamEvent heartbeat() {
 		ServiceCatalog catalog = this.directory.services();
-		return new StreamEvent("heartbeat", null, () -> new HeartbeatView(catalog.stale(), catalog.age().toMillis()));
+		boolean all = this.service == null;
+		// The directory may still load, or deliver the snapshots on another thread.
+		if (all && !this.complete && catalog.loaded() && !catalog.stale()) {
+			this.complete = catalog.services().stream().allMatch((each) -> this.sent.contains(each.name()));
+		}
+		HeartbeatView view = new HeartbeatView(catalog.stale() || (all && !this.complete), catalog.age().toMillis(),
+				all ? this.complete : null);
+		return new StreamEvent("heartbeat", null, () -> view);
 	}
 
 	private StreamEvent told(ServiceEvent event) {

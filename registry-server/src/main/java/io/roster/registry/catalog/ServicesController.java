@@ -117,7 +117,8 @@ class ServicesController {
 
 	@Operation(operationId = "servicesStreamAll", summary = "Stream the changes of all services",
 			description = "Begins with a snapshot of each service. The id of an event is the revision of its "
-					+ "service.")
+					+ "service. A heartbeat with `complete: true` follows the snapshots. Before that, a missing "
+					+ "service may still have instances.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	@Nullable SseEmitter stream() {
 		return this.streams.open(new ServiceStream(this.directory, this.views, null, null));

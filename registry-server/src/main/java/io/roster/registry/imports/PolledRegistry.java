@@ -72,7 +72,9 @@ final class PolledRegistry implements RemoteRegistry {
 			throw new IOException("it answers " + answer.statusCode());
 		}
 		Map<String, InstanceData> instances = new HashMap<>();
-		JSON.readTree(answer.body()).path("instances").forEach((instance) -> RemoteRegistry.add(instance, instances));
+		JSON.readTree(answer.body())
+			.required("instances")
+			.forEach((instance) -> RemoteRegistry.add(instance, instances));
 		return instances;
 	}
 

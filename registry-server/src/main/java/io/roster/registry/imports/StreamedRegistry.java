@@ -124,6 +124,9 @@ final class StreamedRegistry implements RemoteRegistry {
 		/** Whether all snapshots have come: then other services have no instances. */
 		private boolean complete;
 
+		/** How many heartbeats in a row were not stale. */
+		private long currentHeartbeats;
+
 		private volatile long heardAt = System.nanoTime();
 
 		private volatile long patienceNanos = patience(USUAL_HEARTBEAT_MS);
@@ -188,9 +191,16 @@ final class StreamedRegistry implements RemoteRegistry {
 				if (!equals(StreamedRegistry.this.events) || this.name.equals("overflow")) {
 					return;
 				}
-				boolean stale = data.path("stale").asBoolean(false);
-				setStale(stale ? "it has lost its ZooKeeper" : null);
-				this.complete |= !stale && !this.name.equals("snapshot");
+				boolean stale = data.path("stale").asBoolean(true);
+				if (data.has("stale")) {
+					setStale(stale ? "it has lost its ZooKeeper" : null);
+				}
+				if (this.name.equals("heartbeat")) {
+					this.currentHeartbeats = stale ? 0 : this.currentHeartbeats + 1;
+					// Servers up to 0.1.0-preview.3 lack the field. They send one
+					// heartbeat before the snapshots, and others only while idle.
+					this.complete |= data.path("complete").asBoolean(this.currentHeartbeats > 1);
+				}
 				String service = data.path("name").asString("");
 				if (!service.isEmpty() && StreamedRegistry.this.registry.has(service)) {
 					change(service, data);

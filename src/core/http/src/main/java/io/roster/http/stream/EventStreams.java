@@ -157,7 +157,9 @@ public final class EventStreams implements SmartLifecycle {
 		StreamSource source = reader.source();
 		EventStream stream = new EventStream(writer, this.properties.buffer(), ended);
 		// So that the reader has an answer even where there is nothing to tell yet.
-		stream.send(source.heartbeat());
+		if (source.beginsWithHeartbeat()) {
+			stream.send(source.heartbeat());
+		}
 		Runnable unsubscribe = source.subscribe(stream::send);
 		this.streams.put(stream, reader);
 		CompletableFuture<Void> unused = ended.thenRun(() -> {

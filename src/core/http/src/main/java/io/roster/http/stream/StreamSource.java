@@ -21,4 +21,12 @@ public interface StreamSource {
 	 */
 	StreamEvent heartbeat();
 
+	/**
+	 * Whether the first heartbeat comes before {@link #subscribe}.
+	 * @return {@code false} if {@link #subscribe} sends the first heartbeat itself
+	 */
+	default boolean beginsWithHeartbeat() {
+		return true;
+	}
+
 }
