@@ -80,6 +80,8 @@ final class Connection implements WebSocket.Listener {
 
 	private volatile boolean lost;
 
+	private volatile boolean proven;
+
 	/**
 	 * A connection that is not open yet.
 	 * @param ticker the time
@@ -107,6 +109,11 @@ final class Connection implements WebSocket.Listener {
 		return exchange(PING, LONGEST_PING, () -> {
 			CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
 		});
+	}
+
+	/** Whether the replica has sent a message. A pong may come from a gateway. */
+	boolean isProven() {
+		return this.proven;
 	}
 
 	boolean isOpen() {
@@ -257,6 +264,7 @@ final class Connection implements WebSocket.Listener {
 		if (last) {
 			String message = this.incoming.toString();
 			this.incoming.setLength(0);
+			this.proven = true;
 			heard();
 			Json.read(message).elements().forEach(this::answered);
 		}

@@ -73,6 +73,9 @@ final class Replica {
 	/** The ticker before which no connection is opened. */
 	private long pausedUntil;
 
+	/** How many connections in a row have ended without a message of the replica. */
+	private int unproven;
+
 	private boolean closed;
 
 	Replica(HttpClient http, Executor threads, URI url, BearerToken token, Duration connectTimeout, LongSupplier ticker,
@@ -154,6 +157,14 @@ final class Replica {
 	private synchronized CompletableFuture<@Nullable Connection> connect(String shown) {
 		Connection known = this.connection.getNow(null);
 		boolean usable = known != null && known.isOpen();
+		if (known != null && !usable) {
+			this.connection = CompletableFuture.completedFuture(null);
+			this.unproven = known.isProven() ? 0 : this.unproven + 1;
+			// A single one may have been idle, or its replica has stopped.
+			if (this.unproven > 1) {
+				pause(null);
+			}
+		}
 		if (this.connection.isDone() && !usable && !this.closed && this.ticker.getAsLong() - this.pausedUntil >= 0) {
 			this.connection = open(shown);
 			this.soon = this.connection.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);

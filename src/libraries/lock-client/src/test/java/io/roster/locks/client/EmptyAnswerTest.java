@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A replica of 0.1.0-preview.2 that stops answers 202 without a body, on the WebSocket.
+ * A WebSocket that opens, and then brings an empty answer or none.
  */
 class EmptyAnswerTest {
 
@@ -28,12 +28,39 @@ class EmptyAnswerTest {
 
 	private static final int TEXT = 0x81;
 
+	private static final int CLOSE = 0x88;
+
 	private static final int PONG = 0x8a;
 
 	private static final Map<String, Object> HELD = Map.of("state", "HELD", "fencingToken", "7", "expiresInMs", 30_000);
 
 	private final AtomicInteger emptyAnswers = new AtomicInteger();
 
+	private final AtomicInteger handshakes = new AtomicInteger();
+
+	private volatile boolean closesAtACall;
+
+	/** A gateway answers pings itself, while the replica refuses its handshake. */
+	@Test
+	void connectionsWithoutAnAnswerCountAsRefused() throws Exception {
+		this.closesAtACall = true;
+		try (ServerSocket gateway = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+				LockClient client = LockClient.builder()
+					.url(URI.create("http://127.0.0.1:" + gateway.getLocalPort()))
+					.connectTimeout(BOUND)
+					.answerTimeout(BOUND)
+					.build()) {
+			new Thread(new FutureTask<>(() -> serve(gateway))).start();
+			HeldLock held = client.acquire("a");
+			for (int i = 0; i < 10; i++) {
+				held.renew();
+			}
+			assertThat(held.isHeld()).isTrue();
+			assertThat(this.handshakes).hasValueBetween(1, 2);
+		}
+	}
+
+	/** A replica of 0.1.0-preview.2 that stops answers 202 without a body. */
 	@Test
 	void anExtendGoesOnAtTheNextReplica() throws Exception {
 		try (ServerSocket stopping = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
@@ -69,10 +96,15 @@ class EmptyAnswerTest {
 				socket.shutdownOutput();
 				return in.skip(Long.MAX_VALUE) > 0;
 			}
+			this.handshakes.incrementAndGet();
 			write(socket, "HTTP/1.1 101 \r\nUpgrade: websocket\r\nConnection: upgrade\r\nSec-WebSocket-Accept: "
 					+ ScriptedReplica.accept(key.get(0).split(" ")[1]) + "\r\n\r\n");
 			for (int kind = in.read(); kind >= 0; kind = in.read()) {
 				String payload = payload(in);
+				if (kind == TEXT && this.closesAtACall) {
+					write(socket, "%c%c".formatted(CLOSE, 0));
+					break;
+				}
 				for (String answer : (kind == TEXT) ? Json.read(payload).elements().stream().map(this::answer).toList()
 						: List.of("")) {
 					write(socket, "%c%c%s".formatted((kind == TEXT) ? TEXT : PONG, answer.length(), answer));
