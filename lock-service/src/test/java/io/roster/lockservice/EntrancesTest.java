@@ -220,7 +220,9 @@ class EntrancesTest {
 		assertRefused(415, put.replace("application/json", "text/plain"));
 		assertRefused(406, put.replace("Host:", "Accept: text/plain\r\nHost:"));
 		assertThat(call(plain, request("GET", "/api/v1/locks/" + this.lock, "")).body()).contains("\"holders\":[]");
-		assertRefused(400, put.replace("/leases", ";a/leases"));
+		assertRefused(400, put.replace("/leases", "/leases;a"));
+		assertRefused(403, put.replace("/leases", ";a/leases").replace(billing.value(), viewer.value()));
+		assertRefused(403, delete.replace("/leases", ";a/leases").replace(" HTTP", "?force=true&reason=mine HTTP"));
 		assertRefused(400, put.replace(this.lock, ".."));
 		assertRefused(400, put.replace("Content-Length: 2", "Content-Length: 2\r\nContent-Length: 0"));
 		assertRefused(400, put.replace("Content-Length:", "Content-Length :"));

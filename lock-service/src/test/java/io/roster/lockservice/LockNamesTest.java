@@ -89,6 +89,24 @@ class LockNamesTest {
 		}
 	}
 
+	/** nginx decodes it, if it serves Roster below a path. */
+	@ParameterizedTest
+	@ValueSource(strings = { "tenant;7", ";", "a;b=c;", "..;", "b;jsessionid=1" })
+	void aBareSemicolonIsPartOfTheName(String name) throws Exception {
+		String lease = Replica.lease(name, UUID.randomUUID());
+		try (HeldLock held = client.acquire(name)) {
+			assertThat(replica.put(lease, Replica.body("30s", "0s")).status()).isEqualTo(409);
+			assertThat(replica.post("/api/v1/locks/" + name + "/leases", Replica.body("30s", "0s")).status())
+				.as("Spring MVC")
+				.isEqualTo(409);
+			assertThat(replica.queue(name).text()).contains(held.lease().toString());
+		}
+		assertThat(replica.put(lease, Replica.body("30s", "5s")).status()).isEqualTo(200);
+		assertThat(places(name)).hasSize(1);
+		assertThat(replica.post(lease + "/renew", "").status()).isEqualTo(200);
+		assertThat(replica.send(replica.request(lease).DELETE()).text()).contains("RELEASED");
+	}
+
 	@Test
 	void aSlashIsStoredPercentEncoded() throws Exception {
 		try (HeldLock held = client.acquire("invoices/7")) {

@@ -129,8 +129,9 @@ class RefusalsTest {
 	}
 
 	@Test
-	void aSemicolonMustBeEncodedBecauseTheRestOfTheNameWouldBeLost() {
-		isProblem(replica.put(Replica.lease("a;b", UUID.randomUUID()), "{}"), 400);
+	void aSemicolonOutsideOfTheNameIsRefused() {
+		isProblem(replica.put(Replica.lease("a;b", UUID.randomUUID()) + ";c", "{}"), 400);
+		isProblem(replica.get("/api/v1/locks;a/b"), 400);
 	}
 
 	@Test

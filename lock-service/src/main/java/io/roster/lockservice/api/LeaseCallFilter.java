@@ -3,6 +3,7 @@ package io.roster.lockservice.api;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.roster.http.access.AccessCheck;
@@ -15,6 +16,7 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import lombok.RequiredArgsConstructor;
 import tools.jackson.databind.JsonNode;
@@ -45,6 +47,8 @@ class LeaseCallFilter extends HttpFilter {
 
 	private static final Pattern JSON = Pattern.compile("(?i)application/json(; ?charset=utf-8)?");
 
+	private static final Pattern NAME_WITH_SEMICOLON = Pattern.compile("/api/v1/locks/[^/;]*;[^/]*");
+
 	private final transient AccessCheck access;
 
 	private final transient LeaseCalls calls;
@@ -56,8 +60,9 @@ class LeaseCallFilter extends HttpFilter {
 	private final transient JsonMapper json;
 
 	@Override
-	protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+	protected void doFilter(HttpServletRequest received, HttpServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
+		HttpServletRequest request = withEncodedName(received);
 		String path = request.getRequestURI();
 		LeaseRoute route = LeaseRoute.parse(request.getMethod(), path.substring(request.getContextPath().length()));
 		Caller caller = (route != null && isUsual(request)) ? this.access.admit(request) : null;
@@ -80,6 +85,25 @@ class LeaseCallFilter extends HttpFilter {
 		LeaseCalls.Pending pending = this.calls.begin(route,
 				() -> (body.length > 0) ? this.json.readValue(body, JsonNode.class) : null, Requester.of(caller));
 		new Exchange(request, pending, report).begin();
+	}
+
+	/**
+	 * nginx decodes %3B if it serves Roster below a path. The access rules and the API
+	 * both get the name encoded again.
+	 */
+	private static HttpServletRequest withEncodedName(HttpServletRequest request) {
+		String path = request.getRequestURI();
+		Matcher name = NAME_WITH_SEMICOLON.matcher(path).region(request.getContextPath().length(), path.length());
+		if (!name.lookingAt()) {
+			return request;
+		}
+		String encoded = request.getContextPath() + name.group().replace(";", "%3B") + path.substring(name.end());
+		return new HttpServletRequestWrapper(request) {
+			@Override
+			public String getRequestURI() {
+				return encoded;
+			}
+		};
 	}
 
 	private static boolean isUsual(HttpServletRequest request) {

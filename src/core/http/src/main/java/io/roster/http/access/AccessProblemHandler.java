@@ -79,9 +79,9 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 	public void handle(HttpServletRequest request, HttpServletResponse response, RequestRejectedException cause)
 			throws IOException {
 		log.debug("a request was rejected", cause);
-		ProblemDetail problem = AccessProblem.INVALID_REQUEST
-			.because(PathFirewall.hasParameters(request) ? "A semicolon in a name must be percent-encoded."
-					: "Its path, its method or a header has something in it that no call of this API has.");
+		ProblemDetail problem = AccessProblem.INVALID_REQUEST.because(PathFirewall.hasParameters(request)
+				? "A semicolon in a name must be percent-encoded. A proxy may have decoded it."
+				: "Its path, its method or a header has something in it that no call of this API has.");
 		problem.setProperty("field", "path");
 		write(response, problem);
 	}
