@@ -53,6 +53,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 
 	private final OwnInstanceData ownData;
 
+	private final InstanceAddress address;
+
 	private final @Nullable String lane;
 
 	/** By the id that Spring Cloud gave them. */
@@ -81,7 +83,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 	private boolean stopped;
 
 	ApplicationRegistration(ConfigurableApplicationContext firstContext, Registrar registrar, OwnInstanceData ownData,
-			@Nullable String lane) {
+			InstanceAddress address, @Nullable String lane) {
+		this.address = address;
 		this.lane = lane;
 		this.firstContext = firstContext;
 		this.servingContext = firstContext;
@@ -106,6 +109,7 @@ final class ApplicationRegistration implements RegisteredInstance {
 					instance.getName(), instance.getName(), instance.getName().replaceAll("[^A-Za-z0-9.]+", "-"));
 		}
 		added.instance = instance;
+		this.address.follow(instance.getAddress(), this::environmentChanged);
 		reconcile(added);
 	}
 
@@ -236,7 +240,7 @@ final class ApplicationRegistration implements RegisteredInstance {
 				&& context.getBeanNamesForType(GracefulDeregistration.class, false, false).length > 0;
 	}
 
-	/** The metadata may have changed. */
+	/** The metadata or the address may have changed. */
 	@EventListener(EnvironmentChangeEvent.class)
 	synchronized void environmentChanged() {
 		reconcileAll();
@@ -273,7 +277,9 @@ final class ApplicationRegistration implements RegisteredInstance {
 		if (!this.ready || !this.healthKnown || this.stopped) {
 			return;
 		}
-		InstanceData data = this.ownData.of(added.instance, added.localPort, this.localPort);
+		InstanceData own = this.ownData.of(added.instance, added.localPort, this.localPort);
+		InstanceData data = new InstanceData(this.address.now(added.instance.getAddress()), own.port(), own.secure(),
+				own.status(), own.metadata());
 		String reason = reasonForOutOfService();
 		InstanceData effective = (reason != null && data.status() == InstanceStatus.UP) ? outOfService(data, reason)
 				: data;

@@ -5,17 +5,25 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.util.function.Function;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
+import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.Instance;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.commons.util.InetUtils;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.core.env.Environment;
 
@@ -26,31 +34,40 @@ import org.springframework.core.env.Environment;
  * <p>
  * An application with TLS keeps the host name, because certificates contain host names.
  * So does an application that sets {@code spring.cloud.zookeeper.discovery.instance-host}
- * or {@code prefer-ip-address}. If only its gRPC server has TLS, the host name is in the
- * metadata.
+ * or {@code prefer-ip-address=false}. If only its gRPC server has TLS, the host name is
+ * in the metadata.
+ * <p>
+ * An address that nobody has set follows the networks of the machine. Thread-safe.
  */
-public final class InstanceAddress implements BeanPostProcessor {
+public final class InstanceAddress implements BeanPostProcessor, DisposableBean {
 
 	private static final Logger log = LoggerFactory.getLogger(InstanceAddress.class);
 
-	private static final Pattern WITHIN_THIS_MACHINE = Pattern.compile("docker|br-|podman|cni|virbr|veth|lxc|lxd");
-
 	private static final String PREFIX = ZookeeperDiscoveryProperties.PREFIX + ".";
+
+	private static final Duration INTERVAL = Duration.ofSeconds(3);
 
 	private final Environment environment;
 
-	private final Function<String, @Nullable String> networks;
+	private final Networks networks;
+
+	/** What Spring Cloud has chosen at the start; empty if the address is fixed. */
+	private volatile String detected = "";
+
+	/** The address in Spring Cloud's description of the instance. */
+	private volatile String described = "";
+
+	private volatile String current = "";
+
+	private volatile boolean warned;
+
+	private @Nullable TaskThread thread;
 
 	InstanceAddress(Environment environment) {
-		this(environment, InstanceAddress::networkOf);
+		this(environment, new Networks(environment));
 	}
 
-	/**
-	 * Chooses an address.
-	 * @param environment what the application sets
-	 * @param networks gives the name of the network that has an address
-	 */
-	InstanceAddress(Environment environment, Function<String, @Nullable String> networks) {
+	InstanceAddress(Environment environment, Networks networks) {
 		this.environment = environment;
 		this.networks = networks;
 	}
@@ -58,75 +75,175 @@ public final class InstanceAddress implements BeanPostProcessor {
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof ZookeeperDiscoveryProperties properties && !isSet("instance-host")
-				&& !isSet("prefer-ip-address") && !OwnInstanceData.usesTls(this.environment, "server.ssl")) {
-			if (this.environment.containsProperty("spring.grpc.server.ssl.bundle")) {
+				&& this.environment.getProperty(PREFIX + "prefer-ip-address", Boolean.class,
+						!OwnInstanceData.usesTls(this.environment, "server.ssl"))) {
+			if (!isSet("prefer-ip-address") && this.environment.containsProperty("spring.grpc.server.ssl.bundle")) {
 				properties.getMetadata().putIfAbsent(Instance.GRPC_AUTHORITY_KEY, properties.getInstanceHost());
 			}
 			properties.setPreferIpAddress(true);
 			if (!isSet("instance-ip-address")) {
-				preferThatOfTheServer(properties);
+				properties.setInstanceIpAddress(atStart(properties.getInstanceHost()));
 			}
 		}
 		return bean;
 	}
 
 	/** On a machine with several networks the server may listen in one of them. */
-	private void preferThatOfTheServer(ZookeeperDiscoveryProperties properties) {
+	private String atStart(String first) {
 		InetAddress server = Binder.get(this.environment).bind("server.address", InetAddress.class).orElse(null);
 		if (server != null && !server.isAnyLocalAddress() && !server.isLoopbackAddress()) {
-			properties.setInstanceIpAddress(server.getHostAddress());
+			return server.getHostAddress();
 		}
-		else {
-			leaveNetworkOfThisMachine(properties);
+		// A refresh binds the properties again. A foreign address is the application's
+		// own choice.
+		if (this.detected.isEmpty() && (first.startsWith("127.") || this.networks.addresses().containsKey(first))) {
+			this.detected = first;
+			this.described = Objects.requireNonNullElse(choose(), first);
+			this.current = this.described;
+		}
+		return this.detected.isEmpty() ? first : this.described;
+	}
+
+	/** Today's address of an instance that Spring Cloud has described at the start. */
+	String now(String address) {
+		return this.described.equals(address) ? this.current : address;
+	}
+
+	/** Java has no event for a change of networks, so a thread looks for changes. */
+	synchronized void follow(String address, Runnable changed) {
+		if (this.thread == null && this.described.equals(address)) {
+			this.thread = new TaskThread("roster-address");
+			this.thread.repeat(() -> check(changed), INTERVAL);
 		}
 	}
 
 	/**
-	 * Spring Cloud takes the first network. That of Docker's containers, for example,
-	 * ends at this machine; the one that leads to the ensemble does not.
+	 * Without a network, the last address stays: loopback would send callers to their own
+	 * machine.
 	 */
-	private void leaveNetworkOfThisMachine(ZookeeperDiscoveryProperties properties) {
-		String first = properties.getInstanceHost();
-		String network = this.networks.apply(first);
-		if (network == null || !WITHIN_THIS_MACHINE.matcher(network).lookingAt()) {
-			return;
+	void check(Runnable changed) {
+		String chosen = choose();
+		if (chosen == null && !this.warned) {
+			log.warn("This machine has no address that others can reach, so the instance keeps {}. "
+					+ "Connect it to a network, or set {}instance-host", this.current, PREFIX);
 		}
-		String other = addressTowards(
-				this.environment.getProperty("spring.cloud.zookeeper.connect-string", "localhost:2181"));
-		if (other != null) {
-			properties.setInstanceIpAddress(other);
-		}
-		else {
-			log.warn("Others may not reach this application at {}, the address of the network {}. Set {}instance-host",
-					first, network, PREFIX);
+		this.warned = chosen == null;
+		if (chosen != null && !chosen.equals(this.current)) {
+			log.info("The address of this instance has changed from {} to {}", this.current, chosen);
+			this.current = chosen;
+			changed.run();
 		}
 	}
 
-	private static @Nullable String networkOf(String address) {
-		try {
-			NetworkInterface network = NetworkInterface.getByInetAddress(InetAddress.getByName(address));
-			return (network != null) ? network.getName() : null;
+	/**
+	 * Spring Cloud's choice has priority, because ZooKeeper may be in a network that
+	 * callers do not use. But it knows neither IPv6 nor the VPN of a laptop.
+	 */
+	private @Nullable String choose() {
+		Map<String, Reach> addresses = this.networks.addresses();
+		if (addresses.containsValue(Reach.TUNNEL) && !this.environment.getProperty("roster.lane", "").isBlank()
+				&& this.networks.preferences().getPreferredNetworks().isEmpty()) {
+			String routed = this.networks.towardsEnsemble();
+			if (routed != null && addresses.get(routed) == Reach.TUNNEL) {
+				return routed;
+			}
 		}
-		catch (IOException ex) {
-			return null;
+		if (addresses.getOrDefault(this.detected, Reach.MACHINE) != Reach.MACHINE) {
+			return this.detected;
 		}
-	}
-
-	/** Asks the routing table: to connect a datagram socket sends nothing. */
-	private static @Nullable String addressTowards(String connectString) {
-		try (DatagramSocket socket = new DatagramSocket()) {
-			InetSocketAddress member = new ConnectStringParser(connectString).getServerAddresses().get(0);
-			socket.connect(new InetSocketAddress(member.getHostString(), member.getPort()));
-			InetAddress own = socket.getLocalAddress();
-			return (own.isLoopbackAddress() || own.isAnyLocalAddress()) ? null : own.getHostAddress();
+		String first = this.networks.first(addresses);
+		if (addresses.getOrDefault(first, Reach.MACHINE) != Reach.MACHINE) {
+			return first;
 		}
-		catch (IOException | RuntimeException ex) {
-			return null;
-		}
+		return this.networks.towardsEnsemble();
 	}
 
 	private boolean isSet(String property) {
 		return this.environment.containsProperty(PREFIX + property);
+	}
+
+	@Override
+	public synchronized void destroy() {
+		if (this.thread != null) {
+			this.thread.close();
+		}
+	}
+
+	/** From where an address can be reached. */
+	enum Reach {
+
+		MACHINE, NETWORK, TUNNEL
+
+	}
+
+	/** Asks the operating system, for one thread at a time. */
+	static class Networks {
+
+		private static final Pattern WITHIN_THIS_MACHINE = Pattern.compile("docker|br-|podman|cni|virbr|veth|lxc|lxd");
+
+		private final Environment environment;
+
+		private Map<String, Reach> read = Map.of();
+
+		/** The addresses among which Spring Cloud has chosen last. */
+		private Map<String, Reach> known = Map.of();
+
+		private String first = "";
+
+		Networks(Environment environment) {
+			this.environment = environment;
+		}
+
+		Map<String, Reach> addresses() {
+			Map<String, Reach> addresses = new HashMap<>();
+			try {
+				for (NetworkInterface network : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+					Reach reach = (WITHIN_THIS_MACHINE.matcher(network.getName()).lookingAt() || !network.isUp())
+							? Reach.MACHINE : (network.isPointToPoint() ? Reach.TUNNEL : Reach.NETWORK);
+					network.inetAddresses()
+						.forEach((each) -> addresses.put(each.getHostAddress().replaceFirst("%.*", ""),
+								(each.isLoopbackAddress() || each.isLinkLocalAddress()) ? Reach.MACHINE : reach));
+				}
+				this.read = addresses;
+			}
+			catch (IOException ex) {
+				log.debug("A network has gone while it was read, so the last addresses count", ex);
+			}
+			return this.read;
+		}
+
+		InetUtilsProperties preferences() {
+			return Binder.get(this.environment).bindOrCreate(InetUtilsProperties.PREFIX, InetUtilsProperties.class);
+		}
+
+		/** Asks Spring Cloud only after a change, because each call may log a warning. */
+		String first(Map<String, Reach> addresses) {
+			if (!addresses.equals(this.known)) {
+				this.known = addresses;
+				try (InetUtils utils = new InetUtils(preferences())) {
+					InetAddress found = utils.findFirstNonLoopbackAddress();
+					this.first = (found != null) ? found.getHostAddress() : "";
+				}
+			}
+			return this.first;
+		}
+
+		/** Asks the routing table: to connect a datagram socket sends nothing. */
+		@Nullable String towardsEnsemble() {
+			String members = this.environment.getProperty("spring.cloud.zookeeper.connect-string", "localhost:2181");
+			for (InetSocketAddress member : new ConnectStringParser(members).getServerAddresses()) {
+				try (DatagramSocket socket = new DatagramSocket()) {
+					socket.connect(new InetSocketAddress(member.getHostString(), member.getPort()));
+					InetAddress own = socket.getLocalAddress();
+					return (own.isLoopbackAddress() || own.isAnyLocalAddress()) ? null : own.getHostAddress();
+				}
+				catch (IOException | RuntimeException ex) {
+					log.debug("No route to {}", member, ex);
+				}
+			}
+			return null;
+		}
+
 	}
 
 }

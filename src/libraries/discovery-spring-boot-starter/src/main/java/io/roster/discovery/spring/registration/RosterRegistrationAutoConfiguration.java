@@ -74,8 +74,8 @@ public final class RosterRegistrationAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ApplicationRegistration rosterApplicationRegistration(ConfigurableApplicationContext context, Registrar registrar,
-			Environment environment, CurrentLane lane) {
-		return new ApplicationRegistration(context, registrar, new OwnInstanceData(environment), lane.own());
+			Environment environment, InstanceAddress address, CurrentLane lane) {
+		return new ApplicationRegistration(context, registrar, new OwnInstanceData(environment), address, lane.own());
 	}
 
 	/**

@@ -1,5 +1,9 @@
 package io.roster.discovery.spring.registration;
 
+import java.util.Map;
+
+import io.roster.discovery.spring.registration.InstanceAddress.Reach;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,14 +46,77 @@ class InstanceAddressTests {
 	/** The ensemble is on this machine, too: no network leads to others. */
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void warnsOfANetworkThatEndsAtThisMachine(CapturedOutput output) {
-		MockEnvironment environment = new MockEnvironment();
-		ZookeeperDiscoveryProperties properties = new Machine().properties();
-		new InstanceAddress(environment, (address) -> "eth0").postProcessAfterInitialization(properties, "");
-		assertThat(output).doesNotContain("10.0.0.1");
-		new InstanceAddress(environment, (address) -> "docker0").postProcessAfterInitialization(properties, "");
-		assertThat(properties.getInstanceHost()).isEqualTo("10.0.0.1");
-		assertThat(output).contains("10.0.0.1", "docker0", "spring.cloud.zookeeper.discovery.instance-host");
+	void warnsOnceOfANetworkThatEndsAtThisMachine(CapturedOutput output) {
+		Laptop laptop = new Laptop(new MockEnvironment());
+		assertThat(laptop.moveTo("10.0.0.1", null, Map.of("10.0.0.1", Reach.NETWORK))).isEqualTo("10.0.0.1");
+		assertThat(output).doesNotContain("keeps 10.0.0.1");
+		assertThat(laptop.moveTo("172.17.0.1", null, Map.of("172.17.0.1", Reach.MACHINE))).isEqualTo("10.0.0.1");
+		assertThat(laptop.moveTo("", null, Map.of())).isEqualTo("10.0.0.1");
+		assertThat(output).containsOnlyOnce("keeps 10.0.0.1")
+			.contains("spring.cloud.zookeeper.discovery.instance-host");
+	}
+
+	@Test
+	void followsTheMachineToOtherNetworksAndBack() {
+		Laptop laptop = new Laptop(new MockEnvironment());
+		assertThat(laptop.moveTo("10.0.0.7", null, Map.of("10.0.0.7", Reach.NETWORK))).isEqualTo("10.0.0.7");
+		assertThat(laptop.address.now("bikes.example.org")).isEqualTo("bikes.example.org");
+		assertThat(laptop.moveTo("127.0.0.1", "fd00::7", Map.of("fd00::7", Reach.NETWORK))).isEqualTo("fd00::7");
+		assertThat(laptop.moveTo("10.0.0.7", "10.0.0.7", Map.of("10.0.0.7", Reach.NETWORK, "10.0.0.1", Reach.NETWORK)))
+			.isEqualTo("10.0.0.1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "anna, '', 10.8.0.2", "'', '', 10.0.0.1", "anna, 10.0, 10.0.0.1" })
+	void aLaneUsesItsTunnelToTheEnsemble(String lane, String preferred, String address) {
+		Laptop laptop = new Laptop(new MockEnvironment().withProperty("roster.lane", lane)
+			.withProperty("spring.cloud.inetutils.preferred-networks", preferred));
+		assertThat(laptop.moveTo("10.0.0.1", "10.8.0.2", Map.of("10.0.0.1", Reach.NETWORK, "10.8.0.2", Reach.TUNNEL)))
+			.isEqualTo(address);
+	}
+
+	/** Only root can change real networks. */
+	private static final class Laptop extends InstanceAddress.Networks {
+
+		private final InstanceAddress address;
+
+		private Map<String, Reach> addresses = Map.of("10.0.0.1", Reach.NETWORK);
+
+		private String registered = "10.0.0.1";
+
+		private String first = "10.0.0.1";
+
+		private @Nullable String routed;
+
+		Laptop(Environment environment) {
+			super(environment);
+			this.address = new InstanceAddress(environment, this);
+			this.address.postProcessAfterInitialization(new Machine().properties(), "");
+		}
+
+		String moveTo(String first, @Nullable String routed, Map<String, Reach> addresses) {
+			this.first = first;
+			this.routed = routed;
+			this.addresses = addresses;
+			this.address.check(() -> this.registered = this.address.now("10.0.0.1"));
+			return this.registered;
+		}
+
+		@Override
+		Map<String, Reach> addresses() {
+			return this.addresses;
+		}
+
+		@Override
+		String first(Map<String, Reach> addresses) {
+			return this.first;
+		}
+
+		@Override
+		@Nullable String towardsEnsemble() {
+			return this.routed;
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
