@@ -37,7 +37,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final ImportedConfig config;
 
-	private final Consumer<List<Use>> onFirst;
+	private final Consumer<List<PropertyReader>> onFirst;
 
 	private final Map<String, Known> known = new ConcurrentHashMap<>();
 
@@ -47,7 +47,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	/** The last copy of each of these, as long as an update runs. */
 	private final Map<String, Object> copies = new ConcurrentHashMap<>();
 
-	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Consumer<List<Use>> onFirst) {
+	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Consumer<List<PropertyReader>> onFirst) {
 		this.beans = beans;
 		this.config = config;
 		this.onFirst = onFirst;
@@ -86,7 +86,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		}
 		Injections injections = new Injections(this.beans, type, definition.getResolvedFactoryMethod());
 		injections.names().forEach(this.config.asked::add);
-		List<Use> uses = uses(name, type, definition, injections);
+		List<PropertyReader> uses = uses(name, type, definition, injections);
 		boolean goesOn = isRefreshed(definition) && injections.hasSchedules();
 		this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
 		if (!uses.isEmpty()) {
@@ -95,10 +95,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		}
 	}
 
-	private List<Use> uses(String name, Class<?> type, RootBeanDefinition definition, Injections injections) {
+	private List<PropertyReader> uses(String name, Class<?> type, RootBeanDefinition definition,
+			Injections injections) {
 		String user = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
-		Use.Kind kind = definition.isSingleton() ? Use.Kind.RESTART : Use.Kind.LIVE;
-		List<Use> uses = new ArrayList<>(injections.uses(user, kind).toList());
+		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
+		List<PropertyReader> uses = new ArrayList<>(injections.uses(user, kind).toList());
 		Method factory = definition.getResolvedFactoryMethod();
 		ConfigurationProperties annotation = Stream.of(factory, type)
 			.filter(Objects::nonNull)
@@ -110,8 +111,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 				? ConfigurationPropertyName.adapt(annotation.prefix(), '.') : null;
 		Predicate<ConfigurationPropertyName> below = (property) -> prefix != null && prefix.isAncestorOf(property);
 		if (isRefreshed(definition)) {
-			uses.add(new Use(user, uses.stream().map(Use::reads).reduce(below, Predicate::or),
-					definition.isLazyInit() ? Use.Kind.LIVE : Use.Kind.REFRESHED,
+			uses.add(new PropertyReader(user, uses.stream().map(PropertyReader::reads).reduce(below, Predicate::or),
+					definition.isLazyInit() ? PropertyReader.Kind.LIVE : PropertyReader.Kind.REFRESHED,
 					(changes) -> BeanCopies.make(this.beans, name, madeAnewOrChanged(changes))));
 		}
 		else if (prefix != null) {
@@ -122,9 +123,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			if (definition.isSingleton() && mutable && isRefreshable(name, type) && isBoundAgain(type, prefix)) {
 				this.rebound.put(name, prefix);
 				// Spring Boot has built its server, pools and clients from such a bean.
-				kind = type.getName().startsWith("org.springframework.boot.") ? Use.Kind.RESTART : Use.Kind.LIVE;
+				kind = type.getName().startsWith("org.springframework.boot.") ? PropertyReader.Kind.RESTART
+						: PropertyReader.Kind.LIVE;
 			}
-			uses.add(new Use(user, below, kind, (changes) -> {
+			uses.add(new PropertyReader(user, below, kind, (changes) -> {
 				this.copies.remove(name);
 				this.copies.put(name, BeanCopies.make(this.beans, name, List.of()));
 			}));
@@ -156,7 +158,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private List<String> madeAnewOrChanged(List<Change> changes) {
 		Stream<String> refreshed = this.known.entrySet()
 			.stream()
-			.filter((bean) -> bean.getValue().uses().stream().anyMatch((use) -> use.kind() == Use.Kind.REFRESHED))
+			.filter((bean) -> bean.getValue()
+				.uses()
+				.stream()
+				.anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED))
 			.map(Map.Entry::getKey);
 		return Stream.concat(refreshed, changed(changes).stream()).toList();
 	}
@@ -178,23 +183,23 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.copies.clear();
 	}
 
-	Stream<Use> all() {
+	Stream<PropertyReader> all() {
 		return this.known.values()
 			.stream()
 			.flatMap((bean) -> bean.uses().stream())
-			.sorted(Comparator.comparing(Use::kind));
+			.sorted(Comparator.comparing(PropertyReader::kind));
 	}
 
 	/** The users that need a restart to take what is in use now, by key. */
-	Map<Key, String> behind() {
-		Map<Key, String> now = this.config.values.used();
-		Map<Key, Set<ConfigurationPropertyName>> names = new HashMap<>();
+	Map<ValueAddress, String> behind() {
+		Map<ValueAddress, String> now = this.config.values.used();
+		Map<ValueAddress, Set<ConfigurationPropertyName>> names = new HashMap<>();
 		this.config.inUse().forEach((change) -> names.put(change.key(), change.names()));
-		Map<Key, String> behind = new HashMap<>();
+		Map<ValueAddress, String> behind = new HashMap<>();
 		for (Known bean : this.known.values()) {
 			bean.uses()
 				.stream()
-				.filter((use) -> use.kind() == Use.Kind.RESTART)
+				.filter((use) -> use.kind() == PropertyReader.Kind.RESTART)
 				.forEach((use) -> Stream.concat(now.keySet().stream(), bean.values().keySet().stream())
 					.filter((key) -> !Objects.equals(now.get(key), bean.values().get(key)))
 					.filter((key) -> use.reads(names.computeIfAbsent(key, (deleted) -> Set.of(deleted.name()))))
@@ -209,7 +214,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/** A bean, and the values that were in use when it was made first. */
-	private record Known(Class<?> type, List<Use> uses, boolean isScheduled, Map<Key, String> values) {
+	private record Known(Class<?> type, List<PropertyReader> uses, boolean isScheduled,
+			Map<ValueAddress, String> values) {
 	}
 
 }

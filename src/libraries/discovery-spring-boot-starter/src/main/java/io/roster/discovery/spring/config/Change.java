@@ -16,6 +16,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param names the key's property, and all properties whose placeholders lead to it
  * @param literal whether the value is the stored text, which every viewer may read
  */
-record Change(Key key, @Nullable String before, @Nullable String after, Object step,
+record Change(ValueAddress key, @Nullable String before, @Nullable String after, Object step,
 		Set<ConfigurationPropertyName> names, boolean literal) {
 }

@@ -99,7 +99,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/** A bean that an update needs belongs to the trial of that update. */
-	private void checkFirst(List<Use> first) {
+	private void checkFirst(List<PropertyReader> first) {
 		if (!Thread.holdsLock(this) && this.config.checkFirst(first)) {
 			schedule();
 		}
@@ -199,7 +199,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 					"ZooKeeper has lost its data. The application keeps {} values until they are restored, or until it stops",
 					read.lost().size());
 		}
-		List<Use> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
+		List<PropertyReader> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
 		List<Change> taken = this.config.update(read, all, this.context::isClosed);
 		this.uses.rebind(taken, this.rebinder);
 		attempt(() -> this.context.getBeanProvider(LoggingSystem.class)

@@ -41,12 +41,12 @@ final class ImportedConfig {
 
 	private final UnaryOperator<String> decryptor;
 
-	private final Map<Key, Refusal> refusals = new ConcurrentHashMap<>();
+	private final Map<ValueAddress, Refusal> refusals = new ConcurrentHashMap<>();
 
 	private volatile StoredValues stored = StoredValues.NONE;
 
 	/** The same, decrypted, and the newest first. */
-	private volatile Map<Key, String> plain = Map.of();
+	private volatile Map<ValueAddress, String> plain = Map.of();
 
 	/** To find the placeholders takes long, and each bean needs them. */
 	private volatile @Nullable InUse inUse;
@@ -71,7 +71,7 @@ final class ImportedConfig {
 	}
 
 	private void store(StoredValues read) {
-		Map<Key, String> texts = new LinkedHashMap<>();
+		Map<ValueAddress, String> texts = new LinkedHashMap<>();
 		read.values()
 			.entrySet()
 			.stream()
@@ -92,8 +92,8 @@ final class ImportedConfig {
 	}
 
 	/** What Spring Boot and Spring Cloud read before there is a bean. */
-	List<Use> withoutBeans() {
-		Use decryption = new Use("the decryption", (name) -> true, Use.Kind.LIVE,
+	List<PropertyReader> withoutBeans() {
+		PropertyReader decryption = new PropertyReader("the decryption", (name) -> true, PropertyReader.Kind.LIVE,
 				(changes) -> changes.forEach((change) -> {
 					if (change.after() != null && change.after().startsWith(CIPHER)) {
 						throw new InvalidConfigurationPropertyValueException(change.key().property(), null,
@@ -108,12 +108,12 @@ final class ImportedConfig {
 	 * go back to, so each value, or list, is a step of its own.
 	 * @return whether a value was left out
 	 */
-	boolean checkFirst(List<Use> uses) {
+	boolean checkFirst(List<PropertyReader> uses) {
 		List<Change> read = inUse().stream()
 			.filter((change) -> uses.stream().anyMatch((use) -> use.reads(change.names())))
 			.toList();
 		Map<Change, Reason> refused = read.isEmpty() ? Map.of()
-				: new Trial(this.values, read, (change) -> false).run(uses);
+				: new ChangeCheck(this.values, read, (change) -> false).run(uses);
 		refused.forEach((change, reason) -> {
 			this.values.use(Collections.singletonMap(change.key(), null));
 			refuse(change, reason);
@@ -123,15 +123,15 @@ final class ImportedConfig {
 
 	/** The values in use, each as a change from nothing. */
 	List<Change> inUse() {
-		Map<Key, String> used = this.values.used();
+		Map<ValueAddress, String> used = this.values.used();
 		int sources = this.environment.getPropertySources().size();
 		InUse known = this.inUse;
 		if (known == null || known.sources() != sources || !known.used().equals(used)) {
-			Set<Key> keys = new LinkedHashSet<>(this.plain.keySet());
+			Set<ValueAddress> keys = new LinkedHashSet<>(this.plain.keySet());
 			keys.addAll(used.keySet());
 			keys.retainAll(used.keySet());
 			known = new InUse(used, sources,
-					changes(keys, Map.of(), used, (key) -> List.of(key.context(), Trial.listOf(key.name()))));
+					changes(keys, Map.of(), used, (key) -> List.of(key.context(), ChangeCheck.listOf(key.name()))));
 			this.inUse = known;
 		}
 		return known.changes();
@@ -142,10 +142,10 @@ final class ImportedConfig {
 	 * is what one transaction has written.
 	 * @return the changes that were taken
 	 */
-	List<Change> update(StoredValues read, List<Use> uses, BooleanSupplier stops) {
+	List<Change> update(StoredValues read, List<PropertyReader> uses, BooleanSupplier stops) {
 		store(read);
 		List<Change> changes = changes(differences(), this.values.used(), this.plain, this::transaction);
-		Map<Change, Reason> refused = new Trial(this.values, changes, this::wasRefused).run(uses);
+		Map<Change, Reason> refused = new ChangeCheck(this.values, changes, this::wasRefused).run(uses);
 		if (stops.getAsBoolean()) {
 			// Now any bean may fail, whatever the values are.
 			return List.of();
@@ -153,14 +153,14 @@ final class ImportedConfig {
 		this.refusals.keySet().retainAll(refused.keySet().stream().map(Change::key).collect(Collectors.toSet()));
 		refused.forEach(this::refuse);
 		List<Change> taken = changes.stream().filter((change) -> !refused.containsKey(change)).toList();
-		Map<Key, @Nullable String> after = new LinkedHashMap<>();
+		Map<ValueAddress, @Nullable String> after = new LinkedHashMap<>();
 		taken.forEach((change) -> after.put(change.key(), change.after()));
 		this.values.use(after);
 		return taken;
 	}
 
-	private List<Change> changes(Set<Key> keys, Map<Key, String> before, Map<Key, String> after,
-			Function<Key, Object> step) {
+	private List<Change> changes(Set<ValueAddress> keys, Map<ValueAddress, String> before,
+			Map<ValueAddress, String> after, Function<ValueAddress, Object> step) {
 		if (keys.isEmpty()) {
 			return List.of();
 		}
@@ -172,14 +172,14 @@ final class ImportedConfig {
 	}
 
 	/** {@code ENC(…)} is the mark of jasypt. */
-	private boolean isLiteral(Key key, @Nullable String value) {
+	private boolean isLiteral(ValueAddress key, @Nullable String value) {
 		StoredValues.Stored stored = this.stored.values().get(key);
 		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 
-	private Set<Key> differences() {
-		Map<Key, String> used = this.values.used();
-		Set<Key> keys = new LinkedHashSet<>(this.plain.keySet());
+	private Set<ValueAddress> differences() {
+		Map<ValueAddress, String> used = this.values.used();
+		Set<ValueAddress> keys = new LinkedHashSet<>(this.plain.keySet());
 		keys.addAll(used.keySet());
 		keys.removeIf((key) -> Objects.equals(used.get(key), this.plain.get(key)));
 		return keys;
@@ -189,7 +189,7 @@ final class ImportedConfig {
 	 * A deleted znode leaves its transaction only in its parent. If another one is
 	 * created before the next read, both count as one step.
 	 */
-	private Object transaction(Key key) {
+	private Object transaction(ValueAddress key) {
 		StoredValues.Stored value = this.stored.values().get(key);
 		Refusal earlier = this.refusals.get(key);
 		if (value != null) {
@@ -219,8 +219,8 @@ final class ImportedConfig {
 	}
 
 	/** What is stored and not in use, with the reasons. */
-	Map<Key, String> refused() {
-		Map<Key, String> reasons = new LinkedHashMap<>();
+	Map<ValueAddress, String> refused() {
+		Map<ValueAddress, String> reasons = new LinkedHashMap<>();
 		this.refusals.forEach((key, refusal) -> reasons.put(key, refusal.reason().reported()));
 		return reasons;
 	}
@@ -235,7 +235,7 @@ final class ImportedConfig {
 
 	}
 
-	private record InUse(Map<Key, String> used, int sources, List<Change> changes) {
+	private record InUse(Map<ValueAddress, String> used, int sources, List<Change> changes) {
 	}
 
 }

@@ -22,9 +22,9 @@ final class ImportedValues {
 	private final Map<String, Source> sources = new LinkedHashMap<>();
 
 	/** What one thread sees in place of the values in use; {@code null} hides a value. */
-	private final ThreadLocal<Map<Key, @Nullable String>> tried = ThreadLocal.withInitial(Map::of);
+	private final ThreadLocal<Map<ValueAddress, @Nullable String>> tried = ThreadLocal.withInitial(Map::of);
 
-	private volatile Map<Key, String> used = Map.of();
+	private volatile Map<ValueAddress, String> used = Map.of();
 
 	ImportedValues(List<String> paths) {
 		paths.forEach((path) -> this.sources.put(context(path), new Source(path)));
@@ -45,12 +45,12 @@ final class ImportedValues {
 	}
 
 	/** Never changes. */
-	Map<Key, String> used() {
+	Map<ValueAddress, String> used() {
 		return this.used;
 	}
 
 	/** Changes the values for all threads; {@code null} removes one. */
-	synchronized void use(Map<Key, @Nullable String> values) {
+	synchronized void use(Map<ValueAddress, @Nullable String> values) {
 		this.used = with(values);
 		list(this.used.keySet());
 	}
@@ -59,9 +59,9 @@ final class ImportedValues {
 	 * Runs a check with other values. No other thread sees them, except for their names:
 	 * Spring Boot keeps one list of the names for all threads.
 	 */
-	void trying(Map<Key, @Nullable String> values, Runnable check) {
-		Map<Key, @Nullable String> outer = this.tried.get();
-		Map<Key, @Nullable String> inner = new LinkedHashMap<>(values);
+	void trying(Map<ValueAddress, @Nullable String> values, Runnable check) {
+		Map<ValueAddress, @Nullable String> outer = this.tried.get();
+		Map<ValueAddress, @Nullable String> inner = new LinkedHashMap<>(values);
 		inner.entrySet().removeIf((value) -> Objects.equals(value.getValue(), this.used.get(value.getKey())));
 		try {
 			see(inner);
@@ -72,24 +72,24 @@ final class ImportedValues {
 		}
 	}
 
-	private synchronized void see(Map<Key, @Nullable String> values) {
+	private synchronized void see(Map<ValueAddress, @Nullable String> values) {
 		if (!values.equals(this.tried.get())) {
 			this.tried.set(values);
 			list(with(values).keySet());
 		}
 	}
 
-	private Map<Key, String> with(Map<Key, @Nullable String> values) {
-		Map<Key, String> all = new LinkedHashMap<>(this.used);
+	private Map<ValueAddress, String> with(Map<ValueAddress, @Nullable String> values) {
+		Map<ValueAddress, String> all = new LinkedHashMap<>(this.used);
 		values.forEach((key, value) -> all.compute(key, (same, before) -> value));
 		return all;
 	}
 
-	private void list(Set<Key> keys) {
+	private void list(Set<ValueAddress> keys) {
 		this.sources.forEach((context,
 				source) -> source.names = keys.stream()
 					.filter((key) -> key.context().equals(context))
-					.map(Key::property)
+					.map(ValueAddress::property)
 					.toArray(String[]::new));
 	}
 
@@ -108,8 +108,8 @@ final class ImportedValues {
 
 		@Override
 		public @Nullable Object getProperty(String name) {
-			Key key = new Key(getSource(), name);
-			Map<Key, @Nullable String> tried = ImportedValues.this.tried.get();
+			ValueAddress key = new ValueAddress(getSource(), name);
+			Map<ValueAddress, @Nullable String> tried = ImportedValues.this.tried.get();
 			return tried.containsKey(key) ? tried.get(key) : used().get(key);
 		}
 

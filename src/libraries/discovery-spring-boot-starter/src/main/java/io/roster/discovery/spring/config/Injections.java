@@ -122,10 +122,10 @@ final class Injections {
 	}
 
 	/** One use for each text that has placeholders. */
-	Stream<Use> uses(String user, Use.Kind kind) {
+	Stream<PropertyReader> uses(String user, PropertyReader.Kind kind) {
 		return this.texts.stream()
 			.filter((text) -> text.getKey().contains("${"))
-			.map((text) -> new Use(user, Placeholders.in(text.getKey())::contains, kind,
+			.map((text) -> new PropertyReader(user, Placeholders.in(text.getKey())::contains, kind,
 					(changes) -> text.getValue().accept(this.beans.resolveEmbeddedValue(text.getKey()))));
 	}
 

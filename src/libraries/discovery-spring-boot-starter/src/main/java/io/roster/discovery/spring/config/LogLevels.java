@@ -17,8 +17,8 @@ final class LogLevels {
 	private LogLevels() {
 	}
 
-	static Use use(Environment environment) {
-		return new Use("the logging", PREFIX::isAncestorOf, Use.Kind.LIVE,
+	static PropertyReader use(Environment environment) {
+		return new PropertyReader("the logging", PREFIX::isAncestorOf, PropertyReader.Kind.LIVE,
 				(changes) -> Binder.get(environment).bind(PREFIX, Bindable.mapOf(String.class, LogLevel.class)));
 	}
 

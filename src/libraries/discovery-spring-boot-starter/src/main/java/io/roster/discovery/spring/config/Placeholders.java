@@ -28,7 +28,7 @@ final class Placeholders {
 	private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
 
 	/** Finds the placeholders of the imported values, and of all other sources. */
-	Placeholders(ConfigurableEnvironment environment, Collection<String> contexts, Map<Key, String> imported) {
+	Placeholders(ConfigurableEnvironment environment, Collection<String> contexts, Map<ValueAddress, String> imported) {
 		imported.forEach((key, value) -> add(key.property(), value));
 		for (PropertySource<?> source : environment.getPropertySources()) {
 			// Past the wrappers of other libraries, which would decrypt each value.
@@ -55,7 +55,7 @@ final class Placeholders {
 	}
 
 	/** The property of a key, and all properties whose placeholders lead to it. */
-	Set<ConfigurationPropertyName> leadingTo(Key key) {
+	Set<ConfigurationPropertyName> leadingTo(ValueAddress key) {
 		Set<ConfigurationPropertyName> found = new HashSet<>();
 		Deque<ConfigurationPropertyName> open = new ArrayDeque<>(List.of(key.name()));
 		while (!open.isEmpty()) {

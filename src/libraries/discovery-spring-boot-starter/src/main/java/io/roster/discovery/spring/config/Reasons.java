@@ -75,7 +75,7 @@ final class Reasons {
 				return String.valueOf(invalid.getReason());
 			}
 			if (cause instanceof UnboundConfigurationPropertiesException) {
-				return namedBy(cause).stream().allMatch((name) -> Trial.listOf(name).equals(name))
+				return namedBy(cause).stream().allMatch((name) -> ChangeCheck.listOf(name).equals(name))
 						? "the application has no such property"
 						: "a list must be written as a whole, from [0] on and without a gap";
 			}

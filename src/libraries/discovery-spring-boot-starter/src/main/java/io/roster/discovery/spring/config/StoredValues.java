@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param revision the last transaction that has changed one of them
  * @param lastListing the last transaction that has created or deleted one of them
  */
-record StoredValues(Map<Key, Stored> values, Set<Key> lost, Set<String> tree, long revision, long lastListing) {
+record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Set<String> tree, long revision,
+		long lastListing) {
 
 	/** Somebody may write without a pause. Each of these writes leads to another read. */
 	private static final int MOST_READS = 10;
@@ -72,7 +73,7 @@ record StoredValues(Map<Key, Stored> values, Set<Key> lost, Set<String> tree, lo
 
 	private StoredValues readOnce(CuratorFramework client, Collection<String> contexts, @Nullable Watcher watcher,
 			Map<String, Exception> denied) throws Exception {
-		Map<Key, Stored> found = new LinkedHashMap<>();
+		Map<ValueAddress, Stored> found = new LinkedHashMap<>();
 		List<Stat> stats = new ArrayList<>();
 		for (String context : contexts) {
 			try {
@@ -85,7 +86,8 @@ record StoredValues(Map<Key, Stored> values, Set<Key> lost, Set<String> tree, lo
 		}
 		// After the values: an earlier answer could come from the ensemble before.
 		Set<String> now = identify(client, contexts);
-		Set<Key> missing = new HashSet<>(Collections.disjoint(this.tree, now) ? this.values.keySet() : this.lost);
+		Set<ValueAddress> missing = new HashSet<>(
+				Collections.disjoint(this.tree, now) ? this.values.keySet() : this.lost);
 		missing.removeAll(found.keySet());
 		// A restore creates a folder before its children.
 		found.entrySet()
@@ -122,7 +124,7 @@ record StoredValues(Map<Key, Stored> values, Set<Key> lost, Set<String> tree, lo
 	}
 
 	private static void read(CuratorFramework client, @Nullable Watcher watcher, String context, String path,
-			Map<Key, Stored> found, List<Stat> stats) throws Exception {
+			Map<ValueAddress, Stored> found, List<Stat> stats) throws Exception {
 		Stat stat = new Stat();
 		byte[] data;
 		List<String> children;
@@ -140,7 +142,7 @@ record StoredValues(Map<Key, Stored> values, Set<Key> lost, Set<String> tree, lo
 			String name = path.substring(context.length() + 1);
 			Stored value = new Stored(new String(data, StandardCharsets.UTF_8), stat.getMzxid(),
 					Instant.ofEpochMilli(stat.getMtime()));
-			found.merge(new Key(context, name.replace('/', '.')), value,
+			found.merge(new ValueAddress(context, name.replace('/', '.')), value,
 					(first, second) -> name.contains("/") ? first : second);
 		}
 		for (String child : new TreeSet<>(children)) {

@@ -31,8 +31,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	private static final Pattern FRAMEWORK = Pattern.compile("(spring|logging|management|info)\\..*");
 
 	String toJson() {
-		Map<Key, String> refused = this.config.refused();
-		Map<Key, Map<String, String>> notes = new LinkedHashMap<>();
+		Map<ValueAddress, String> refused = this.config.refused();
+		Map<ValueAddress, Map<String, String>> notes = new LinkedHashMap<>();
 		this.uses.behind()
 			.forEach((key, user) -> notes.put(key, entry(key, "restart", user + " reads it only at the start")));
 		this.config.stored()
@@ -65,11 +65,11 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return JsonWriter.standard().writeToString(report);
 	}
 
-	private static Map<String, String> entry(Key key, String reason) {
+	private static Map<String, String> entry(ValueAddress key, String reason) {
 		return new TreeMap<>(Map.of("context", key.context(), "property", key.property(), "reason", reason));
 	}
 
-	private static Map<String, String> entry(Key key, String kind, String reason) {
+	private static Map<String, String> entry(ValueAddress key, String kind, String reason) {
 		Map<String, String> note = entry(key, reason);
 		note.put("kind", kind);
 		return note;
@@ -83,7 +83,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	}
 
 	/** The first source with this property, in any spelling, unless it is the key. */
-	private Optional<String> overriding(Key key) {
+	private Optional<String> overriding(ValueAddress key) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
 			ConfigurationProperty found = source.getConfigurationProperty(key.name());
 			if (found != null && source.getUnderlyingSource() instanceof PropertySource<?> first) {
@@ -97,7 +97,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return Optional.empty();
 	}
 
-	private String nearest(Key key) {
+	private String nearest(ValueAddress key) {
 		String name = key.name().toString();
 		return this.config.asked.stream()
 			.map(Object::toString)

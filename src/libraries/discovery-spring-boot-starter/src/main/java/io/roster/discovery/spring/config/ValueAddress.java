@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param context the imported znode, such as {@code /config/bikesvc}
  * @param property the name of the value below it, with dots
  */
-record Key(String context, String property) {
+record ValueAddress(String context, String property) {
 
 	ConfigurationPropertyName name() {
 		return ConfigurationPropertyName.adapt(this.property, '.');

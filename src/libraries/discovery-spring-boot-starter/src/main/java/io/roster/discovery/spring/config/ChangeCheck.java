@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * or not at all. If a use fails, it refuses the step whose value Spring names. Otherwise
  * it refuses one step without which it works, or else all steps that it reads.
  */
-final class Trial {
+final class ChangeCheck {
 
 	/** How many steps are left out singly. Each try runs the code of a bean. */
 	private static final int MOST_TRIES = 20;
@@ -38,14 +38,14 @@ final class Trial {
 	 * @param changes the newest first
 	 * @param wasRefused whether an earlier trial has refused a change
 	 */
-	Trial(ImportedValues values, List<Change> changes, Predicate<Change> wasRefused) {
+	ChangeCheck(ImportedValues values, List<Change> changes, Predicate<Change> wasRefused) {
 		this.values = values;
 		this.changes = changes;
 		this.wasRefused = wasRefused;
 	}
 
 	/** Returns the refused changes, with the reasons. */
-	Map<Change, Reason> run(List<Use> uses) {
+	Map<Change, Reason> run(List<PropertyReader> uses) {
 		int before;
 		do {
 			// What one use refuses, an earlier one may have needed.
@@ -56,11 +56,11 @@ final class Trial {
 		return this.refused;
 	}
 
-	private void check(Use use) {
+	private void check(PropertyReader use) {
 		while (true) {
 			List<Change> taken = without(Set.of());
 			List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
-			List<Change> suspects = (use.kind() == Use.Kind.REFRESHED && read.isEmpty()) ? taken : read;
+			List<Change> suspects = (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) ? taken : read;
 			RuntimeException failure = suspects.isEmpty() ? null : attempt(use, taken);
 			if (failure == null) {
 				return;
@@ -79,7 +79,7 @@ final class Trial {
 		return change.names()
 			.stream()
 			.anyMatch((name) -> named.stream()
-				.map(Trial::listOf)
+				.map(ChangeCheck::listOf)
 				.anyMatch((bad) -> bad.equals(name) || bad.isAncestorOf(name)));
 	}
 
@@ -94,7 +94,7 @@ final class Trial {
 	/**
 	 * A use that also fails without all suspects refuses none: they are not the cause.
 	 */
-	private void blame(Use use, List<Change> suspects, RuntimeException failure) {
+	private void blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
 		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.wasRefused).toList()));
 		suspects.stream()
 			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()))
@@ -130,8 +130,8 @@ final class Trial {
 			.toList();
 	}
 
-	private @Nullable RuntimeException attempt(Use use, List<Change> taken) {
-		Map<Key, @Nullable String> tried = new LinkedHashMap<>();
+	private @Nullable RuntimeException attempt(PropertyReader use, List<Change> taken) {
+		Map<ValueAddress, @Nullable String> tried = new LinkedHashMap<>();
 		this.changes.forEach((change) -> tried.put(change.key(), change.before()));
 		taken.forEach((change) -> tried.put(change.key(), change.after()));
 		try {

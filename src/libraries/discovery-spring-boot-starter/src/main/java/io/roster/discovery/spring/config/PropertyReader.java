@@ -16,7 +16,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param check throws an exception if the user cannot take the values that the thread
  * sees, which are those of the given changes
  */
-record Use(String user, Predicate<ConfigurationPropertyName> reads, Kind kind, Consumer<List<Change>> check) {
+record PropertyReader(String user, Predicate<ConfigurationPropertyName> reads, Kind kind,
+		Consumer<List<Change>> check) {
 
 	boolean reads(Collection<ConfigurationPropertyName> names) {
 		return names.stream().anyMatch(this.reads);
