@@ -88,12 +88,22 @@ class ConfigUsageTests extends ServerTest {
 	}
 
 	@Test
+	void aValueIsInUseOnlyOnEvidence() throws Exception {
+		long version = put("proof", "price");
+		report("proof", "long", version, "'truncated':true,'notes':[" + entry("proof", "price", "used") + "]");
+		this.nodes.commit(List.of(creation("proof-earlier",
+				"{'application':'proof','instance':'earlier','revision':'%d','contexts':['/config/proof'],'notes':[]}"
+					.formatted(version))));
+		awaitStates("proof", "/properties/price/usage", "UNKNOWN 1 [earlier]", "IN_USE 1 [long]");
+	}
+
+	@Test
 	void aValueForAllIsUnreadOnlyIfNoInstanceReadsIt() throws Exception {
 		long version = put("application,few", "zone");
 		report("application,few", "a", version, "'notes':[" + entry("application,few", "zone", "unread") + "]");
 		awaitStates("application,few", "/properties/zone/usage", "UNREAD 1 [a]");
 		report("application,few", "b", version, "'notes':[]");
-		awaitStates("application,few", "/properties/zone/usage", "IN_USE 2 [b]");
+		awaitStates("application,few", "/properties/zone/usage", "IN_USE 1 [b]");
 	}
 
 	@Test
@@ -172,7 +182,7 @@ class ConfigUsageTests extends ServerTest {
 	private void report(String context, String instance, long revision, String more) throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/refusals"));
 		this.nodes.commit(List.of(creation(context + "-" + instance,
-				"{'application':'%s','instance':'%s','revision':'%d','contexts':['/config/%s'],'publicReasons':true,%s}"
+				"{'application':'%s','instance':'%s','revision':'%d','contexts':['/config/%s'],'publicReasons':true,'evidence':true,%s}"
 					.formatted(context, instance, revision, context, more))));
 	}
 

@@ -73,10 +73,9 @@ class ConfigCommandTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "IN_USE, 0, In use by 1 of 1", "UNREAD, 0, read by no known bean in a: why",
-			"REFUSED, 1, refused by a: why", "RESTART, 75, taken only at a restart by a: why",
-			"OVERRIDDEN, 75, overridden in a: why", "PENDING, 75, no answer from 1 of 1",
-			"UNKNOWN, 75, unknown for 1 of 1", "NOVEL, 75, unknown for 1 of 1" })
+	@CsvSource({ "IN_USE, 0, In use by 1 of 1", "UNREAD, 75, not read by a: why", "REFUSED, 1, refused by a: why",
+			"RESTART, 75, taken only at a restart by a: why", "OVERRIDDEN, 75, overridden in a: why",
+			"PENDING, 75, no answer from 1 of 1", "UNKNOWN, 75, unknown for 1 of 1", "NOVEL, 75, unknown for 1 of 1" })
 	void theExitCodeSaysWhetherAValueIsInUseOnlyIfItIsAskedTo(String state, int code, String text) {
 		this.server.answer("GET /config/bikesvc", """
 				{'instances':1,'properties':{'price':{'value':'3','usage':{'instances':1,

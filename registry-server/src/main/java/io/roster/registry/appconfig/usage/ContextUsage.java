@@ -160,10 +160,7 @@ public final class ContextUsage {
 		/** Most applications do not need most of the values for all applications. */
 		void ignoreUnreadIfAnyReads() {
 			if (Stream.of(UseState.IN_USE, UseState.RESTART, UseState.REFUSED).anyMatch(this.groups::containsKey)) {
-				UsageView.Group unread = this.groups.remove(UseState.UNREAD);
-				if (unread != null) {
-					add(UseState.IN_USE, unread.count(), Stream.empty());
-				}
+				this.groups.remove(UseState.UNREAD);
 			}
 		}
 

@@ -78,7 +78,9 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 			.forEach((context) -> contexts.add(String.valueOf(context)));
 		String revision = text(json.path("revision"));
 		long read = (revision != null) ? number(revision) : -1;
-		boolean complete = read >= 0 && hasAllRefusals && hasAllNotes && !json.path("truncated").asBoolean(false);
+		// Earlier starters also leave out values of which they know nothing.
+		boolean complete = json.path("evidence").asBoolean(false) && read >= 0 && hasAllRefusals && hasAllNotes
+				&& !json.path("truncated").asBoolean(false);
 		return new Report(text(json.path("application")), text(json.path("instance")), (read >= 0) ? read : written,
 				contexts, new ArrayList<>(entries.values()), complete);
 	}
@@ -108,6 +110,7 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 			case "restart" -> UseState.RESTART;
 			case "overridden" -> UseState.OVERRIDDEN;
 			case "unread" -> UseState.UNREAD;
+			case "used" -> UseState.IN_USE;
 			default -> UseState.UNKNOWN;
 		};
 	}

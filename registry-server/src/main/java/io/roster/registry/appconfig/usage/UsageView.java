@@ -19,7 +19,7 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 	@Schema(name = "PropertyUsageState", description = "The instances in one state.")
 	public record Group(
 			@Schema(description = "RESTART: takes it at the next start. OVERRIDDEN: another source has priority. "
-					+ "PENDING: has not answered. UNKNOWN: does not report. UNREAD: no bean is known to read it") UseState state,
+					+ "PENDING: has not answered. UNKNOWN: no evidence. UNREAD: nothing has read it") UseState state,
 			@Schema(description = "How many instances", example = "3") int count,
 			@Schema(description = "Up to 10 of them") List<Example> examples) {
 	}

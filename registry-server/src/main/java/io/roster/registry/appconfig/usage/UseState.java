@@ -20,7 +20,7 @@ public enum UseState {
 	/** The instance does not report, or its report does not decide it. */
 	UNKNOWN,
 
-	/** The instance has the value, but no bean is known to read it. */
+	/** The instance has the value, but nothing has read it. */
 	UNREAD,
 
 	/** The instance uses the value. */

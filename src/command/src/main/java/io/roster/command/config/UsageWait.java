@@ -125,7 +125,7 @@ public final class UsageWait {
 	}
 
 	private static int rank(ValueUsage usage) {
-		return usage.has(ValueUsage.REFUSED) ? 0 : !usage.isUsedByAll() ? 1 : usage.has("UNREAD") ? 2 : 3;
+		return usage.has(ValueUsage.REFUSED) ? 0 : !usage.isUsedByAll() ? 1 : 2;
 	}
 
 	private void print(ConfigEdit edit, ValueUsage usage) {

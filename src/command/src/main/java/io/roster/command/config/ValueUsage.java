@@ -24,7 +24,7 @@ public record ValueUsage(JsonObject json) {
 
 	private static final Map<String, String> WORDS = Map.of(IN_USE, "in use by", REFUSED, "refused by", "RESTART",
 			"taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from", "UNREAD",
-			"read by no known bean in");
+			"not read by");
 
 	/** For an application of which no instance runs. */
 	public static String hint(JsonObject application) {
@@ -37,10 +37,8 @@ public record ValueUsage(JsonObject json) {
 		return groups().stream().anyMatch((group) -> state.equals(group.getString("state")));
 	}
 
-	/** A value that no bean is known to read may be read all the same. */
 	boolean isUsedByAll() {
-		return !groups().isEmpty() && groups().stream()
-			.allMatch((group) -> List.of(IN_USE, "UNREAD").contains(group.getString("state", "")));
+		return !groups().isEmpty() && groups().stream().allMatch((group) -> IN_USE.equals(group.getString("state")));
 	}
 
 	/** One line, such as {@code refused by 1 of 3, in use by 2 of 3}. */

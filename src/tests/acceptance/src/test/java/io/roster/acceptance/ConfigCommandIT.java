@@ -147,7 +147,7 @@ class ConfigCommandIT {
 
 	private void report(String instance, String revision, String refused) throws Exception {
 		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/refusals") != null);
-		String json = "{'application':'bikes','instance':'%s','revision':'%s','contexts':['/config/bikes'],'publicReasons':true,'refused':[%s]}"
+		String json = "{'application':'bikes','instance':'%s','revision':'%s','contexts':['/config/bikes'],'publicReasons':true,'evidence':true,'refused':[%s]}"
 			.formatted(instance, revision, refused);
 		this.client.create()
 			.orSetData()

@@ -30,9 +30,11 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 				Stream.concat(Stream.of(own), Stream.of(TestApplication.NO_SERVER, "spring.cloud.config.enabled=false"))
 					.toArray(String[]::new));
 		started.addPrimarySources(List.of(beans));
-		ConfigurableApplicationContext context = started.run("--spring.application.name=" + this.application,
-				"--spring.config.import=zookeeper:", "--spring.cloud.zookeeper.config.enabled=true",
-				"--fixed.number=1");
+		ConfigurableApplicationContext context = started.run(Stream
+			.concat(Stream.of(own).filter((each) -> each.startsWith("--")),
+					Stream.of("--spring.application.name=" + this.application, "--spring.config.import=zookeeper:",
+							"--spring.cloud.zookeeper.config.enabled=true", "--fixed.number=1"))
+			.toArray(String[]::new));
 		await().until(() -> report().isObject());
 		return context;
 	}

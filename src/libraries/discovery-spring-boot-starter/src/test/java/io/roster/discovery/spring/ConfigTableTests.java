@@ -120,11 +120,7 @@ class ConfigTableTests {
 							.orElse("null")),
 				new Way("spring.task.execution.pool.core-size", "9", "many", false, "8",
 						(app) -> app.getBean("applicationTaskExecutor", ThreadPoolTaskExecutor.class)
-							.getCorePoolSize()),
-				new Way("spring.cloud.loadbalancer.retry.max-retries-on-same-service-instance", "9", "x", true, "0",
-						(app) -> app.getBean(LoadBalancerClientsProperties.class)
-							.getRetry()
-							.getMaxRetriesOnSameServiceInstance()));
+							.getCorePoolSize()));
 	}
 
 	private static String cron(ConfigurableApplicationContext application) {
@@ -173,6 +169,18 @@ class ConfigTableTests {
 		finally {
 			running.getBean(LoggingSystem.class).setLogLevel("of.Table", null);
 		}
+	}
+
+	@Test
+	void theBeanOfALibraryGetsAValueThatIsSureOnlyAtTheNextStart() throws Exception {
+		String key = "spring.cloud.loadbalancer.retry.max-retries-on-same-service-instance";
+		operator.push(key + "=9");
+		assertThat(operator.shown(key)).startsWith("restart");
+		operator.push(key + "=x");
+		assertThat(operator.shown(key)).startsWith("refused");
+		assertThat(running.getBean(LoadBalancerClientsProperties.class).getRetry().getMaxRetriesOnSameServiceInstance())
+			.isEqualTo(9);
+		operator.push(key);
 	}
 
 	@Test
@@ -299,7 +307,10 @@ class ConfigTableTests {
 			assertThat(gateway).hasToString("2000 http://h/v1 {by-code=x}");
 
 			assertThat(started.getBean("needy", Needy.class).getNumber()).isEqualTo(7);
-			lazy.push("needy.number=1");
+			Port port = started.getBean(Port.class);
+			lazy.push("needy.number=1", "port.number=1");
+			assertThat(port.getNumber() + " " + Port.open + " " + lazy.shown("port.number"))
+				.startsWith("7 true restart");
 			assertThat(lazy.shown("needy.number")).startsWith("restart");
 		}
 	}
@@ -374,7 +385,7 @@ class ConfigTableTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableConfigurationProperties(Gateway.class)
+	@EnableConfigurationProperties({ Gateway.class, Port.class })
 	static class Unusual {
 
 		@Bean
@@ -393,13 +404,27 @@ class ConfigTableTests {
 
 	}
 
-	/**
-	 * Converts a value, appends to one, and exists only once at a time, as with a port.
-	 */
-	@ConfigurationProperties("gateway")
-	static class Gateway {
+	/** Exists only once at a time. */
+	@ConfigurationProperties("port")
+	static class Port extends ConfigBeans.Plain {
 
 		private static final AtomicBoolean open = new AtomicBoolean();
+
+		@PostConstruct
+		void bind() {
+			assertThat(open.getAndSet(true)).withFailMessage("in use").isFalse();
+		}
+
+		@PreDestroy
+		void release() {
+			open.set(false);
+		}
+
+	}
+
+	/** Converts a value, and appends to one. */
+	@ConfigurationProperties("gateway")
+	static class Gateway {
 
 		private int timeout = 2000;
 
@@ -428,14 +453,8 @@ class ConfigTableTests {
 		}
 
 		@PostConstruct
-		void open() {
-			assertThat(open.getAndSet(true)).withFailMessage("in use").isFalse();
+		void complete() {
 			this.url += "/v1";
-		}
-
-		@PreDestroy
-		void close() {
-			open.set(false);
 		}
 
 		@Override

@@ -1,5 +1,6 @@
 package io.roster.acceptance.upgrade;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +41,7 @@ class StoredDataIT {
 		DataFolder data = unpack(release);
 		try (RunningApplication server = data.serve(Build.present(), this.temporary)) {
 			for (var answer : data.readAnswers().properties()) {
-				JsonNode expected = answer.getValue();
+				JsonNode expected = corrected(release, answer.getKey(), answer.getValue());
 				Awaitility.await().atMost(BOUND).untilAsserted(() -> {
 					JsonNode present = DataFolder.read(server, answer.getKey());
 					assertThat(Answers.contains(present, expected))
@@ -53,6 +55,16 @@ class StoredDataIT {
 			}
 			server.stop();
 		}
+	}
+
+	/** Applies the lines {@code answer RELEASE PATH POINTER FIELD VALUE}. */
+	private static JsonNode corrected(Release release, String path, JsonNode answer) throws IOException {
+		Files.readAllLines(release.folder().resolveSibling("corrections.txt"))
+			.stream()
+			.filter((line) -> line.startsWith("answer " + release.folder().getFileName() + " " + path + " "))
+			.map((line) -> line.split(" ", 6))
+			.forEach((words) -> ((ObjectNode) answer.requiredAt(words[3])).put(words[4], words[5]));
+		return answer;
 	}
 
 	private static void aHolderKeepsItsLockAndTheNextOneFollows(RunningApplication server) {

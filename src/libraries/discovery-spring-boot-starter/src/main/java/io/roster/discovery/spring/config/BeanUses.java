@@ -1,9 +1,10 @@
 package io.roster.discovery.spring.config;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,19 +16,25 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import io.roster.discovery.spring.config.UsageReport.State;
+import io.roster.discovery.spring.config.UsageReport.Verdict;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /** Learns how each bean takes properties, before it takes them for the first time. */
@@ -44,8 +51,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	/** The singletons that a change is bound into, with their prefixes. */
 	private final Map<String, ConfigurationPropertyName> rebound = new ConcurrentHashMap<>();
 
-	/** The last copy of each of these, as long as an update runs. */
-	private final Map<String, Object> copies = new ConcurrentHashMap<>();
+	/** By bean, the values that it has failed to take. */
+	private final Map<String, Set<ValueAddress>> missed = new ConcurrentHashMap<>();
+
+	final PropertyLookups lookups = new PropertyLookups();
 
 	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Consumer<List<PropertyReader>> onFirst) {
 		this.beans = beans;
@@ -109,7 +118,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.orElse(null);
 		ConfigurationPropertyName prefix = (annotation != null)
 				? ConfigurationPropertyName.adapt(annotation.prefix(), '.') : null;
-		Predicate<ConfigurationPropertyName> below = (property) -> prefix != null && prefix.isAncestorOf(property);
+		Predicate<ConfigurationPropertyName> below = name.equals(GatewayRoutes.WEBMVC_BEAN) ? this::isRoute
+				: (property) -> prefix != null && prefix.isAncestorOf(property);
 		if (isRefreshed(definition)) {
 			uses.add(new PropertyReader(user, uses.stream().map(PropertyReader::reads).reduce(below, Predicate::or),
 					definition.isLazyInit() ? PropertyReader.Kind.LIVE : PropertyReader.Kind.REFRESHED,
@@ -120,18 +130,32 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					|| BindConstructorProvider.DEFAULT.getBindConstructor(type, false) == null;
 			// The class that a method returns may decide otherwise than the declared one.
 			this.rebound.remove(name);
-			if (definition.isSingleton() && mutable && isRefreshable(name, type) && isBoundAgain(type, prefix)) {
-				this.rebound.put(name, prefix);
-				// Spring Boot has built its server, pools and clients from such a bean.
-				kind = type.getName().startsWith("org.springframework.boot.") ? PropertyReader.Kind.RESTART
-						: PropertyReader.Kind.LIVE;
+			if (mutable && !isBoundAgain((factory != null) ? factory.getReturnType() : type, prefix)) {
+				Stream.of(BeanUtils.getPropertyDescriptors(type))
+					.forEach((property) -> this.config.asked
+						.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.')));
 			}
-			uses.add(new PropertyReader(user, below, kind, (changes) -> {
-				this.copies.remove(name);
-				this.copies.put(name, BeanCopies.make(this.beans, name, List.of()));
-			}));
+			else if (mutable && definition.isSingleton() && isRefreshable(name, type)
+					&& !Rebinder.holdsResources(type, definition)) {
+				this.rebound.put(name, prefix);
+				// A library has usually built its servers and clients from such a bean.
+				kind = isOfApplication(name, type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.RESTART;
+			}
+			uses.add(new PropertyReader(user, below, kind,
+					(changes) -> GatewayRoutes.check(BeanCopies.make(this.beans, name, List.of()), this.beans)));
 		}
 		return uses;
+	}
+
+	private boolean isRoute(ConfigurationPropertyName property) {
+		return GatewayRoutes.areBuiltFrom(property, this.beans);
+	}
+
+	private boolean isOfApplication(String name, Class<?> type) {
+		return this.beans.getBeanDefinition(name) instanceof ScannedGenericBeanDefinition
+				|| (AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
+					.stream()
+					.anyMatch((own) -> type.getName().startsWith(own + ".")));
 	}
 
 	private static boolean isRefreshed(BeanDefinition definition) {
@@ -148,10 +172,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					.anyMatch((source) -> source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT);
 	}
 
-	/** Spring Cloud's setting, with its default. */
+	/** Spring Cloud's setting. */
 	private boolean isRefreshable(String name, Class<?> type) {
-		Set<String> never = StringUtils.commaDelimitedListToSet(this.config.environment
-			.getProperty("spring.cloud.refresh.never-refreshable", "com.zaxxer.hikari.HikariDataSource"));
+		Set<String> never = StringUtils
+			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
 		return !never.contains(name) && !never.contains(type.getName());
 	}
 
@@ -163,24 +187,30 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 				.stream()
 				.anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED))
 			.map(Map.Entry::getKey);
-		return Stream.concat(refreshed, changed(changes).stream()).toList();
+		Stream<String> changed = this.rebound.entrySet()
+			.stream()
+			.filter((bean) -> !below(bean.getValue(), changes).isEmpty())
+			.map(Map.Entry::getKey);
+		return Stream.concat(refreshed, changed).toList();
 	}
 
-	private List<String> changed(List<Change> changes) {
-		return this.rebound.entrySet()
-			.stream()
-			.filter((bean) -> changes.stream()
-				.flatMap((change) -> change.names().stream())
-				.anyMatch(bean.getValue()::isAncestorOf))
-			.map(Map.Entry::getKey)
+	private static List<ValueAddress> below(ConfigurationPropertyName prefix, List<Change> changes) {
+		return changes.stream()
+			.filter((change) -> change.names().stream().anyMatch(prefix::isAncestorOf))
+			.map(Change::key)
 			.toList();
 	}
 
-	/** Lets the mutable beans take changes that have passed their trial. */
+	/** Lets the mutable beans take changes that have passed their check. */
 	void rebind(List<Change> changes, Rebinder rebinder) {
-		changed(changes).forEach((name) -> rebinder.rebind(name, Objects.requireNonNull(this.rebound.get(name)),
-				changes, this.copies.get(name)));
-		this.copies.clear();
+		this.rebound.forEach((name, prefix) -> {
+			List<ValueAddress> keys = below(prefix, changes);
+			Set<ValueAddress> open = this.missed.computeIfAbsent(name, (first) -> new HashSet<>());
+			open.addAll(keys);
+			if (!keys.isEmpty() && rebinder.rebind(name, prefix, changes)) {
+				keys.forEach(open::remove);
+			}
+		});
 	}
 
 	Stream<PropertyReader> all() {
@@ -190,22 +220,48 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.sorted(Comparator.comparing(PropertyReader::kind));
 	}
 
-	/** The users that need a restart to take what is in use now, by key. */
-	Map<ValueAddress, String> behind() {
-		Map<ValueAddress, String> now = this.config.values.used();
-		Map<ValueAddress, Set<ConfigurationPropertyName>> names = new HashMap<>();
-		this.config.inUse().forEach((change) -> names.put(change.key(), change.names()));
-		Map<ValueAddress, String> behind = new HashMap<>();
-		for (Known bean : this.known.values()) {
-			bean.uses()
-				.stream()
-				.filter((use) -> use.kind() == PropertyReader.Kind.RESTART)
-				.forEach((use) -> Stream.concat(now.keySet().stream(), bean.values().keySet().stream())
-					.filter((key) -> !Objects.equals(now.get(key), bean.values().get(key)))
-					.filter((key) -> use.reads(names.computeIfAbsent(key, (deleted) -> Set.of(deleted.name()))))
-					.forEach((key) -> behind.put(key, use.user())));
-		}
-		return behind;
+	/** The values that beans were made with, also deleted ones. */
+	Stream<ValueAddress> firstValues() {
+		return this.known.values().stream().map(Known::values).distinct().flatMap((values) -> values.keySet().stream());
+	}
+
+	/** The worst that a bean does with a value; empty if no bean reads these names. */
+	Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
+		List<Verdict> verdicts = new ArrayList<>();
+		this.known.forEach((name, bean) -> bean.uses().stream().filter((use) -> use.reads(names)).forEach((use) -> {
+			if (this.missed.getOrDefault(name, Set.of()).contains(key)) {
+				verdicts.add(new Verdict(State.RESTART, use.user() + " failed to take it" + Reasons.SEE_LOG));
+			}
+			else if (Objects.equals(this.config.values.used().get(key), bean.values().get(key))
+					|| (this.rebound.containsKey(name) && names.stream().filter(use.reads()).allMatch(this::isRoute))) {
+				verdicts.add(Verdict.USED);
+			}
+			else if (use.kind() == PropertyReader.Kind.RESTART) {
+				verdicts.add(new Verdict(State.RESTART, use.user() + " is known to read it only at the start"));
+			}
+			else {
+				verdicts.add(isReadAgain(name, bean.type()) ? Verdict.USED
+						: new Verdict(State.UNKNOWN, "other beans were built from " + use.user() + " at the start"));
+			}
+		}));
+		return verdicts.stream().min(Comparator.comparing(Verdict::state));
+	}
+
+	/**
+	 * A singleton that got a bean, and has no field for it, has only copied its values. A
+	 * singleton that got a prototype keeps the old one.
+	 */
+	private boolean isReadAgain(String name, Class<?> type) {
+		String[] dependents = this.beans.getDependentBeans(name);
+		return dependents.length == 0 || Stream.of(dependents).anyMatch((each) -> {
+			Object dependent = BeanCopies.target(this.beans, each);
+			List<Field> fields = new ArrayList<>();
+			if (dependent != null && this.beans.containsSingleton(name)) {
+				ReflectionUtils.doWithFields(dependent.getClass(), fields::add,
+						(field) -> field.getType() != Object.class && field.getType().isAssignableFrom(type));
+			}
+			return dependent == null || !fields.isEmpty();
+		});
 	}
 
 	/** The beans with {@code @Scheduled} that a refresh destroys, and nobody calls. */

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
@@ -84,6 +83,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		beans.registerSingleton("rosterRebinder", this.rebinder);
 		beans.addBeanPostProcessors(List.of(this.uses, this));
 		context.addApplicationListener(this);
+		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups);
 		client.getConnectionStateListenable().addListener((source, state) -> {
 			if (state.isConnected()) {
 				schedule();
@@ -202,8 +202,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		List<PropertyReader> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
 		List<Change> taken = this.config.update(read, all, this.context::isClosed);
 		this.uses.rebind(taken, this.rebinder);
-		attempt(() -> this.context.getBeanProvider(LoggingSystem.class)
-			.ifAvailable((logging) -> LogLevels.forgetDeleted(taken, logging)));
+		attempt(() -> LogLevels.apply(taken, this.context));
 		return taken;
 	}
 

@@ -1,6 +1,7 @@
 package io.roster.discovery.spring.config;
 
 import java.beans.PropertyDescriptor;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.core.CollectionFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Brings properties from the copy of a bean to the bean in use. */
@@ -76,13 +78,24 @@ final class CopiedProperties {
 		List<?> named = Stream.concat(old.keySet().stream(), copy.keySet().stream())
 			.filter((key) -> spellings.contains(uniform(key)))
 			.toList();
-		if (named.isEmpty()) {
-			return copy;
-		}
-		Map<Object, Object> merged = CollectionFactory.createApproximateMap(old, old.size());
-		merged.putAll(old);
-		named.forEach((key) -> merged.compute(key, (same, before) -> copy.get(key)));
+		Map<Object, Object> merged = emptyLike(old);
+		// In the copy's order, which is that of the next start.
+		Stream.concat(copy.keySet().stream(), old.keySet().stream())
+			.forEach((key) -> merged.compute(key,
+					(same, before) -> ((named.isEmpty() || named.contains(key)) ? copy : old).get(key)));
 		return merged;
+	}
+
+	/** A clone keeps a comparator or a locale, too. */
+	@SuppressWarnings("unchecked")
+	private static Map<Object, Object> emptyLike(Map<?, ?> map) {
+		Method clone = ClassUtils.getMethodIfAvailable(map.getClass(), "clone");
+		if (clone != null && ReflectionUtils.invokeMethod(clone, map) instanceof Map<?, ?> cloned) {
+			cloned.clear();
+			return (Map<Object, Object>) cloned;
+		}
+		return ClassUtils.hasConstructor(map.getClass()) ? CollectionFactory.createMap(map.getClass(), map.size())
+				: CollectionFactory.createApproximateMap(map, map.size());
 	}
 
 	private static String uniform(Object name) {

@@ -40,7 +40,7 @@ final class Reasons {
 
 	static final String UNDECRYPTABLE = "it cannot be decrypted";
 
-	private static final String SEE_LOG = " (see the application's log)";
+	static final String SEE_LOG = " (see the application's log)";
 
 	/** Their messages are made of the annotation and the checked value. */
 	private static final Pattern CONSTRAINTS = Pattern

@@ -1,22 +1,33 @@
 package io.roster.discovery.spring.config;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.Lifecycle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Changes the properties of a living {@code @ConfigurationProperties} bean that a change
@@ -43,49 +54,55 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Binds changes, between the bean's callbacks for its destruction and its start.
-	 * @param copy a new bean with these changes, if one can be made
+	 * Whether a bean may hold threads or connections. Such a bean is left alone: its
+	 * setters need not reach them, and a second start would replace them.
 	 */
-	void rebind(String name, ConfigurationPropertyName prefix, List<Change> changes, @Nullable Object copy) {
+	static boolean holdsResources(Class<?> type, RootBeanDefinition definition) {
+		List<Class<?>> parts = new ArrayList<>(List.of(type));
+		ReflectionUtils.doWithFields(type, (field) -> parts.add(field.getType()));
+		return Stream.of(AutoCloseable.class, DisposableBean.class, Lifecycle.class, Executor.class, Thread.class)
+			.anyMatch((resource) -> parts.stream().anyMatch(resource::isAssignableFrom))
+				|| Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+					.anyMatch((method) -> method.getName().matches("close|shutdown")
+							|| method.getName().equals(definition.getDestroyMethodName())
+							|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy"));
+	}
+
+	/**
+	 * Binds changes, and runs the bean's {@code @PostConstruct} again.
+	 * @return whether the bean has taken them. If not, its simple values are as before
+	 */
+	boolean rebind(String name, ConfigurationPropertyName prefix, List<Change> changes) {
 		Object bean = BeanCopies.target(this.beans, name);
 		if (bean == null) {
-			return;
+			return true;
 		}
+		Map<String, @Nullable Object> before = Map.of();
 		try {
-			this.beans.destroyBean(bean);
-			// A bean that holds a port has a copy only now.
-			Object fresh = (copy != null) ? copy : lateCopy(name);
-			Map<String, @Nullable Object> before = CopiedProperties.simpleOnes(bean);
+			before = CopiedProperties.simpleOnes(bean);
+			Object copy = BeanCopies.make(this.beans, name, List.of());
 			Set<ConfigurationPropertyName> toBind = new HashSet<>();
 			changes.forEach((change) -> change.names().stream().filter(prefix::isAncestorOf).forEach((property) -> {
 				boolean gone = change.after() == null && !this.environment.containsProperty(property.toString());
-				ConfigurationPropertyName rest = (fresh != null)
-						? CopiedProperties.take(bean, fresh, property, prefix.getNumberOfElements(), gone) : prefix;
-				if (rest != null) {
-					toBind.add(rest);
-				}
+				Optional.ofNullable(CopiedProperties.take(bean, copy, property, prefix.getNumberOfElements(), gone))
+					.ifPresent(toBind::add);
 			}));
 			ONLY.set(toBind);
-			this.beans.initializeBean(bean, name);
-			if (fresh != null) {
-				CopiedProperties.correct(bean, fresh, before);
+			// The later half of initializeBean would schedule the bean's tasks twice.
+			this.beans.getBeanPostProcessors().forEach((each) -> each.postProcessBeforeInitialization(bean, name));
+			if (bean instanceof InitializingBean initializing) {
+				initializing.afterPropertiesSet();
 			}
+			CopiedProperties.correct(bean, copy, before);
+			return true;
 		}
-		catch (RuntimeException ex) {
+		catch (Exception ex) {
 			log.error("Bean '{}' failed when it took a change of its properties", name, ex);
+			PropertyAccessorFactory.forDirectFieldAccess(bean).setPropertyValues(before);
+			return false;
 		}
 		finally {
 			ONLY.remove();
-		}
-	}
-
-	private @Nullable Object lateCopy(String name) {
-		try {
-			return BeanCopies.make(this.beans, name, List.of());
-		}
-		catch (RuntimeException ex) {
-			log.warn("Bean '{}' has no copy: its change is not checked, and a deleted value stays", name, ex);
-			return null;
 		}
 	}
 

@@ -1,18 +1,22 @@
 package io.roster.discovery.spring.config;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import io.roster.coordination.NearestName;
 import io.roster.discovery.lane.Lanes;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.json.JsonWriter;
@@ -27,29 +31,26 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 
 	private static final int MOST_HINTS = 20;
 
-	/** Spring reads many of these without a bean. */
-	private static final Pattern FRAMEWORK = Pattern.compile("(spring|logging|management|info)\\..*");
+	/** Spring reads these before there is a bean, or lists them. */
+	private static final Pattern UNSEEN = Pattern
+		.compile("(logging|info|spring\\.(main|profiles|config|output|cloud\\.zookeeper))\\..*");
 
 	String toJson() {
 		Map<ValueAddress, String> refused = this.config.refused();
-		Map<ValueAddress, Map<String, String>> notes = new LinkedHashMap<>();
-		this.uses.behind()
-			.forEach((key, user) -> notes.put(key, entry(key, "restart", user + " reads it only at the start")));
-		this.config.stored()
-			.lost()
-			.forEach(
-					(key) -> notes.put(key, entry(key, "restart", "ZooKeeper has lost it, and the instance keeps it")));
-		List<Change> inUse = this.config.inUse();
-		inUse.forEach((value) -> overriding(value.key())
-			.ifPresent((source) -> notes.put(value.key(), entry(value.key(), "overridden", source + " has priority"))));
-		boolean truncated = refused.size() > MOST || notes.size() > MOST;
-		inUse.stream()
-			.filter((value) -> Collections.disjoint(this.config.asked, value.names()))
-			.map(Change::key)
-			.filter((key) -> !FRAMEWORK.matcher(key.property()).matches())
-			.limit(MOST_HINTS)
-			.forEach((key) -> notes.putIfAbsent(key,
-					entry(key, "unread", "no bean is known to read it" + nearest(key))));
+		Map<ValueAddress, Verdict> verdicts = verdicts();
+		List<Map.Entry<ValueAddress, Verdict>> unused = verdicts.entrySet()
+			.stream()
+			.filter((each) -> each.getValue().state() != State.USED)
+			.sorted(Comparator.comparing((each) -> each.getValue().state()))
+			.toList();
+		boolean truncated = refused.size() > MOST || unused.size() > MOST;
+		// What a truncated report leaves out is unknown, so it lists the newest values.
+		List<Map<String, String>> notes = Stream
+			.concat(verdicts.entrySet().stream().limit(truncated ? MOST / 2 : 0), unused.stream())
+			.distinct()
+			.limit(MOST)
+			.map((each) -> note(each.getKey(), each.getValue()))
+			.toList();
 		Map<String, Object> report = new LinkedHashMap<>();
 		report.put("application",
 				Lanes.registeredName(this.config.environment.getProperty("spring.application.name", "application"),
@@ -59,7 +60,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		report.put("contexts", this.config.values.contexts());
 		report.put("refused",
 				refused.entrySet().stream().limit(MOST).map((each) -> entry(each.getKey(), each.getValue())).toList());
-		report.put("notes", notes.values().stream().limit(MOST).toList());
+		report.put("notes", notes);
+		report.put("evidence", true);
 		report.put("publicReasons", true);
 		report.put("truncated", truncated);
 		return JsonWriter.standard().writeToString(report);
@@ -69,10 +71,48 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return new TreeMap<>(Map.of("context", key.context(), "property", key.property(), "reason", reason));
 	}
 
-	private static Map<String, String> entry(ValueAddress key, String kind, String reason) {
-		Map<String, String> note = entry(key, reason);
-		note.put("kind", kind);
+	private static Map<String, String> note(ValueAddress key, Verdict verdict) {
+		Map<String, String> note = entry(key, verdict.reason());
+		note.put("kind", verdict.state().name().toLowerCase(Locale.ROOT));
 		return note;
+	}
+
+	/** For the values, the newest first, and then for the deleted ones. */
+	private Map<ValueAddress, Verdict> verdicts() {
+		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();
+		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>();
+		for (Change value : this.config.inUse()) {
+			ValueAddress key = value.key();
+			verdicts.put(key, overriding(key).map((source) -> new Verdict(State.OVERRIDDEN, source + " has priority"))
+				.or(() -> ofReaders(key, value.names(), lookedUp))
+				.orElseGet(() -> new Verdict(State.UNREAD,
+						"nothing has asked for it" + ((verdicts.size() < MOST_HINTS) ? nearest(key, lookedUp) : ""))));
+		}
+		this.uses.firstValues()
+			.forEach((key) -> verdicts.computeIfAbsent(key,
+					(deleted) -> ofReaders(key, Set.of(key.name()), lookedUp).orElse(Verdict.USED)));
+		this.config.stored()
+			.lost()
+			.forEach((key) -> verdicts.put(key,
+					new Verdict(State.RESTART, "ZooKeeper has lost it, and the instance keeps it")));
+		return verdicts;
+	}
+
+	/** Empty if nothing reads a value under any of its names. */
+	private Optional<Verdict> ofReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
+			Set<ConfigurationPropertyName> lookedUp) {
+		Set<ConfigurationPropertyName> bound = names.stream()
+			.filter(this.config.asked::contains)
+			.collect(Collectors.toSet());
+		return this.uses.verdict(key, bound).or(() -> {
+			if (names.stream().anyMatch(LogLevels.PREFIX::isAncestorOf)) {
+				return Optional.of(Verdict.USED);
+			}
+			return names.stream()
+				.filter((name) -> lookedUp.contains(name) || UNSEEN.matcher(name.toString()).matches())
+				.findAny()
+				.map((name) -> new Verdict(State.UNKNOWN, "no bean has it, and code may read it once or each time"));
+		});
 	}
 
 	private static String instance(Environment environment) {
@@ -85,7 +125,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	/** The first source with this property, in any spelling, unless it is the key. */
 	private Optional<String> overriding(ValueAddress key) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
-			ConfigurationProperty found = source.getConfigurationProperty(key.name());
+			ConfigurationProperty found = (source.getUnderlyingSource() instanceof PropertyLookups) ? null
+					: source.getConfigurationProperty(key.name());
 			if (found != null && source.getUnderlyingSource() instanceof PropertySource<?> first) {
 				if (!ImportedValues.context(first.getName()).equals(key.context())) {
 					return Optional.of(first.getName());
@@ -97,30 +138,29 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return Optional.empty();
 	}
 
-	private String nearest(ValueAddress key) {
+	private static String nearest(ValueAddress key, Set<ConfigurationPropertyName> known) {
 		String name = key.name().toString();
-		return this.config.asked.stream()
-			.map(Object::toString)
-			.filter((other) -> Math.abs(other.length() - name.length()) <= 2 && distance(name, other) <= 2)
-			.min(Comparator.comparingInt((String other) -> distance(name, other))
-				.thenComparing(Comparator.naturalOrder()))
-			.map((other) -> ". Is it " + other + "?")
-			.orElse("");
+		String nearest = NearestName.of(name,
+				known.stream()
+					.map(Object::toString)
+					.filter((other) -> Math.abs(other.length() - name.length()) <= 2)
+					.sorted()
+					.toList());
+		return (nearest != null) ? ". Is it " + nearest + "?" : "";
 	}
 
-	/** Levenshtein's. */
-	private static int distance(String one, String other) {
-		int[] row = IntStream.rangeClosed(0, other.length()).toArray();
-		for (int i = 1; i <= one.length(); i++) {
-			int diagonal = row[0];
-			row[0] = i;
-			for (int j = 1; j < row.length; j++) {
-				int replaced = diagonal + ((one.charAt(i - 1) == other.charAt(j - 1)) ? 0 : 1);
-				diagonal = row[j];
-				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-			}
-		}
-		return row[other.length()];
+	/** The kinds of notes, the worst first. */
+	enum State {
+
+		RESTART, OVERRIDDEN, UNKNOWN, UNREAD, USED
+
+	}
+
+	/** What the instance does with a value that it has not refused. */
+	record Verdict(State state, String reason) {
+
+		static final Verdict USED = new Verdict(State.USED, "");
+
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.roster.registry.appconfig.usage;
+package io.roster.coordination;
 
 import java.util.Collection;
 import java.util.Locale;
@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the name that somebody has probably mistyped.
  */
-final class NearestName {
+public final class NearestName {
 
 	private NearestName() {
 	}
 
 	/** Returns {@code null} if more than a third of the name would have to change. */
-	static @Nullable String of(String name, Collection<String> candidates) {
+	public static @Nullable String of(String name, Collection<String> candidates) {
 		int best = Math.min(Math.max(2, name.length() / 3), name.length() - 1) + 1;
 		String nearest = null;
 		for (String candidate : candidates) {
