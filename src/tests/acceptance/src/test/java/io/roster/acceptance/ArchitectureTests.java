@@ -78,6 +78,7 @@ class ArchitectureTests {
 			entry("discovery.spring.config.BeanUses", "asks whether Spring Boot can make a user's class"),
 			entry("discovery.spring.config.CopiedProperties", "copies a user's field that has no getter"),
 			entry("discovery.spring.config.Injections", "finds the placeholders in the annotations of a user's bean"),
+			entry("discovery.spring.config.Rebinder", "finds out whether a user's bean holds threads or connections"),
 			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),
 			entry("ensemble.MemberCertificates", "the server takes its check of certificates as a subclass"),
 			entry("ensemble.MemberConnections", "a standalone server accepts clients before it has a database"),

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,13 +58,14 @@ class StoredDataIT {
 		}
 	}
 
-	/** Applies the lines {@code answer RELEASE PATH POINTER FIELD VALUE}. */
+	/** Applies the lines {@code answer RELEASE PATH POINTER FIELD JSON}. */
 	private static JsonNode corrected(Release release, String path, JsonNode answer) throws IOException {
 		Files.readAllLines(release.folder().resolveSibling("corrections.txt"))
 			.stream()
 			.filter((line) -> line.startsWith("answer " + release.folder().getFileName() + " " + path + " "))
 			.map((line) -> line.split(" ", 6))
-			.forEach((words) -> ((ObjectNode) answer.requiredAt(words[3])).put(words[4], words[5]));
+			.forEach((words) -> ((ObjectNode) answer.requiredAt(words[3])).set(words[4],
+					JsonMapper.shared().readTree(words[5])));
 		return answer;
 	}
 
