@@ -19,6 +19,9 @@ public class ZnodeRoots {
 	/** What applications refuse of their configuration; they create their own znodes. */
 	public static final String REFUSALS = ROSTER + "/refusals";
 
+	/** The versions of configuration values; applications read them. */
+	public static final String CONFIG_HISTORY = ROSTER + "/config";
+
 	/** The records of the teams that were added over HTTP. */
 	public static final String TEAMS = ROSTER + "/teams";
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.web.util.UriUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -131,6 +132,30 @@ class ConfigStepTests extends ServerTest {
 	@ValueSource(strings = { "a: ${a}", "a b: 1", "a: [", "a: 1\n---\nspring.config.activate.on-profile: test\nb: 1" })
 	void aFileThatCannotBeWrittenIsRejectedByItsDiff(String text) throws Exception {
 		Problems.assertProblem(diff("file,dev", text), 400, "invalid-request");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "errors: {503: later}", "errors: {0: none}", "errors[503]=later", "errors: {503: [a]}",
+			"errors: {}" })
+	void aFileLeavesTheOtherEntriesOfAMapWithNumbers(String text) throws Exception {
+		String application = "numbers" + text.hashCode();
+		step(application, "{'key':'errors[404]','value':'gone'},{'key':'errors[500]','value':'sorry'}");
+		assertThat(values(application)).hasSize(2);
+		assertThat(ApiClient.json(diff(application, text)).get("changes").findValuesAsString("key"))
+			.doesNotContain("errors[404]", "errors[500]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cors[/**].origin", "cors.[/a/{id:[0-9]+}]", "fares.Köln", "fares.New York", "[404]" })
+	void aKeyThatSpringBootReadsIsImportedListedAndDeleted(String key) throws Exception {
+		String application = "keys" + key.hashCode();
+		assertThat(ApiClient.json(diff(application, "'" + key + "': x")).findValuesAsString("key"))
+			.containsExactly(key);
+		step(application, "{'key':'" + key + "','value':'x'}");
+		assertThat(values(application)).containsExactly(key + "=x");
+		String path = "/api/v1/config/" + application + "/" + UriUtils.encode(key, "UTF-8");
+		assertThat(this.api.send("DELETE", path).statusCode()).isEqualTo(204);
+		assertThat(this.api.json(path + "/versions").get("versions")).hasSize(2);
 	}
 
 	private static String many(int count, int size) {

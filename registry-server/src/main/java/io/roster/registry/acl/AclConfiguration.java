@@ -34,6 +34,7 @@ class AclConfiguration {
 			.withTree(ZnodeRoots.REFUSALS, ZnodeGrant.SHARED, 0)
 			.withNode(Shares.PATH, ZnodeGrant.READABLE)
 			.withTree(ReserveFormat.ROOT, ZnodeGrant.READABLE, AclPlan.ALL)
+			.withTree(ZnodeRoots.CONFIG_HISTORY, ZnodeGrant.READABLE, AclPlan.ALL)
 			.withTree(roots.config(), ZnodeGrant.READABLE, AclPlan.ALL)
 			.withTree(roots.instances(), ZnodeGrant.SHARED, 0)
 			.withTree(roots.services(), ZnodeGrant.SHARED, CHILDREN)

@@ -10,7 +10,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What is kept of a version, in a znode that is created by the transaction that writes
- * the value: so the znode's czxid is the value's mzxid, and its ctime the time.
+ * the value: so the znode's czxid is the value's mzxid, and its ctime the time. An
+ * application that starts reads these records to find its last good values.
  *
  * @param by who wrote it, {@code null} for a value that was found, by another program
  * @param reason why, {@code null} if the caller gave no reason
@@ -26,7 +27,7 @@ record ConfigRecord(@Nullable String by, @Nullable String reason, @Nullable Stri
 	/** The operation that creates this record as the latest one of a property. */
 	Op creation(PropertyKey key, Znodes znodes) {
 		return znodes.creation(ConfigTree.recordsOf(key) + "/v", JsonMapper.shared().writeValueAsBytes(this),
-				ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL);
+				ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL);
 	}
 
 }

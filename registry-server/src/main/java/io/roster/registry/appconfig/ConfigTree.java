@@ -43,7 +43,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ConfigTree {
 
-	static final String RECORDS = ZnodeRoots.ROSTER + "/config";
+	static final String RECORDS = ZnodeRoots.CONFIG_HISTORY;
 
 	private final JsonMapper json;
 
@@ -149,7 +149,7 @@ public class ConfigTree {
 		for (Node application : recorded.children(RECORDS)) {
 			for (Node key : recorded.children(application.path())) {
 				if (recorded.children(key.path()).stream().anyMatch((version) -> isAfter(oldest, version))) {
-					changed.add(new PropertyKey(application.name(), key.name()));
+					changed.add(new PropertyKey(application.name(), PropertyKey.keyOf(key.name())));
 				}
 			}
 		}
@@ -189,7 +189,7 @@ public class ConfigTree {
 	Stream<PropertyKey> recordedKeys(String application) {
 		return records().children(RECORDS + "/" + application)
 			.stream()
-			.map((node) -> new PropertyKey(application, node.name()));
+			.map((node) -> new PropertyKey(application, PropertyKey.keyOf(node.name())));
 	}
 
 	@Nullable PropertyVersion lastRecorded(PropertyKey key) {
@@ -246,7 +246,7 @@ public class ConfigTree {
 	}
 
 	static String recordsOf(PropertyKey key) {
-		return RECORDS + "/" + key.application() + "/" + key.key();
+		return RECORDS + "/" + key.application() + "/" + key.znodeName();
 	}
 
 	private @Nullable PropertyVersion parse(Node node) {

@@ -28,7 +28,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
 			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
 			Set<String> keys = new TreeSet<>(values.keySet());
-			stored.keySet().stream().filter(ConfigFile.replacedBy(values.keySet())).forEach(keys::add);
+			stored.keySet().stream().filter(file.replacedBy(values.keySet())).forEach(keys::add);
 			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
 		});
 		return diff;

@@ -75,9 +75,9 @@ public class OldVersions {
 				Set<String> stored = this.tree.nodes(application.name()).keySet();
 				Collection<Node> folders = records.children(application.path());
 				folders.stream()
-					.filter((folder) -> !stored.contains(folder.name()))
-					.forEach((folder) -> sweep(new PropertyKey(application.name(), folder.name()), folder, records, now,
-							znodes));
+					.filter((folder) -> !stored.contains(PropertyKey.keyOf(folder.name())))
+					.forEach((folder) -> sweep(new PropertyKey(application.name(), PropertyKey.keyOf(folder.name())),
+							folder, records, now, znodes));
 				if (folders.isEmpty()) {
 					CompletableFuture<Reply> unused = znodes.delete(application.path());
 				}

@@ -21,17 +21,29 @@ record PropertyKey(String application, String key) {
 	private static final Pattern APPLICATION = Pattern
 		.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{M}\\p{N}._,-]*[\\p{L}\\p{M}\\p{N}])?");
 
-	/** Elements separated by single dots; an element may have indexes, as in a[0].b. */
+	/** A word, and then keys of maps: after single dots, or in brackets. */
 	private static final Pattern KEY = Pattern
-		.compile("[A-Za-z0-9_-]+(?:\\[[A-Za-z0-9._-]+])*(?:\\.[A-Za-z0-9_-]+(?:\\[[A-Za-z0-9._-]+])*)*");
+		.compile("(?:[\\p{L}\\p{M}\\p{N}_-]++|(?=\\[))(?:\\.?\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])++]|\\.[^.\\[\\]]++)*+");
+
+	/** What the name of a znode cannot have, or has in place of a slash. */
+	private static final Pattern UNSTORABLE = Pattern.compile("[\\p{C}\\x{fff0}-\\x{10ffff}]|%2F");
 
 	static PropertyKey valid(String application, String key) {
-		if (key.length() > LONGEST || !KEY.matcher(key).matches()) {
+		if (key.length() > LONGEST || !KEY.matcher(key).matches() || UNSTORABLE.matcher(key).find()) {
 			throw new InvalidRequestException("key",
-					"key is the name of a property such as ride.price, of up to 200 letters, digits, '.', '-', '_', "
-							+ "'[' and ']', and not " + quoted(key) + ".");
+					"key is the name of a property such as ride.price or cors[/**].origin, of up to 200 characters, "
+							+ "without emoji, invisible characters and %2F, and not " + quoted(key) + ".");
 		}
 		return new PropertyKey(validApplication(application), key);
+	}
+
+	/** The property that a path below the znode of an application stands for. */
+	static String keyOf(String path) {
+		return path.replace('/', '.').replace("%2F", "/");
+	}
+
+	String znodeName() {
+		return this.key.replace("/", "%2F");
 	}
 
 	static String validApplication(String application) {

@@ -33,7 +33,7 @@ record PropertyNodes(Node node, List<Node> twins) {
 	private static void collect(Snapshot snapshot, String path, int prefix, Map<String, PropertyNodes> properties) {
 		for (Node node : snapshot.children(path)) {
 			if (hasData(node) || snapshot.children(node.path()).isEmpty()) {
-				properties.merge(node.path().substring(prefix).replace('/', '.'), new PropertyNodes(node, List.of()),
+				properties.merge(PropertyKey.keyOf(node.path().substring(prefix)), new PropertyNodes(node, List.of()),
 						(known, found) -> known.with(node, known.node.path().indexOf('/', prefix) < 0));
 			}
 			collect(snapshot, node.path(), prefix, properties);

@@ -71,7 +71,7 @@ final class Transaction {
 		PropertyNodes before = this.stored.computeIfAbsent(context, (path) -> PropertyNodes.below(this.snapshot, path))
 			.get(key.key());
 		require(edit, (before != null) ? before.version() : null);
-		String path = (before != null) ? before.node().path() : context + "/" + key.key();
+		String path = (before != null) ? before.node().path() : context + "/" + key.znodeName();
 		if (edit.value() != null) {
 			this.values.write(path, edit.value());
 		}
@@ -98,9 +98,9 @@ final class Transaction {
 	private void addRecords(Edit edit, String path, @Nullable PropertyNodes before) {
 		PropertyKey key = edit.key();
 		String folder = ConfigTree.recordsOf(key);
-		this.parents.put(folder.substring(0, folder.lastIndexOf('/')), ZnodeGrant.PRIVATE);
+		this.parents.put(folder.substring(0, folder.lastIndexOf('/')), ZnodeGrant.READABLE);
 		if (this.tree.records().node(folder).isEmpty()) {
-			this.records.add(this.znodes.creation(folder, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT));
+			this.records.add(this.znodes.creation(folder, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT));
 		}
 		if (before != null && !this.tree.isRecorded(key, before.version())) {
 			this.records.add(new ConfigRecord(null, null, before.value(), before.version(), before.written())

@@ -3,6 +3,8 @@ package io.roster.registry.appconfig.file;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.roster.http.problem.InvalidRequestException;
@@ -25,8 +28,10 @@ import org.springframework.core.env.PropertySource;
  *
  * @param profiles the values by profile. Those without a profile have the name
  * {@link #NO_PROFILE}
+ * @param maps the settings that YAML writes as maps. Spring Boot names an entry with a
+ * number as it names an element of a list
  */
-public record ConfigFile(Map<String, Map<String, String>> profiles) {
+public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps) {
 
 	/** Stands for the documents that are always active. */
 	public static final String NO_PROFILE = "";
@@ -53,8 +58,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles) {
 		}
 		// Files that were joined have a byte order mark in the middle.
 		String plain = text.replaceAll("(?m)^\ufeff", "");
-		ConfigFile file = new ConfigFile(new TreeMap<>());
-		load(plain, (format != null) ? format : FileFormat.of(plain)).forEach((document) -> file.add(values(document)));
+		ConfigFile file = new ConfigFile(new TreeMap<>(), new HashSet<>());
+		file.load(plain, (format != null) ? format : FileFormat.of(plain))
+			.forEach((document) -> file.add(values(document)));
 		return file;
 	}
 
@@ -64,23 +70,38 @@ public record ConfigFile(Map<String, Map<String, String>> profiles) {
 	 * @param keys the names in the source with priority
 	 * @return tests the name of a property
 	 */
-	public static Predicate<String> replacedBy(Collection<String> keys) {
-		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toSet());
-		return (key) -> settings.contains(setting(key));
+	public Predicate<String> replacedBy(Collection<String> keys) {
+		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toCollection(HashSet::new));
+		Map<String, Set<String>> indexes = new HashMap<>();
+		settings.forEach((name) -> INDEX.matcher(name)
+			.results()
+			.forEach((index) -> indexes.computeIfAbsent(name.substring(0, index.start()), (list) -> new HashSet<>())
+				.add(index.group())));
+		indexes.forEach((list, found) -> {
+			if (IntStream.range(0, found.size()).allMatch((i) -> found.contains("[" + i + "]"))) {
+				settings.add(list);
+			}
+		});
+		return (key) -> {
+			String name = setting(key);
+			return settings.contains(name) || INDEX.matcher(name)
+				.results()
+				.map((index) -> name.substring(0, index.start()))
+				.anyMatch((list) -> settings.contains(list) && !this.maps.contains(list));
+		};
 	}
 
-	/** The name without its spelling, and without the element of a list. */
-	private static String setting(String key) {
-		String name = INDEX.split(key, 2)[0];
+	/** The name without its spelling. */
+	private static String setting(String name) {
 		// The key of a map in brackets is taken literally.
 		int literal = name.contains("[") ? name.indexOf('[') : name.length();
 		return name.substring(0, literal).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "")
 				+ name.substring(literal);
 	}
 
-	private static List<PropertySource<?>> load(String text, FileFormat format) {
+	private List<PropertySource<?>> load(String text, FileFormat format) {
 		try {
-			return format.load(text);
+			return format.load(text, (map) -> this.maps.add(setting(map)));
 		}
 		catch (IOException | RuntimeException ex) {
 			// The loaders throw many kinds, and a message of SnakeYAML has several lines.
@@ -118,7 +139,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles) {
 	private static List<String> takeProfiles(Map<String, String> document) {
 		List<String> profiles = new ArrayList<>();
 		for (String key : List.copyOf(document.keySet())) {
-			String setting = setting(key);
+			String setting = setting(INDEX.split(key, 2)[0]);
 			if (setting.equals(ON_PROFILE)) {
 				Stream.of(String.valueOf(document.remove(key)).split("[,|]", -1))
 					.map(String::strip)
