@@ -98,6 +98,7 @@ record Doors(HttpClient http, URI url, String key, String connectString, ZKClien
 			assertThat(allowed(application, "/servers")).contains("getChildren", "create")
 				.doesNotContain("delete", "setACL");
 			assertThat(allowed(application, "/config")).containsExactlyInAnyOrderElementsOf(READS);
+			assertThat(allowed(application, "/roster/config")).containsExactlyInAnyOrderElementsOf(READS);
 			assertThat(allowed(application, "/")).containsExactlyInAnyOrderElementsOf(READS);
 			assertThat(allowed(application, "/team-a")).isSubsetOf("exists");
 		}

@@ -43,6 +43,7 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 		private static CuratorFrameworkCustomizer create(BootstrapContext context, BootstrapRegistry registry) {
 			Binder binder = Objects.requireNonNull(context.get(Binder.class));
 			ZnodeAccess access = binder.bindOrCreate("roster.zookeeper", ZookeeperAccessProperties.class).toAccess();
+			registry.registerIfAbsent(ZnodeAccess.class, InstanceSupplier.of(access));
 			if (binder.bind(TLS, String.class).orElse("").isBlank()) {
 				return access::applyTo;
 			}

@@ -1,9 +1,12 @@
 package io.roster.discovery.spring;
 
+import java.util.Objects;
+
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.discovery.spring.config.ConfigMirrors;
 import io.roster.discovery.spring.config.ConnectString;
 import org.apache.curator.framework.CuratorFramework;
 
@@ -43,11 +46,16 @@ public final class CoordinationAutoConfiguration {
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
 	Coordination coordination(CuratorFramework client, ObjectProvider<ZnodeAccess> access,
-			ObjectProvider<ClientTls> tls) {
-		return Coordination.over(client,
-				CoordinationOptions.defaults()
-					.withAccess(access.getIfAvailable(ZnodeAccess::open))
-					.withTls(tls.getIfAvailable()));
+			ObjectProvider<ClientTls> tls, ObjectProvider<ConfigMirrors> imported) {
+		CoordinationOptions options = CoordinationOptions.defaults()
+			.withAccess(access.getIfAvailable(ZnodeAccess::open))
+			.withTls(tls.getIfAvailable());
+		return imported.stream()
+			.map(ConfigMirrors::coordination)
+			.filter((early) -> early.client().equals(client) && early.access().equals(options.access())
+					&& Objects.equals(early.tls(), options.tls()))
+			.findAny()
+			.orElseGet(() -> Coordination.over(client, options));
 	}
 
 }

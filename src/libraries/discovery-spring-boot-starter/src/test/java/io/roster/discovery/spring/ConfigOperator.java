@@ -4,11 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 import tools.jackson.databind.JsonNode;
@@ -19,10 +21,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.awaitility.Awaitility.await;
 
-/** Writes the configuration of one application, and reads what its instance reports. */
-record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String application) {
+/**
+ * Writes the configuration of one application, and reads what its instance reports. With
+ * {@code records}, it keeps the history as registry-server does.
+ */
+record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String application, boolean records) {
 
 	private static final String REPORTS = "/roster/refusals";
+
+	ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String application) {
+		this(ensemble, client, application, false);
+	}
 
 	ConfigurableApplicationContext run(Class<?> beans, String... own) throws Exception {
 		this.client.create().orSetData().creatingParentsIfNeeded().forPath(REPORTS, new byte[0]);
@@ -48,6 +57,14 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 			String[] parts = change.split("=", 2);
 			String path = context + "/" + parts[0];
 			byte[] data = parts[parts.length - 1].getBytes(StandardCharsets.UTF_8);
+			if (this.records) {
+				this.client.checkExists().creatingParentsIfNeeded().forPath("/roster" + path + "/v");
+				operations.add(this.client.transactionOp()
+					.create()
+					.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
+					.forPath("/roster" + path + "/v", JsonMapper.shared()
+						.writeValueAsBytes((parts.length == 1) ? Map.of() : Map.of("value", parts[1]))));
+			}
 			if (parts.length == 1) {
 				operations.add(this.client.transactionOp().delete().forPath(path));
 			}

@@ -327,7 +327,8 @@ class ConfigTableTests {
 	@Test
 	void theWrappersOfOthersStayWhenAValueIsRefused() throws Exception {
 		ConfigOperator wrapped = new ConfigOperator(ensemble, client, "wrapped");
-		wrapped.write("mutable.label=ENC(plain)", "mutable.number=2,90");
+		wrapped.write("mutable.label=ENC(plain)");
+		wrapped.write("mutable.number=2,90");
 		try (ConfigurableApplicationContext started = wrapped.run(Wrapping.class)) {
 			ConfigBeans.Mutable mutable = started.getBean(ConfigBeans.Mutable.class);
 			assertThat(mutable.getLabel() + mutable.getNumber()).isEqualTo("plain7");

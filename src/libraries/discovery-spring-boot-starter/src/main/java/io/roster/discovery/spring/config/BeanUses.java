@@ -75,14 +75,21 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return true;
 	}
 
-	/** Of the beans of requests and other scopes, none may have been made yet. */
-	void learnOtherScopes() {
+	/** Learns of beans that may not have been made yet. */
+	void learnAll(Predicate<BeanDefinition> which) {
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			BeanDefinition definition = this.beans.getMergedBeanDefinition(name);
-			if (!definition.isSingleton() && !definition.isAbstract()) {
+			if (which.test(definition) && !definition.isAbstract()) {
 				Optional.ofNullable(this.beans.getType(name, false)).ifPresent((type) -> learn(name, type));
 			}
 		}
+	}
+
+	/** Checks the beans of the start before they are made. Each is learned again then. */
+	void checkAhead() {
+		learnAll((bean) -> bean.isSingleton() && !bean.isLazyInit() && bean.getFactoryMethodName() == null);
+		learnAll((bean) -> !bean.isLazyInit());
+		this.known.keySet().removeIf((name) -> !this.beans.containsSingleton(name));
 	}
 
 	private void learn(String name, Class<?> made) {

@@ -26,6 +26,8 @@ final class ChangeCheck {
 
 	private final ImportedValues values;
 
+	private final Map<ValueAddress, String> base;
+
 	private final List<Change> changes;
 
 	private final Predicate<Change> wasRefused;
@@ -35,11 +37,14 @@ final class ChangeCheck {
 
 	/**
 	 * Prepares a trial.
+	 * @param base the values without the changes
 	 * @param changes the newest first
 	 * @param wasRefused whether an earlier trial has refused a change
 	 */
-	ChangeCheck(ImportedValues values, List<Change> changes, Predicate<Change> wasRefused) {
+	ChangeCheck(ImportedValues values, Map<ValueAddress, String> base, List<Change> changes,
+			Predicate<Change> wasRefused) {
 		this.values = values;
+		this.base = base;
 		this.changes = changes;
 		this.wasRefused = wasRefused;
 	}
@@ -112,7 +117,7 @@ final class ChangeCheck {
 	}
 
 	private void refuse(List<Change> culprits, Reason reason) {
-		Set<Object> steps = steps(culprits);
+		Set<Long> steps = steps(culprits);
 		String others = "it goes with " + culprits.get(0).key().property() + ", which is refused";
 		culprits.forEach((change) -> this.refused.put(change, reason));
 		this.changes.stream()
@@ -120,27 +125,18 @@ final class ChangeCheck {
 			.forEach((change) -> this.refused.putIfAbsent(change, new Reason(others, others)));
 	}
 
-	private static Set<Object> steps(List<Change> changes) {
+	private static Set<Long> steps(List<Change> changes) {
 		return changes.stream().map(Change::step).collect(Collectors.toSet());
 	}
 
-	private List<Change> without(Set<Object> steps) {
+	private List<Change> without(Set<Long> steps) {
 		return this.changes.stream()
 			.filter((change) -> !this.refused.containsKey(change) && !steps.contains(change.step()))
 			.toList();
 	}
 
 	private @Nullable RuntimeException attempt(PropertyReader use, List<Change> taken) {
-		Map<ValueAddress, @Nullable String> tried = new LinkedHashMap<>();
-		this.changes.forEach((change) -> tried.put(change.key(), change.before()));
-		taken.forEach((change) -> tried.put(change.key(), change.after()));
-		try {
-			this.values.trying(tried, () -> use.check().accept(taken));
-			return null;
-		}
-		catch (RuntimeException ex) {
-			return ex;
-		}
+		return this.values.attempt(this.base, taken, use);
 	}
 
 }

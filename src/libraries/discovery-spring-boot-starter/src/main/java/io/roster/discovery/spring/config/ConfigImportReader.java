@@ -8,11 +8,16 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.ConnectionProblem;
+import io.roster.coordination.Coordination;
+import io.roster.coordination.CoordinationOptions;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.discovery.spring.config.ConfigImportLoader.Unread;
 import org.apache.commons.logging.Log;
 import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
+
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -32,8 +37,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.security.crypto.encrypt.TextEncryptor;
-
-import io.roster.discovery.spring.config.ConfigImportLoader.Unread;
 
 /**
  * Reads the configuration for {@code spring.config.import=zookeeper:}. This happens after
@@ -118,10 +121,16 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 				this::decrypt);
 		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));
 		fill(imports, environment.getPropertySources(), config);
-		config.start(read(config, imports, client, properties));
+		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, CoordinationOptions.defaults()
+			.withAccess(
+					Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null), ZnodeAccess::open))
+			.withTls(this.bootstrap.getOrElse(ClientTls.class, null))), config.values.contexts());
+		config.start(read(mirrors, imports, client, properties));
+		StartCheck check = new StartCheck(config, new ValueHistory(client));
+		config.withoutBeans().forEach(check::check);
 		keep(client, imports);
 		this.bootstrap.addCloseListener((event) -> this.bootstrap.register(ConfigUpdates.class,
-				InstanceSupplier.of(new ConfigUpdates(event.getApplicationContext(), config, client))));
+				InstanceSupplier.of(new ConfigUpdates(event.getApplicationContext(), config, mirrors, check))));
 	}
 
 	private static void fill(List<Unread> imports, MutablePropertySources sources, ImportedConfig config) {
@@ -133,7 +142,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
 	}
 
-	private StoredValues read(ImportedConfig config, List<Unread> imports, CuratorFramework client,
+	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, CuratorFramework client,
 			ZookeeperProperties properties) {
 		List<String> needed = imports.stream()
 			.filter((unread) -> !unread.resource().optional())
@@ -141,11 +150,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 			.toList();
 		try {
 			if (isConnected(client, properties)) {
-				return StoredValues.NONE.readAgain(client, config.values.contexts(), null, (context, denial) -> {
+				return mirrors.read(StoredValues.NONE, (context, denial) -> {
 					if (needed.contains(context)) {
 						throw new IllegalStateException(denial);
 					}
-					this.log.warn("The configuration in znode " + context + " was not read", denial);
+					this.log.warn("The configuration in znode " + context + " was not read. " + denial);
 				});
 			}
 			String problem = problem(properties.getConnectString());
@@ -158,6 +167,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		}
 		catch (RuntimeException ex) {
 			if (!needed.isEmpty()) {
+				mirrors.coordination().close();
 				client.close();
 				throw ex;
 			}

@@ -10,13 +10,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.state.ConnectionState;
-import org.apache.zookeeper.Watcher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -40,7 +38,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final ImportedConfig config;
 
-	private final CuratorFramework client;
+	private final ConfigMirrors mirrors;
+
+	private final StartCheck check;
 
 	private final BeanUses uses;
 
@@ -59,49 +59,49 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	/** The newest event of the watcher that the application has not got yet. */
 	private final AtomicReference<@Nullable Object> pushed = new AtomicReference<>();
 
-	/**
-	 * Set after a lost session. Spring Cloud's watcher ignores changes with a lower zxid
-	 * than before, as a restored ensemble has.
-	 */
-	private volatile @Nullable Watcher dataWatcher;
-
 	private volatile boolean watches;
 
 	private volatile boolean ready;
 
 	/** Begins to follow the beans of a context that is not refreshed yet. */
-	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, CuratorFramework client) {
+	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, ConfigMirrors mirrors,
+			StartCheck check) {
 		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
 		this.context = context;
 		this.config = config;
-		this.client = client;
+		this.mirrors = mirrors;
+		this.check = check;
 		this.uses = new BeanUses(beans, config, this::checkFirst);
 		this.rebinder = new Rebinder(beans, config);
-		this.node = new ReportNode(client);
+		this.node = new ReportNode(mirrors.coordination().client());
 		config.beginToLog();
 		this.thread.allowCoreThreadTimeOut(true);
 		beans.registerSingleton("rosterRebinder", this.rebinder);
 		beans.addBeanPostProcessors(List.of(this.uses, this));
 		context.addApplicationListener(this);
 		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups);
-		client.getConnectionStateListenable().addListener((source, state) -> {
-			if (state.isConnected()) {
-				schedule();
-			}
-			else if (state == ConnectionState.LOST) {
-				this.dataWatcher = (event) -> {
-					if (event.getType() == Watcher.Event.EventType.NodeDataChanged) {
-						schedule();
-					}
-				};
-			}
-		});
+		beans.registerSingleton("rosterConfigMirrors", mirrors);
+		beans.registerDisposableBean("rosterConfigMirrors", mirrors.coordination()::close);
+		beans.registerSingleton("rosterStepCheck",
+				(BeanFactoryInitializer<DefaultListableBeanFactory>) (all) -> checkSteps());
+		mirrors.onChange(this::schedule);
+	}
+
+	/** One bean must not be made with a step that a later one refuses. */
+	private void checkSteps() {
+		if (this.check.hasSteps()) {
+			this.uses.checkAhead();
+		}
 	}
 
 	/** A bean that an update needs belongs to the trial of that update. */
 	private void checkFirst(List<PropertyReader> first) {
-		if (!Thread.holdsLock(this) && this.config.checkFirst(first)) {
-			schedule();
+		for (PropertyReader reader : first) {
+			List<Change> back = Thread.holdsLock(this) ? List.of() : this.check.check(reader);
+			if (!back.isEmpty()) {
+				apply(back);
+				schedule();
+			}
 		}
 	}
 
@@ -136,7 +136,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			// With lazy initialization, nobody else asks for the watcher.
 			this.watches = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()
 					&& this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
-			attempt(this.uses::learnOtherScopes);
+			attempt(() -> this.uses.learnAll((bean) -> !bean.isSingleton()));
 			this.ready = true;
 			schedule();
 		}
@@ -189,8 +189,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private synchronized List<Change> update() {
 		StoredValues before = this.config.stored();
-		StoredValues read = before.readAgain(this.client, this.config.values.contexts(), this.dataWatcher,
-				(denied, ex) -> log.debug("{} may not be read", denied, ex));
+		StoredValues read = this.mirrors.coordination().sessionId().isEmpty() ? before
+				: this.mirrors.read(before, (denied, why) -> log.debug("{} was not read. {}", denied, why));
 		if (read.equals(before)) {
 			return List.of();
 		}
@@ -200,10 +200,14 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 					read.lost().size());
 		}
 		List<PropertyReader> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
-		List<Change> taken = this.config.update(read, all, this.context::isClosed);
+		List<Change> taken = this.config.update(read, this.mirrors::deletion, all, this.context::isClosed);
+		apply(taken);
+		return taken;
+	}
+
+	private void apply(List<Change> taken) {
 		this.uses.rebind(taken, this.rebinder);
 		attempt(() -> LogLevels.apply(taken, this.context));
-		return taken;
 	}
 
 	private synchronized void report() {

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -157,6 +158,10 @@ final class CopiedProperties {
 		if (old instanceof Map<?, ?> map && now instanceof Map<?, ?> entries) {
 			((Map<Object, Object>) map).putAll(entries);
 			map.keySet().retainAll(entries.keySet());
+			List<?> order = new ArrayList<>(entries.keySet());
+			if (map instanceof LinkedHashMap && !order.equals(new ArrayList<>(map.keySet()))) {
+				order.forEach((key) -> ((Map<Object, Object>) map).put(key, map.remove(key)));
+			}
 			return true;
 		}
 		if (old instanceof Collection<?> collection && now instanceof Collection<?> elements) {

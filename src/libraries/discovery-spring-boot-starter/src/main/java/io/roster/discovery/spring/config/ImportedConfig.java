@@ -1,20 +1,21 @@
 package io.roster.discovery.spring.config;
 
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.roster.discovery.spring.config.Reasons.Reason;
+import io.roster.discovery.spring.config.ValueHistory.Version;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,12 +42,9 @@ final class ImportedConfig {
 
 	private final UnaryOperator<String> decryptor;
 
-	private final Map<ValueAddress, Refusal> refusals = new ConcurrentHashMap<>();
+	private volatile Map<ValueAddress, Refusal> refusals = Map.of();
 
 	private volatile StoredValues stored = StoredValues.NONE;
-
-	/** The same, decrypted, and the newest first. */
-	private volatile Map<ValueAddress, String> plain = Map.of();
 
 	/** To find the placeholders takes long, and each bean needs them. */
 	private volatile @Nullable InUse inUse;
@@ -63,25 +61,20 @@ final class ImportedConfig {
 		return this.stored;
 	}
 
-	/** Uses all values, until {@link #checkFirst} finds a bad one. */
+	/** Uses all values, until the {@link StartCheck} finds a bad one. */
 	void start(StoredValues read) {
-		store(read);
-		this.values.use(new LinkedHashMap<>(this.plain));
-		checkFirst(withoutBeans());
+		update(read, (key) -> 0, List.of(), () -> false);
 	}
 
-	private void store(StoredValues read) {
-		Map<ValueAddress, String> texts = new LinkedHashMap<>();
-		read.values()
-			.entrySet()
-			.stream()
-			.sorted(Comparator.comparingLong((value) -> -value.getValue().zxid()))
-			.forEach((value) -> texts.put(value.getKey(), decrypted(value.getValue().text())));
-		this.plain = texts;
-		this.stored = read;
+	/** Decrypted, and without the deletions. */
+	Map<ValueAddress, String> texts(Map<ValueAddress, Version> versions) {
+		Map<ValueAddress, String> texts = new HashMap<>();
+		versions.forEach((key, version) -> Optional.ofNullable(version.text())
+			.ifPresent((text) -> texts.put(key, decrypted(text))));
+		return texts;
 	}
 
-	private String decrypted(String text) {
+	String decrypted(String text) {
 		try {
 			return text.startsWith(CIPHER) ? this.decryptor.apply(text.substring(CIPHER.length())) : text;
 		}
@@ -103,35 +96,13 @@ final class ImportedConfig {
 		return List.of(decryption, LogLevels.use(this.environment));
 	}
 
-	/**
-	 * Leaves out the values that a new user cannot take. There is no last good value to
-	 * go back to, so each value, or list, is a step of its own.
-	 * @return whether a value was left out
-	 */
-	boolean checkFirst(List<PropertyReader> uses) {
-		List<Change> read = inUse().stream()
-			.filter((change) -> uses.stream().anyMatch((use) -> use.reads(change.names())))
-			.toList();
-		Map<Change, Reason> refused = read.isEmpty() ? Map.of()
-				: new ChangeCheck(this.values, read, (change) -> false).run(uses);
-		refused.forEach((change, reason) -> {
-			this.values.use(Collections.singletonMap(change.key(), null));
-			refuse(change, reason);
-		});
-		return !refused.isEmpty();
-	}
-
 	/** The values in use, each as a change from nothing. */
 	List<Change> inUse() {
 		Map<ValueAddress, String> used = this.values.used();
 		int sources = this.environment.getPropertySources().size();
 		InUse known = this.inUse;
 		if (known == null || known.sources() != sources || !known.used().equals(used)) {
-			Set<ValueAddress> keys = new LinkedHashSet<>(this.plain.keySet());
-			keys.addAll(used.keySet());
-			keys.retainAll(used.keySet());
-			known = new InUse(used, sources,
-					changes(keys, Map.of(), used, (key) -> List.of(key.context(), ChangeCheck.listOf(key.name()))));
+			known = new InUse(used, sources, changes(Map.of(), used, this.stored.versions()));
 			this.inUse = known;
 		}
 		return known.changes();
@@ -140,34 +111,60 @@ final class ImportedConfig {
 	/**
 	 * Tries all that differs from the values in use, and uses what is not refused. A step
 	 * is what one transaction has written.
+	 * @param deletion the transaction that has deleted a value
 	 * @return the changes that were taken
 	 */
-	List<Change> update(StoredValues read, List<PropertyReader> uses, BooleanSupplier stops) {
-		store(read);
-		List<Change> changes = changes(differences(), this.values.used(), this.plain, this::transaction);
-		Map<Change, Reason> refused = new ChangeCheck(this.values, changes, this::wasRefused).run(uses);
-		if (stops.getAsBoolean()) {
-			// Now any bean may fail, whatever the values are.
-			return List.of();
+	List<Change> update(StoredValues read, ToLongFunction<ValueAddress> deletion, List<PropertyReader> readers,
+			BooleanSupplier stops) {
+		this.stored = read;
+		Map<ValueAddress, Version> versions = read.versions();
+		for (ValueAddress key : this.values.used().keySet()) {
+			Refusal earlier = this.refusals.get(key);
+			versions.putIfAbsent(key, new Version(null, (earlier != null && earlier.change().after() == null)
+					? earlier.change().step() : deletion.applyAsLong(key)));
 		}
-		this.refusals.keySet().retainAll(refused.keySet().stream().map(Change::key).collect(Collectors.toSet()));
-		refused.forEach(this::refuse);
-		List<Change> taken = changes.stream().filter((change) -> !refused.containsKey(change)).toList();
-		Map<ValueAddress, @Nullable String> after = new LinkedHashMap<>();
-		taken.forEach((change) -> after.put(change.key(), change.after()));
-		this.values.use(after);
+		Choice choice = choose(new Choice(this.values.used(), this.refusals), versions, readers);
+		// While the application stops, any bean may fail, whatever the values are.
+		return stops.getAsBoolean() ? List.of() : use(choice);
+	}
+
+	/** What an instance makes of stored values. Changes nothing. */
+	Choice choose(Choice before, Map<ValueAddress, Version> versions, List<PropertyReader> readers) {
+		List<Change> changes = changes(before.values(), texts(versions), versions);
+		Map<ValueAddress, Refusal> refused = new LinkedHashMap<>();
+		new ChangeCheck(this.values, before.values(), changes, (change) -> isAmong(before.refusals(), change))
+			.run(readers)
+			.forEach((change, reason) -> refused.put(change.key(), new Refusal(change, reason)));
+		return new Choice(ImportedValues.with(before.values(),
+				changes.stream().filter((change) -> !refused.containsKey(change.key())).toList()), refused);
+	}
+
+	/** Returns how the values in use have changed. */
+	List<Change> use(Choice choice) {
+		List<Change> taken = changes(this.values.used(), choice.values(), Map.of());
+		this.values.use(taken);
+		choice.refusals()
+			.values()
+			.stream()
+			.filter((refusal) -> this.logs && !isAmong(this.refusals, refusal.change()))
+			.forEach(Refusal::log);
+		this.refusals = choice.refusals();
 		return taken;
 	}
 
-	private List<Change> changes(Set<ValueAddress> keys, Map<ValueAddress, String> before,
-			Map<ValueAddress, String> after, Function<ValueAddress, Object> step) {
-		if (keys.isEmpty()) {
-			return List.of();
-		}
+	/** The differences, the newest first. */
+	List<Change> changes(Map<ValueAddress, String> before, Map<ValueAddress, String> after,
+			Map<ValueAddress, Version> versions) {
 		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), after);
-		return keys.stream()
-			.map((key) -> new Change(key, before.get(key), after.get(key), step.apply(key), placeholders.leadingTo(key),
+		return Stream.concat(before.keySet().stream(), after.keySet().stream())
+			.distinct()
+			.filter((key) -> !Objects.equals(before.get(key), after.get(key)))
+			.map((key) -> new Change(key, before.get(key), after.get(key),
+					versions.containsKey(key) ? versions.get(key).zxid() : 0, placeholders.leadingTo(key),
 					isLiteral(key, after.get(key))))
+			.sorted(Comparator.comparingLong(Change::step)
+				.reversed()
+				.thenComparing((change) -> change.key().property()))
 			.toList();
 	}
 
@@ -177,39 +174,9 @@ final class ImportedConfig {
 		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 
-	private Set<ValueAddress> differences() {
-		Map<ValueAddress, String> used = this.values.used();
-		Set<ValueAddress> keys = new LinkedHashSet<>(this.plain.keySet());
-		keys.addAll(used.keySet());
-		keys.removeIf((key) -> Objects.equals(used.get(key), this.plain.get(key)));
-		return keys;
-	}
-
-	/**
-	 * A deleted znode leaves its transaction only in its parent. If another one is
-	 * created before the next read, both count as one step.
-	 */
-	private Object transaction(ValueAddress key) {
-		StoredValues.Stored value = this.stored.values().get(key);
-		Refusal earlier = this.refusals.get(key);
-		if (value != null) {
-			return value.zxid();
-		}
-		return (earlier != null && earlier.change().after() == null) ? earlier.change().step()
-				: this.stored.lastListing();
-	}
-
-	private boolean wasRefused(Change change) {
-		Refusal earlier = this.refusals.get(change.key());
+	private static boolean isAmong(Map<ValueAddress, Refusal> refusals, Change change) {
+		Refusal earlier = refusals.get(change.key());
 		return earlier != null && Objects.equals(earlier.change().after(), change.after());
-	}
-
-	private void refuse(Change change, Reason reason) {
-		Refusal refusal = new Refusal(change, reason);
-		if (this.logs && !wasRefused(change)) {
-			refusal.log();
-		}
-		this.refusals.put(change.key(), refusal);
 	}
 
 	/** Spring Boot drops what is logged before its logging is set up. */
@@ -225,7 +192,14 @@ final class ImportedConfig {
 		return reasons;
 	}
 
-	private record Refusal(Change change, Reason reason) {
+	/** The values to use, and the stored ones that are refused. */
+	record Choice(Map<ValueAddress, String> values, Map<ValueAddress, Refusal> refusals) {
+
+		static final Choice NONE = new Choice(Map.of(), Map.of());
+
+	}
+
+	record Refusal(Change change, Reason reason) {
 
 		void log() {
 			log.warn("The application refuses {}{}: {}. It uses {}.",

@@ -21,8 +21,8 @@ final class ImportedValues {
 	/** By context. */
 	private final Map<String, Source> sources = new LinkedHashMap<>();
 
-	/** What one thread sees in place of the values in use; {@code null} hides a value. */
-	private final ThreadLocal<Map<ValueAddress, @Nullable String>> tried = ThreadLocal.withInitial(Map::of);
+	/** What one thread sees in place of the values in use. */
+	private final ThreadLocal<@Nullable Map<ValueAddress, String>> tried = ThreadLocal.withInitial(() -> null);
 
 	private volatile Map<ValueAddress, String> used = Map.of();
 
@@ -49,47 +49,55 @@ final class ImportedValues {
 		return this.used;
 	}
 
-	/** Changes the values for all threads; {@code null} removes one. */
-	synchronized void use(Map<ValueAddress, @Nullable String> values) {
-		this.used = with(values);
+	/** Changes the values for all threads. */
+	synchronized void use(List<Change> changes) {
+		this.used = with(this.used, changes);
 		list(this.used.keySet());
 	}
 
 	/**
-	 * Runs a check with other values. No other thread sees them, except for their names:
-	 * Spring Boot keeps one list of the names for all threads.
+	 * Checks a reader with other values. No other thread sees them, except for their
+	 * names: Spring Boot keeps one list of the names for all threads.
+	 * @return what the reader fails with
 	 */
-	void trying(Map<ValueAddress, @Nullable String> values, Runnable check) {
-		Map<ValueAddress, @Nullable String> outer = this.tried.get();
-		Map<ValueAddress, @Nullable String> inner = new LinkedHashMap<>(values);
-		inner.entrySet().removeIf((value) -> Objects.equals(value.getValue(), this.used.get(value.getKey())));
+	@Nullable RuntimeException attempt(Map<ValueAddress, String> before, List<Change> changes, PropertyReader reader) {
+		Map<ValueAddress, String> outer = this.tried.get();
+		Map<ValueAddress, String> inner = with(before, changes);
 		try {
-			see(inner);
-			check.run();
+			see(inner.equals(this.used) ? null : inner);
+			reader.check().accept(changes);
+			return null;
+		}
+		catch (RuntimeException ex) {
+			return ex;
 		}
 		finally {
 			see(outer);
 		}
 	}
 
-	private synchronized void see(Map<ValueAddress, @Nullable String> values) {
-		if (!values.equals(this.tried.get())) {
+	private synchronized void see(@Nullable Map<ValueAddress, String> values) {
+		if (!Objects.equals(values, this.tried.get())) {
 			this.tried.set(values);
-			list(with(values).keySet());
+			list(Objects.requireNonNullElse(values, this.used).keySet());
 		}
 	}
 
-	private Map<ValueAddress, String> with(Map<ValueAddress, @Nullable String> values) {
-		Map<ValueAddress, String> all = new LinkedHashMap<>(this.used);
-		values.forEach((key, value) -> all.compute(key, (same, before) -> value));
+	static Map<ValueAddress, String> with(Map<ValueAddress, String> values, List<Change> changes) {
+		Map<ValueAddress, String> all = new LinkedHashMap<>(values);
+		changes.forEach((change) -> all.compute(change.key(), (same, before) -> change.after()));
 		return all;
 	}
 
+	/**
+	 * By name, so that the order of a map does not depend on when an instance started.
+	 */
 	private void list(Set<ValueAddress> keys) {
 		this.sources.forEach((context,
 				source) -> source.names = keys.stream()
 					.filter((key) -> key.context().equals(context))
 					.map(ValueAddress::property)
+					.sorted()
 					.toArray(String[]::new));
 	}
 
@@ -108,9 +116,8 @@ final class ImportedValues {
 
 		@Override
 		public @Nullable Object getProperty(String name) {
-			ValueAddress key = new ValueAddress(getSource(), name);
-			Map<ValueAddress, @Nullable String> tried = ImportedValues.this.tried.get();
-			return tried.containsKey(key) ? tried.get(key) : used().get(key);
+			return Objects.requireNonNullElse(ImportedValues.this.tried.get(), used())
+				.get(new ValueAddress(getSource(), name));
 		}
 
 	}

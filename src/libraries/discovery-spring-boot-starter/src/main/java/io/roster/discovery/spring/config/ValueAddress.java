@@ -10,6 +10,11 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 record ValueAddress(String context, String property) {
 
+	/** Of a path below the context. A znode has {@code %2F} for a slash in the name. */
+	static ValueAddress of(String context, String path) {
+		return new ValueAddress(context, path.replace('/', '.').replace("%2F", "/"));
+	}
+
 	ConfigurationPropertyName name() {
 		return ConfigurationPropertyName.adapt(this.property, '.');
 	}

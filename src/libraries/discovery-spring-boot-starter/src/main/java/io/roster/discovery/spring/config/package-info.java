@@ -5,10 +5,12 @@
  * <b>A pushed value reaches a bean.</b>
  * <ol>
  * <li>At the start, {@code ConfigImportReader} puts the sources of {@code ImportedValues}
- * into the environment. {@code BeanUses} notes each {@code PropertyReader} of a
- * bean.</li>
- * <li>A znode changes. {@code ConfigUpdates} reads all {@code StoredValues}, and
- * {@code ImportedConfig} makes a {@code Change} of each that is not in use.</li>
+ * into the environment. {@code BeanUses} notes each {@code PropertyReader} of a bean. If
+ * one fails, {@code StartCheck} finds the last good values in the
+ * {@code ValueHistory}.</li>
+ * <li>A znode changes. {@code ConfigUpdates} takes the {@code StoredValues} from
+ * {@code ConfigMirrors}, and {@code ImportedConfig} makes a {@code Change} of each that
+ * is not in use.</li>
  * <li>A {@code ChangeCheck} checks the changes with each use that reads them: with
  * {@code BeanCopies}, or with the texts of {@code Injections}. Only its thread sees the
  * new values. What one transaction wrote is taken whole, or refused.</li>
