@@ -222,7 +222,7 @@ class ConfigOrdinaryBeansTests {
 			}
 			try (ConfigurableApplicationContext next = routes.run(Gateway.class, arguments)) {
 				assertThat(routes.shown(route + "filters[1]")).startsWith("refused");
-				assertThat(next.isRunning()).isTrue();
+				assertThat(forwardedPath(next)).isEqualTo("/second");
 			}
 		}
 		finally {
