@@ -38,7 +38,10 @@ class ApiCompatibilityIT {
 	 */
 	// Only the package can name the interface around these two.
 	private static final String HARMLESS = "io.roster.discovery.registration.NodeLocation$Curator;"
-			+ "io.roster.discovery.registration.NodeLocation$Sequential";
+			+ "io.roster.discovery.registration.NodeLocation$Sequential;"
+			// This constructor is package-private in all releases.
+			+ "io.roster.discovery.spring.registration.InstanceAddress#InstanceAddress("
+			+ "org.springframework.core.env.Environment,java.util.function.Function)";
 
 	@ParameterizedTest
 	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
