@@ -121,12 +121,13 @@ class ClosedEnsembleIT {
 	}
 
 	@Test
-	void whoHasCredentialsGoesOnAndAStrangerReadsAndWritesNothing() throws Exception {
+	void whoHasCredentialsGoesOnAndAStrangerReadsAndWritesNothing(@TempDir Path folder) throws Exception {
 		registerInBothLayouts();
 		JsonNode held = queueOfThree("/api/v1/locks/bike-1/leases/");
 		operatorsWord();
 		soon(() -> assertThat(this.roster.client().getChildren().forPath("/roster/audit")).isNotEmpty());
 		configurationIsPushed();
+		aStartFindsTheLastGoodValue(folder);
 		List<String> open = foreignProgramsWithTheirDefaults();
 		soon(() -> {
 			for (String path : open) {
@@ -159,6 +160,21 @@ class ClosedEnsembleIT {
 		soon(() -> assertThat(Http.get(all).json().path("properties").path("bikesvc.max-wait").path("refused"))
 			.asString()
 			.contains("'soon' is not a duration"));
+	}
+
+	/** The application reads the history that registry-server has written. */
+	private void aStartFindsTheLastGoodValue(Path folder) throws Exception {
+		String step = """
+				{"changes":[{"key":"ride.price","value":"9.99"},{"key":"bikesvc.max-wait","value":"later"}]}""";
+		assertThat(Http.post(this.registry.uri("/api/v1/config/bikesvc"), step).status()).isEqualTo(200);
+		try (RunningApplication fresh = RunningApplication.launch("demo-bikesvc", FreePorts.next(), folder,
+				"spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString(),
+				"roster.zookeeper.username=" + this.appsUser.username(),
+				"roster.zookeeper.password=" + this.appsUser.password())) {
+			fresh.awaitReady();
+			assertThat(Http.get(fresh.uri("/bikes")).json().path("price").asString()).isEqualTo("2.75");
+			assertThat(fresh.output()).contains("refuses ride.price");
+		}
 	}
 
 	/** Two instances, one of a process and one of a plain program. */
