@@ -131,17 +131,6 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Chooses the instance for a request that can also go elsewhere.
-	 * @param instances as for {@link #choose(List)}
-	 * @param preferred some of them, which get the request if one of them is usable
-	 * @param route a hash of the method and the path, or 0 if they are unknown
-	 * @return one of the instances; empty if all are ejected, and no probe is due
-	 */
-	public Optional<T> chooseUsable(List<T> instances, List<T> preferred, int route) {
-		return choose(instances, preferred, route, new Attempts(1, false), Place.HOME);
-	}
-
-	/**
 	 * Chooses the instance for the next attempt of a request.
 	 * @param instances as for {@link #choose(List)}
 	 * @param preferred some of them, which get the request if one of them is usable
