@@ -26,6 +26,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.balance.LeastRequests;
+import io.roster.discovery.directory.ServiceList;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.ensemble.TcpProxy;
@@ -96,7 +97,9 @@ class ChannelFaultTests extends ChannelFixture {
 		Future<String> answer = askLater();
 		slow.mend();
 		assertThat(answer.get()).isEqualTo("well");
-		assertThat(ejected()).isOne();
+		ServiceList list = this.caller.getBean(ServiceLookup.class).all(this.service);
+		assertThat(this.caller.getBean(ServiceBalancers.class).ejections(list).values()).singleElement()
+			.satisfies((ejection) -> assertThat(ejection.reason()).startsWith("gRPC: "));
 	}
 
 	@Test

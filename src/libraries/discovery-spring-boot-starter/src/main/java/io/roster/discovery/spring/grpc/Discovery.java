@@ -24,7 +24,7 @@ record Discovery(ServiceLookup lookup, ReserveLookup reserves, ServiceBalancers 
 
 	/** A service's gRPC server may be sick while its web server is well. */
 	LeastRequests<ServiceInstance> balancer(ServiceInstance instance) {
-		return this.balancers.of(instance.getServiceId() + "/grpc");
+		return this.balancers.of(instance.getServiceId() + ServiceBalancers.GRPC);
 	}
 
 }

@@ -26,6 +26,9 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
  */
 public final class ServiceBalancers {
 
+	/** Follows the name of a service in that of its load balancer for gRPC. */
+	public static final String GRPC = "/grpc";
+
 	private final UnaryOperator<ServiceInstance> unwrapping;
 
 	private final @Nullable String zone;
@@ -101,17 +104,18 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Returns the instances that are ejected.
+	 * Returns the instances that are ejected for HTTP, or else for gRPC.
 	 * @param list the instances of a service
 	 * @return why and for how long, by the path of the instance's znode
 	 */
 	public Map<String, Ejection> ejections(ServiceList list) {
-		LeastRequests<ServiceInstance> balancer = of(list.name());
 		Map<String, Ejection> ejections = new HashMap<>();
 		list.instances()
 			.stream()
 			.filter(Instance::routable)
-			.forEach((instance) -> balancer.ejection(new RosterServiceInstance(instance))
+			.forEach((instance) -> of(list.name()).ejection(new RosterServiceInstance(instance))
+				.or(() -> of(list.name() + GRPC).ejection(new RosterServiceInstance(instance))
+					.map((its) -> new Ejection(its.cause(), "gRPC: " + its.reason(), its.pauses(), its.remaining())))
 				.ifPresent((ejection) -> ejections.put(instance.path(), ejection)));
 		return ejections;
 	}
