@@ -3,4 +3,5 @@ spring:
     name: bikes
   cloud:
     zookeeper:
+      config.import-check.enabled: false
       connect-string: zk-1.example.com:2181

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.roster.discovery.spring.config.ImportedConfig;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ThreadUtils;
 import org.apache.zookeeper.data.Stat;
@@ -29,9 +30,12 @@ public final class TestConfig {
 
 	private final String context;
 
-	TestConfig(CuratorFramework client, String context) {
+	private final Optional<ImportedConfig> imported;
+
+	TestConfig(CuratorFramework client, String context, Optional<ImportedConfig> imported) {
 		this.client = client;
 		this.context = context;
+		this.imported = imported;
 	}
 
 	/**
@@ -73,7 +77,8 @@ public final class TestConfig {
 			objection = Stream.concat(report.path("refused").valueStream(), report.path("notes").valueStream())
 				.filter((entry) -> path
 					.equals(entry.path("context").asString() + "/" + entry.path("property").asString()))
-				.filter((entry) -> !entry.path("kind").asString("").matches("unread|unknown|used"))
+				.filter((entry) -> !entry.has("bound")
+						&& !entry.path("kind").asString("").matches("unread|unknown|used"))
 				.map((entry) -> entry.path("reason").asString())
 				.findFirst();
 		}
@@ -82,7 +87,9 @@ public final class TestConfig {
 			throw new IllegalStateException(path + " was not pushed: " + ex.getMessage(), ex);
 		}
 		if (objection.isPresent()) {
-			throw new IllegalStateException("The application does not take " + property + ": " + objection.get());
+			throw new IllegalStateException("The application does not take " + property + ": "
+					+ this.imported.flatMap((config) -> config.loggedReason(this.context, property))
+						.orElse(objection.get()));
 		}
 	}
 

@@ -1,7 +1,10 @@
 package io.roster.testing;
 
+import java.util.Optional;
+
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
+import io.roster.discovery.spring.config.ImportedConfig;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ZKPaths;
@@ -30,11 +33,12 @@ public final class TestServicesAutoConfiguration {
 
 	@Bean
 	@Lazy
-	TestConfig testConfig(CuratorFramework client, Environment environment) {
+	TestConfig testConfig(CuratorFramework client, Environment environment, Optional<ImportedConfig> imported) {
 		String name = environment.getProperty("spring.cloud.zookeeper.config.name",
 				environment.getProperty("spring.application.name", "application"));
 		return new TestConfig(client,
-				ZKPaths.makePath(environment.getProperty("spring.cloud.zookeeper.config.root", "config"), name));
+				ZKPaths.makePath(environment.getProperty("spring.cloud.zookeeper.config.root", "config"), name),
+				imported);
 	}
 
 }

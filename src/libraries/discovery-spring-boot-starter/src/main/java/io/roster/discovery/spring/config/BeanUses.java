@@ -56,6 +56,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	final PropertyLookups lookups = new PropertyLookups();
 
+	private volatile Set<ConfigurationPropertyName> conditionNames = Set.of();
+
+	private volatile Map<ValueAddress, String> conditionValues = Map.of();
+
 	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Consumer<List<PropertyReader>> onFirst) {
 		this.beans = beans;
 		this.config = config;
@@ -73,6 +77,12 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	public boolean postProcessAfterInstantiation(Object bean, String name) {
 		learn(name, bean.getClass());
 		return true;
+	}
+
+	/** What was looked up before the first bean has decided which beans there are. */
+	void learnConditions() {
+		this.conditionNames = this.lookups.names();
+		this.conditionValues = this.config.values.used();
 	}
 
 	/** Learns of beans that may not have been made yet. */
@@ -146,7 +156,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					&& !Rebinder.holdsResources(type, definition)) {
 				this.rebound.put(name, prefix);
 				// A library has usually built its servers and clients from such a bean.
-				kind = isOfApplication(name, type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.RESTART;
+				if (!type.getName().startsWith("org.springframework.boot.")) {
+					kind = isOfApplication(name, type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.BOUND;
+				}
 			}
 			uses.add(new PropertyReader(user, below, kind,
 					(changes) -> GatewayRoutes.check(BeanCopies.make(this.beans, name, List.of()), this.beans)));
@@ -243,14 +255,19 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					|| (this.rebound.containsKey(name) && names.stream().filter(use.reads()).allMatch(this::isRoute))) {
 				verdicts.add(Verdict.USED);
 			}
-			else if (use.kind() == PropertyReader.Kind.RESTART) {
-				verdicts.add(new Verdict(State.RESTART, use.user() + " is known to read it only at the start"));
+			else if (use.kind() == PropertyReader.Kind.RESTART || use.kind() == PropertyReader.Kind.BOUND) {
+				verdicts.add(new Verdict((use.kind() == PropertyReader.Kind.BOUND) ? State.BOUND : State.RESTART,
+						use.user() + " is known to read it only at the start"));
 			}
 			else {
 				verdicts.add(isReadAgain(name, bean.type()) ? Verdict.USED
 						: new Verdict(State.UNKNOWN, "other beans were built from " + use.user() + " at the start"));
 			}
 		}));
+		if (names.stream().anyMatch((name) -> this.conditionNames.contains(name) && !isRoute(name))
+				&& !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
+			verdicts.add(new Verdict(State.UNKNOWN, "a condition has read another value at the start"));
+		}
 		return verdicts.stream().min(Comparator.comparing(Verdict::state));
 	}
 

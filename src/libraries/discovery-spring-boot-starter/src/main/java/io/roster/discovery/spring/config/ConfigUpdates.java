@@ -80,6 +80,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		beans.addBeanPostProcessors(List.of(this.uses, this));
 		context.addApplicationListener(this);
 		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups);
+		context.addBeanFactoryPostProcessor((defined) -> this.uses.learnConditions());
+		beans.registerSingleton("rosterImportedConfig", config);
 		beans.registerSingleton("rosterConfigMirrors", mirrors);
 		beans.registerDisposableBean("rosterConfigMirrors", mirrors.coordination()::close);
 		beans.registerSingleton("rosterStepCheck",

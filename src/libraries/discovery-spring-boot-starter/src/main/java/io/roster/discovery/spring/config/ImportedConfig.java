@@ -27,7 +27,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * What is stored for an application, what it uses of that, and why it refuses the rest.
  */
-final class ImportedConfig {
+public final class ImportedConfig {
 
 	private static final Logger log = LoggerFactory.getLogger(ImportedConfig.class);
 
@@ -190,6 +190,17 @@ final class ImportedConfig {
 		Map<ValueAddress, String> reasons = new LinkedHashMap<>();
 		this.refusals.forEach((key, refusal) -> reasons.put(key, refusal.reason().reported()));
 		return reasons;
+	}
+
+	/**
+	 * Why a value is refused, in the words of the log. They may contain a password.
+	 * @param context the imported znode
+	 * @param property the value's path below it
+	 * @return the reason; empty if the value is not refused
+	 */
+	public Optional<String> loggedReason(String context, String property) {
+		return Optional.ofNullable(this.refusals.get(ValueAddress.of(context, property)))
+			.map((refusal) -> refusal.reason().logged());
 	}
 
 	/** The values to use, and the stored ones that are refused. */

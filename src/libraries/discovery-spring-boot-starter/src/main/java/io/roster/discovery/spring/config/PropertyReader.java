@@ -29,6 +29,9 @@ record PropertyReader(String user, Predicate<ConfigurationPropertyName> reads, K
 		/** A change reaches it while the application runs. */
 		LIVE,
 
+		/** A change reaches a library's bean, which is usually read only once. */
+		BOUND,
+
 		/** A change reaches it at the next start. */
 		RESTART,
 

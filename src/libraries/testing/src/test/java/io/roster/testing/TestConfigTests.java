@@ -1,0 +1,87 @@
+package io.roster.testing;
+
+import java.nio.charset.StandardCharsets;
+
+import com.example.CompanyProperties;
+import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+@SpringBootTest(properties = "spring.config.import=optional:zookeeper:")
+@EmbeddedRoster
+class TestConfigTests {
+
+	@Autowired
+	private TestConfig config;
+
+	@Autowired
+	private CuratorFramework client;
+
+	@Test
+	void aValueReachesThePropertiesOfASharedModule(@Autowired CompanyProperties company) throws Exception {
+		this.config.set("company.seats", "2");
+		assertThat(company.getSeats()).isEqualTo(2);
+		assertThat(report()).contains("\"kind\":\"restart\",\"property\":\"company.seats\"");
+	}
+
+	@Test
+	void aValueThatNeedsARestartFails() {
+		assertThatIllegalStateException().isThrownBy(() -> this.config.set("spring.task.execution.pool.core-size", "3"))
+			.withMessageContaining("only at the start");
+	}
+
+	@Test
+	void onlyTheTestGetsTheMessageOfARefusal() throws Exception {
+		assertThatIllegalStateException().isThrownBy(() -> this.config.set("company.seats", "0"))
+			.withMessageContaining("a bike needs a seat");
+		assertThat(report()).contains("company.seats").doesNotContain("a bike needs a seat");
+	}
+
+	@Test
+	void aValueThatAConditionHasReadIsNotReportedAsInUse(@Autowired Bell bell) throws Exception {
+		this.config.set("bell.enabled", "true");
+		assertThat(bell.enabled).isTrue();
+		assertThat(report()).contains("\"kind\":\"unknown\",\"property\":\"bell.enabled\"");
+		this.config.unset("bell.enabled");
+		assertThat(report()).doesNotContain("bell.enabled");
+	}
+
+	private String report() throws Exception {
+		String name = this.client.getChildren().forPath("/roster/refusals").get(0);
+		return new String(this.client.getData().forPath("/roster/refusals/" + name), StandardCharsets.UTF_8);
+	}
+
+	@TestConfiguration(proxyBeanMethods = false)
+	@EnableConfigurationProperties({ CompanyProperties.class, Bell.class })
+	static class Beans {
+
+		@Bean
+		@ConditionalOnProperty("bell.enabled")
+		String sound() {
+			return "ring";
+		}
+
+	}
+
+	@ConfigurationProperties("bell")
+	public static class Bell {
+
+		private boolean enabled;
+
+		public void setEnabled(boolean enabled) {
+			this.enabled = enabled;
+		}
+
+	}
+
+}
