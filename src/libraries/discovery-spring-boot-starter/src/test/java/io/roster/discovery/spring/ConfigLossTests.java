@@ -1,6 +1,7 @@
 package io.roster.discovery.spring;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -74,6 +76,24 @@ class ConfigLossTests {
 			this.operator.push("host=mq-" + i);
 			assertThat(value("host")).isEqualTo("mq-" + i);
 		}
+	}
+
+	/** The old revision is higher, and would show each new value as in use. */
+	@Test
+	void theReportOfTheLostTreeDoesNotReachTheNewOne() throws Exception {
+		CompletableFuture<Boolean> mayReport = new CompletableFuture<>();
+		this.application.addApplicationListener((event) -> {
+			if (event instanceof EnvironmentChangeEvent) {
+				mayReport.join();
+			}
+		});
+		loseAllData();
+		long version = this.operator.write("host=mq-0");
+		awaitValue("host", "mq-0");
+		long reported = this.operator.revision();
+		mayReport.complete(true);
+		assertThat(reported).isLessThan(version);
+		await().atMost(BOUND).until(() -> this.operator.revision() >= version);
 	}
 
 	@Test

@@ -82,8 +82,12 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 	/** Writes, and waits until the instance reports that it has seen the change. */
 	void push(String... changes) throws Exception {
 		long version = write(changes);
-		await().pollInterval(Duration.ofMillis(10))
-			.until(() -> Long.parseLong(report().path("revision").asString("0")) >= version);
+		await().pollInterval(Duration.ofMillis(10)).until(() -> revision() >= version);
+	}
+
+	/** Up to which version the instance reports to have read. */
+	long revision() throws Exception {
+		return Long.parseLong(report().path("revision").asString("0"));
 	}
 
 	/** What the console shows of a value. */

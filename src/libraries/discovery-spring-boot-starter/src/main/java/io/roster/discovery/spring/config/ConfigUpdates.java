@@ -63,6 +63,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private volatile boolean ready;
 
+	/** The session of the last read. */
+	private long readIn;
+
 	/** Begins to follow the beans of a context that is not refreshed yet. */
 	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, ConfigMirrors mirrors,
 			StartCheck check) {
@@ -190,9 +193,13 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private synchronized List<Change> update() {
+		if (this.mirrors.coordination().sessionId().isEmpty()) {
+			return List.of();
+		}
+		long session = this.node.session();
 		StoredValues before = this.config.stored();
-		StoredValues read = this.mirrors.coordination().sessionId().isEmpty() ? before
-				: this.mirrors.read(before, (denied, why) -> log.debug("{} was not read. {}", denied, why));
+		StoredValues read = this.mirrors.read(before, (denied, why) -> log.debug("{} was not read. {}", denied, why));
+		this.readIn = session;
 		if (read.equals(before)) {
 			return List.of();
 		}
@@ -213,7 +220,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private synchronized void report() {
-		this.node.publish(new UsageReport(this.config, this.uses).toJson());
+		this.node.publish(new UsageReport(this.config, this.uses).toJson(),
+				this.watches ? this.readIn : this.node.session());
 	}
 
 }

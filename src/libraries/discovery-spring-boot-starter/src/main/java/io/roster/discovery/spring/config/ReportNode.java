@@ -35,6 +35,8 @@ final class ReportNode {
 
 	private String report = "";
 
+	private long session;
+
 	private boolean owed;
 
 	private boolean writing;
@@ -48,10 +50,20 @@ final class ReportNode {
 		});
 	}
 
-	/** Does not block. */
-	synchronized void publish(String now) {
-		if (!now.equals(this.report)) {
+	/** The number of the client's present session. */
+	long session() {
+		return this.client.getZookeeperClient().getInstanceIndex();
+	}
+
+	/**
+	 * Does not block.
+	 * @param readIn the session that has read the values. No other one writes the report:
+	 * after a loss of data, its revision would cover values that nobody has read
+	 */
+	synchronized void publish(String now, long readIn) {
+		if (!now.equals(this.report) || readIn != this.session) {
 			this.report = now;
+			this.session = readIn;
 			publish();
 		}
 	}
@@ -62,17 +74,16 @@ final class ReportNode {
 	}
 
 	private void write() {
-		if (this.writing || !this.owed || this.report.isEmpty()) {
+		if (this.writing || !this.owed || this.report.isEmpty() || this.session != session()) {
 			return;
 		}
 		try {
 			// The znode of an earlier session can still be there, and disappears later.
-			long session = this.client.getZookeeperClient().getInstanceIndex();
 			this.client.create()
 				.orSetData()
 				.withMode(CreateMode.EPHEMERAL)
 				.inBackground((source, event) -> written(event))
-				.forPath(PARENT + "/" + this.name + "-" + session, this.report.getBytes(UTF_8));
+				.forPath(PARENT + "/" + this.name + "-" + this.session, this.report.getBytes(UTF_8));
 			this.owed = false;
 			this.writing = true;
 		}
