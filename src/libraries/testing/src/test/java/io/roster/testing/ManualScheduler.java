@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 
 import org.springframework.scheduling.Trigger;
@@ -24,7 +25,7 @@ final class ManualScheduler extends ThreadPoolTaskScheduler {
 
 	/** Runs the next occurrence of a method, on this thread. */
 	void fire(String method) {
-		this.tasks.get(method).run();
+		Objects.requireNonNull(this.tasks.get(method)).run();
 	}
 
 	@Override
