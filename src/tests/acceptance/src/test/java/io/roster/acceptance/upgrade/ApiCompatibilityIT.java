@@ -39,7 +39,8 @@ class ApiCompatibilityIT {
 	// Only the package can name the interface around these two.
 	private static final String HARMLESS = "io.roster.discovery.registration.NodeLocation$Curator;"
 			+ "io.roster.discovery.registration.NodeLocation$Sequential;"
-			// This constructor is package-private in all releases.
+			// These constructors are package-private in all releases.
+			+ "io.roster.testing.TestConfig#TestConfig(org.apache.curator.framework.CuratorFramework,java.lang.String);"
 			+ "io.roster.discovery.spring.registration.InstanceAddress#InstanceAddress("
 			+ "org.springframework.core.env.Environment,java.util.function.Function)";
 
