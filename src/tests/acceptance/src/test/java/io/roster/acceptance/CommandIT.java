@@ -35,7 +35,6 @@ import static org.awaitility.Awaitility.await;
  * The command {@code roster} as the packages install it, against a {@code roster.jar}.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class CommandIT {
 

@@ -46,7 +46,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
  * servers loses ZooKeeper, and keeps the value {@code old} of a property that changes.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class ExitCodesIT {

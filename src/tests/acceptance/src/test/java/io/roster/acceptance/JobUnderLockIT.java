@@ -29,7 +29,6 @@ import static org.awaitility.Awaitility.await;
  * with 0 only if the job has ended with 0 by itself.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class JobUnderLockIT {
 
