@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.time.Duration;
 import java.util.function.Supplier;
 
+import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -63,9 +64,7 @@ final class Chroot {
 			handle.exists("/", false, (rc, path, context, stat) -> {
 				if (Code.get(rc) == Code.NONODE) {
 					// On a thread of its own, because it waits for answers.
-					Thread creator = new Thread(this::create, "roster-chroot");
-					creator.setDaemon(true);
-					creator.start();
+					new DaemonThreads("roster-chroot").newThread(this::create).start();
 				}
 			}, null);
 		}

@@ -20,6 +20,7 @@ import io.roster.coordination.connection.ConnectionCheck;
 import io.roster.coordination.connection.ConnectionLog;
 import io.roster.coordination.connection.Elections;
 import io.roster.coordination.connection.LoginCheck;
+import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.imps.CuratorFrameworkState;
@@ -91,11 +92,7 @@ public final class Coordination implements AutoCloseable {
 		this.chroot = new Chroot(client, options);
 		this.problems = new ConnectionCheck(options.ticker(),
 				() -> ConnectionProblem.find(client.getZookeeperClient().getCurrentConnectionString(), options.tls()));
-		this.thread = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread created = new Thread(task, "roster-coordination");
-			created.setDaemon(true);
-			return created;
-		});
+		this.thread = new ScheduledThreadPoolExecutor(1, new DaemonThreads("roster-coordination"));
 	}
 
 	/**

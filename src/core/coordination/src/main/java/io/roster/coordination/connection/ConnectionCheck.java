@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.roster.coordination.thread.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,8 +57,7 @@ public final class ConnectionCheck {
 		if (this.connected || this.running || this.ticker.getAsLong() - this.next < 0) {
 			return;
 		}
-		Thread thread = new Thread(this::check, "roster-connection-check");
-		thread.setDaemon(true);
+		Thread thread = new DaemonThreads("roster-connection-check").newThread(this::check);
 		this.running = true;
 		try {
 			thread.start();

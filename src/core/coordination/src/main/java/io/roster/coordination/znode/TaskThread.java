@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.coordination.thread.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +30,8 @@ public final class TaskThread implements Executor, AutoCloseable {
 	 * @param name the name of the thread
 	 */
 	public TaskThread(String name) {
-		this.thread = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread created = new Thread(task, name);
-			created.setDaemon(true);
-			return created;
-		}, new ThreadPoolExecutor.DiscardPolicy());
+		this.thread = new ScheduledThreadPoolExecutor(1, new DaemonThreads(name),
+				new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.prestartCoreThread();
 	}
 

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.roster.coordination.thread.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,11 +24,8 @@ final class RegistrarTasks implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(RegistrarTasks.class);
 
-	private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, (task) -> {
-		Thread thread = new Thread(task, "roster-registrar");
-		thread.setDaemon(true);
-		return thread;
-	}, new ThreadPoolExecutor.DiscardPolicy());
+	private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1,
+			new DaemonThreads("roster-registrar"), new ThreadPoolExecutor.DiscardPolicy());
 
 	/** Held by whoever runs a task. */
 	private final ReentrantLock turn = new ReentrantLock();

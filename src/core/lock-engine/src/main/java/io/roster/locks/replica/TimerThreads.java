@@ -5,6 +5,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.coordination.thread.DaemonThreads;
 import io.roster.locks.deadlock.DeadlockSearch;
 
 /**
@@ -25,11 +26,7 @@ final class TimerThreads implements AutoCloseable {
 	private volatile long lastTick = System.nanoTime();
 
 	TimerThreads(Replica replica) {
-		this.threads = new ScheduledThreadPoolExecutor(2, (task) -> {
-			Thread made = new Thread(task, "roster-locks-timer");
-			made.setDaemon(true);
-			return made;
-		});
+		this.threads = new ScheduledThreadPoolExecutor(2, new DaemonThreads("roster-locks-timer"));
 		IdleLocks idleLocks = new IdleLocks(replica);
 		every(TICK, () -> {
 			replica.tick();
