@@ -35,8 +35,6 @@ final class ChangeQueue {
 
 	private final SubtreeMirror mirror;
 
-	private final ReadBatches batches;
-
 	private final Deque<Change> waiting = new ArrayDeque<>();
 
 	/** How many deletions of a path wait. */
@@ -51,10 +49,9 @@ final class ChangeQueue {
 	/** Reads that complete what has been published already. */
 	private int completions;
 
-	ChangeQueue(SubtreeWatch watch, SubtreeMirror mirror, ReadBatches batches) {
+	ChangeQueue(SubtreeWatch watch, SubtreeMirror mirror) {
 		this.watch = watch;
 		this.mirror = mirror;
-		this.batches = batches;
 	}
 
 	boolean idle() {
@@ -116,7 +113,7 @@ final class ChangeQueue {
 			.filter((change) -> change.reading)
 			.map(Change::path)
 			.toList();
-		this.batches.nodes().lost(reading);
+		this.mirror.batches().nodes().lost(reading);
 	}
 
 	/**
@@ -142,8 +139,7 @@ final class ChangeQueue {
 	}
 
 	private void read(Change change) {
-		Node known = this.mirror.tree().find(change.path);
-		Stat stat = (known != null) ? known.stat() : null;
+		Stat stat = Node.statOf(this.mirror.tree().find(change.path));
 		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.watch.maxAnswerBytes()) {
 			readData(change);
 			return;
@@ -241,7 +237,7 @@ final class ChangeQueue {
 		if (known != null && known.isSameAs(now)) {
 			if (change.readsData && now.stat() == null) {
 				// Refused, which is no news of a node: SubtreeReader keeps it, too.
-				this.watch.keepsOldData(known);
+				this.mirror.retry().keepsOldData(known);
 				return tree;
 			}
 			boolean unread = !change.readsData && change.type == EventType.NodeDataChanged;
@@ -347,7 +343,7 @@ final class ChangeQueue {
 		}
 
 		void resolve(@Nullable Node node) {
-			Stat stat = (node != null) ? node.stat() : null;
+			Stat stat = Node.statOf(node);
 			long learned = 0;
 			if (stat != null) {
 				learned = (this.type == EventType.NodeCreated) ? stat.getCzxid() : stat.getMzxid();

@@ -1,7 +1,6 @@
 package io.roster.coordination;
 
 import java.time.Duration;
-import java.util.function.Supplier;
 
 import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
@@ -10,7 +9,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,22 +23,14 @@ final class Chroot {
 
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
-	private final CuratorFramework client;
-
-	private final ZnodeAccess access;
-
-	private final @Nullable ClientTls tls;
+	private final Coordination coordination;
 
 	/**
 	 * Does nothing yet.
-	 * @param client the client with the connect string
-	 * @param options who creates the path, who may use it, and how the connection is
-	 * encrypted
+	 * @param coordination gives the connect string, the users and the settings for TLS
 	 */
-	Chroot(CuratorFramework client, CoordinationOptions options) {
-		this.client = client;
-		this.access = options.access();
-		this.tls = options.tls();
+	Chroot(Coordination coordination) {
+		this.coordination = coordination;
 	}
 
 	/** What the ensemble puts in front of the client's paths: empty for nothing. */
@@ -50,16 +40,15 @@ final class Chroot {
 	}
 
 	private String connectString() {
-		return this.client.getZookeeperClient().getCurrentConnectionString();
+		return this.coordination.client().getZookeeperClient().getCurrentConnectionString();
 	}
 
 	/**
 	 * Creates the path, persistent and with its parents, if the ensemble does not have
 	 * it. Does not block.
-	 * @param current gives the client's handle, if it has one
 	 */
-	void ensure(Supplier<@Nullable ZooKeeper> current) {
-		ZooKeeper handle = path().isEmpty() ? null : current.get();
+	void ensure() {
+		ZooKeeper handle = path().isEmpty() ? null : this.coordination.currentHandle();
 		if (handle != null) {
 			handle.exists("/", false, (rc, path, context, stat) -> {
 				if (Code.get(rc) == Code.NONODE) {
@@ -75,12 +64,12 @@ final class Chroot {
 		int end = connectString.indexOf('/');
 		String path = connectString.substring(end);
 		try (CuratorFramework other = Coordination.ownClient(connectString.substring(0, end), SESSION_TIMEOUT,
-				this.access, this.tls)) {
+				this.coordination.access(), this.coordination.tls())) {
 			other.start();
 			other.create()
 				.creatingParentsIfNeeded()
 				.withMode(CreateMode.PERSISTENT)
-				.withACL(this.access.acl(ZnodeGrant.SHARED), true)
+				.withACL(this.coordination.access().acl(ZnodeGrant.SHARED), true)
 				.forPath(path, new byte[0]);
 			logger.info("Created {}, in which the connect string {} ends", path, connectString);
 		}

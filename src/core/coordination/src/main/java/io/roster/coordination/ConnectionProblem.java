@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -176,12 +177,7 @@ public final class ConnectionProblem {
 
 	/** Whether somebody listens who does not answer without TLS. */
 	private boolean isSilent() {
-		try (Socket socket = open()) {
-			return firstLetter(socket) < ' ';
-		}
-		catch (IOException ex) {
-			return false;
-		}
+		return answersWith((first) -> first < ' ');
 	}
 
 	/**
@@ -189,9 +185,13 @@ public final class ConnectionProblem {
 	 * this reason alone.
 	 */
 	private boolean servesPlainText() {
+		return answersWith((first) -> first >= ' ' && first != NOT_SERVING);
+	}
+
+	/** Returns {@code false} if nobody listens. */
+	private boolean answersWith(IntPredicate first) {
 		try (Socket socket = open()) {
-			int first = firstLetter(socket);
-			return first >= ' ' && first != NOT_SERVING;
+			return first.test(firstLetter(socket));
 		}
 		catch (IOException ex) {
 			return false;

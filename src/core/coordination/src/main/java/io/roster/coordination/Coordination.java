@@ -78,8 +78,6 @@ public final class Coordination implements AutoCloseable {
 
 	private final ScheduledThreadPoolExecutor thread;
 
-	private @Nullable ScheduledFuture<?> ticks;
-
 	private final AtomicBoolean blocked = new AtomicBoolean();
 
 	private volatile boolean closed;
@@ -89,7 +87,7 @@ public final class Coordination implements AutoCloseable {
 		this.ownsClient = ownsClient;
 		this.options = options;
 		this.log = new ConnectionLog(options.ticker(), () -> client.getZookeeperClient().getCurrentConnectionString());
-		this.chroot = new Chroot(client, options);
+		this.chroot = new Chroot(this);
 		this.problems = new ConnectionCheck(options.ticker(),
 				() -> ConnectionProblem.find(client.getZookeeperClient().getCurrentConnectionString(), options.tls()));
 		this.thread = new ScheduledThreadPoolExecutor(1, new DaemonThreads("roster-coordination"));
@@ -168,10 +166,10 @@ public final class Coordination implements AutoCloseable {
 		this.log.started(connected);
 		this.problems.changed(connected);
 		if (connected) {
-			this.chroot.ensure(this::currentHandle);
+			this.chroot.ensure();
 		}
 		long tick = Math.max(1, this.options.heartbeat().toNanos() / TICKS_PER_HEARTBEAT);
-		this.ticks = this.thread.scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.NANOSECONDS);
+		ScheduledFuture<?> unused = this.thread.scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.NANOSECONDS);
 	}
 
 	/**
@@ -349,9 +347,7 @@ public final class Coordination implements AutoCloseable {
 		this.closed = true;
 		this.client.getConnectionStateListenable().removeListener(this.connectionListener);
 		this.mirrors.forEach(SubtreeMirror::close);
-		if (this.ticks != null) {
-			this.ticks.cancel(false);
-		}
+		// This also ends the ticks.
 		this.thread.shutdown();
 		if (this.ownsClient) {
 			this.client.close();
@@ -362,7 +358,7 @@ public final class Coordination implements AutoCloseable {
 		this.log.changed(state);
 		this.problems.changed(state.isConnected());
 		if (state.isConnected()) {
-			this.chroot.ensure(this::currentHandle);
+			this.chroot.ensure();
 			this.mirrors.forEach(this::attachSoon);
 		}
 	}

@@ -31,6 +31,11 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 		return Paths.name(this.path);
 	}
 
+	/** The stat of a node that may be absent. */
+	static @Nullable Stat statOf(@Nullable Node node) {
+		return (node != null) ? node.stat : null;
+	}
+
 	/** Whether both have the same czxid, as far as it is known. */
 	boolean isSameAs(Node other) {
 		return this.czxid == other.czxid || this.czxid == UNKNOWN || other.czxid == UNKNOWN;

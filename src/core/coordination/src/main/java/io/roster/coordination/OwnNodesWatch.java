@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.roster.coordination.SubtreeReader.Scope;
 import io.roster.coordination.connection.Elections;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
@@ -21,10 +22,6 @@ import org.apache.zookeeper.ZooKeeper;
  */
 final class OwnNodesWatch extends SubtreeWatch {
 
-	private final SubtreeMirror mirror;
-
-	private final ReadBatches batches;
-
 	/** The nodes whose changes this connection reports. */
 	private final Set<String> watched = new HashSet<>();
 
@@ -40,10 +37,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	/** How many announcements there were when the names were last asked for. */
 	private volatile long announcements;
 
-	OwnNodesWatch(SubtreeMirror mirror, ZooKeeper handle, ReadBatches batches) {
-		super(mirror, handle, batches);
-		this.mirror = mirror;
-		this.batches = batches;
+	OwnNodesWatch(SubtreeMirror mirror, ZooKeeper handle) {
+		super(mirror, handle);
 	}
 
 	@Override
@@ -89,7 +84,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 			}
 			this.changed = false;
 			below.stream().filter(this.watched::add).forEach(this::watchNode);
-			startReading(SubtreeReader.ofNodes(below, this, known, this.batches));
+			startReading(Scope.NODES, below);
 		}), null);
 	}
 

@@ -235,8 +235,8 @@ final class SubtreeMirror implements Mirror {
 				current.readParts();
 			}
 			if (current == null && !this.closed && handle.getState().isConnected() && this.retry.mayTryAgain()) {
-				SubtreeWatch next = this.options.ownSessionOnly() ? new OwnNodesWatch(this, handle, this.batches)
-						: new SubtreeWatch(this, handle, this.batches);
+				SubtreeWatch next = this.options.ownSessionOnly() ? new OwnNodesWatch(this, handle)
+						: new SubtreeWatch(this, handle);
 				this.watch = next;
 				next.start();
 				if (this.closed) {
@@ -287,6 +287,10 @@ final class SubtreeMirror implements Mirror {
 
 	TreeSnapshot tree() {
 		return this.snapshot;
+	}
+
+	ReadBatches batches() {
+		return this.batches;
 	}
 
 	ReadRetry retry() {

@@ -26,17 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubtreeReader {
 
+	private final SubtreeMirror mirror;
+
 	private final SubtreeWatch watch;
 
 	private final TreeSnapshot before;
 
 	private final ReadBatches batches;
 
-	/** Whether the reading begins at the root. */
-	private final boolean all;
-
-	/** Whether children are read too. */
-	private final boolean whole;
+	/** How far the reading reaches. */
+	private final Scope scope;
 
 	private final Map<String, Node> nodes = new HashMap<>();
 
@@ -65,35 +64,13 @@ final class SubtreeReader {
 
 	private long newest;
 
-	private SubtreeReader(SubtreeWatch watch, TreeSnapshot before, ReadBatches batches, boolean all, boolean whole) {
+	SubtreeReader(SubtreeMirror mirror, SubtreeWatch watch, Scope scope, Collection<String> paths) {
+		this.mirror = mirror;
 		this.watch = watch;
-		this.before = before;
-		this.batches = batches;
-		this.all = all;
-		this.whole = whole;
-	}
-
-	/** Reads all of the subtree. */
-	static SubtreeReader ofAll(SubtreeWatch watch, TreeSnapshot before, ReadBatches batches) {
-		SubtreeReader reader = new SubtreeReader(watch, before, batches, true, true);
-		reader.want(watch.root());
-		return reader;
-	}
-
-	/** Reads some nodes of the subtree, and what stands below them. */
-	static SubtreeReader ofParts(Collection<String> paths, SubtreeWatch watch, TreeSnapshot before,
-			ReadBatches batches) {
-		SubtreeReader reader = new SubtreeReader(watch, before, batches, false, true);
-		paths.forEach(reader::want);
-		return reader;
-	}
-
-	/** Reads some nodes of the subtree and nothing else. */
-	static SubtreeReader ofNodes(Collection<String> paths, SubtreeWatch watch, TreeSnapshot before,
-			ReadBatches batches) {
-		SubtreeReader reader = new SubtreeReader(watch, before, batches, false, false);
-		paths.forEach(reader::want);
-		return reader;
+		this.before = mirror.tree();
+		this.batches = mirror.batches();
+		this.scope = scope;
+		paths.forEach(this::want);
 	}
 
 	/** Sends the next read, or ends. One read is in flight at a time. */
@@ -108,7 +85,7 @@ final class SubtreeReader {
 		else if (!this.toList.isEmpty()) {
 			list(this.batches.lists().next(this.toList, this::listSize, this.watch.maxAnswerBytes()));
 		}
-		else if (!this.all || this.nodes.containsKey(this.watch.root())) {
+		else if (this.scope != Scope.ALL || this.nodes.containsKey(this.watch.root())) {
 			this.watch.finishReading(this.nodes.values(), this.newest);
 		}
 		else if (this.ancestorZxid == Node.UNKNOWN) {
@@ -146,14 +123,13 @@ final class SubtreeReader {
 		String first = this.inFlight.get(0);
 		if (this.inFlight.size() == 1 && this.batches.lists().suspect(first)) {
 			this.batches.lists().tooLong(first, children(first));
-			this.watch.tooManyChildren(first, children(first));
+			this.mirror.retry().tooManyChildren(first, children(first), this.watch.maxAnswerBytes());
 		}
 		this.batches.lists().lost(this.inFlight);
 	}
 
 	private int children(String path) {
-		Node node = this.nodes.get(path);
-		Stat stat = (node != null) ? node.stat() : null;
+		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? stat.getNumChildren() : 0;
 	}
 
@@ -246,8 +222,8 @@ final class SubtreeReader {
 		String first = batch.get(0);
 		if (this.batches.lists().isTooLong(first, children(first))) {
 			// To ask again would cost the connection of the whole process again.
-			this.watch.tooManyChildren(first, children(first));
-			this.watch.refused(Code.CONNECTIONLOSS);
+			this.mirror.retry().tooManyChildren(first, children(first), this.watch.maxAnswerBytes());
+			this.mirror.detach(this.watch, Code.CONNECTIONLOSS);
 			return;
 		}
 		this.inFlight = batch;
@@ -290,7 +266,7 @@ final class SubtreeReader {
 				readAncestor(parent);
 				return;
 			}
-			long unknown = refused ? this.watch.newestSeen() : 0;
+			long unknown = refused ? this.mirror.newestZxid() : 0;
 			this.ancestorZxid = (stat != null) ? stat.getPzxid() : unknown;
 			proceed();
 		}, Code.NONODE, Code.NOAUTH), null);
@@ -304,7 +280,7 @@ final class SubtreeReader {
 			if (stat.getCzxid() < this.deleted.getOrDefault(path, 0L)) {
 				return;
 			}
-			if (this.whole && stat.getNumChildren() > 0 && this.listed.add(path)) {
+			if (this.scope != Scope.NODES && stat.getNumChildren() > 0 && this.listed.add(path)) {
 				this.toList.add(path);
 			}
 		}
@@ -316,18 +292,12 @@ final class SubtreeReader {
 	}
 
 	private int knownSize(String path) {
-		Integer size = this.measured.get(path);
-		if (size != null) {
-			return size;
-		}
-		Node node = this.before.find(path);
-		Stat stat = (node != null) ? node.stat() : null;
-		return (stat != null) ? ReadBatches.sizeOfNode(stat) : -1;
+		Stat stat = Node.statOf(this.before.find(path));
+		return this.measured.getOrDefault(path, (stat != null) ? ReadBatches.sizeOfNode(stat) : -1);
 	}
 
 	private int listSize(String path) {
-		Node node = this.nodes.get(path);
-		Stat stat = (node != null) ? node.stat() : null;
+		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? ReadBatches.sizeOfList(stat) : -1;
 	}
 
@@ -339,7 +309,7 @@ final class SubtreeReader {
 			keepAsBefore(path);
 		}
 		else if (code != Code.NONODE) {
-			this.watch.refused(code);
+			this.mirror.detach(this.watch, code);
 			return false;
 		}
 		return true;
@@ -348,7 +318,7 @@ final class SubtreeReader {
 	/** The ACL was changed between the read of a node and of its children. */
 	private boolean keepChildren(String path) {
 		if (path.equals(this.watch.root())) {
-			this.watch.refused(Code.NOAUTH);
+			this.mirror.detach(this.watch, Code.NOAUTH);
 			return false;
 		}
 		this.before.children(path).forEach((child) -> keepAsBefore(child.path()));
@@ -362,12 +332,12 @@ final class SubtreeReader {
 		}
 		Node known = this.before.find(path);
 		if (known != null) {
-			this.watch.keepsOldData(known);
+			this.mirror.retry().keepsOldData(known);
 			// It may be the newest of all.
-			saw(this.watch.newestSeen());
+			saw(this.mirror.newestZxid());
 		}
-		else {
-			this.watch.misses(path);
+		else if (this.watch.keepsData()) {
+			this.mirror.retry().misses(path);
 		}
 		this.nodes.put(path, (known != null) ? known : new Node(path, Node.UNKNOWN, null, null));
 		this.before.children(path).forEach((child) -> keepAsBefore(child.path()));
@@ -375,6 +345,16 @@ final class SubtreeReader {
 
 	private static Code codeOf(OpResult result) {
 		return (result instanceof OpResult.ErrorResult error) ? Code.get(error.getErr()) : Code.MARSHALLINGERROR;
+	}
+
+	/**
+	 * What is read: the whole subtree, some nodes with all below them, or only some
+	 * nodes.
+	 */
+	enum Scope {
+
+		ALL, PARTS, NODES
+
 	}
 
 }

@@ -1,12 +1,14 @@
 package io.roster.coordination;
 
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.roster.coordination.SubtreeReader.Scope;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -41,13 +43,14 @@ class SubtreeWatch {
 	/** A larger root is not worth reading in each heartbeat. */
 	private static final int MOST_PROBED_BYTES = 4096;
 
-	private final SubtreeMirror mirror;
+	private static final Set<KeeperState> CONNECTION_LOST = EnumSet.of(KeeperState.Disconnected, KeeperState.Expired,
+			KeeperState.Closed, KeeperState.AuthFailed);
+
+	final SubtreeMirror mirror;
 
 	private final ZooKeeper handle;
 
 	private final int maxAnswerBytes;
-
-	private final ReadBatches batches;
 
 	private @Nullable SubtreeReader reader;
 
@@ -78,10 +81,9 @@ class SubtreeWatch {
 
 	private volatile boolean inSync;
 
-	SubtreeWatch(SubtreeMirror mirror, ZooKeeper handle, ReadBatches batches) {
+	SubtreeWatch(SubtreeMirror mirror, ZooKeeper handle) {
 		this.mirror = mirror;
 		this.handle = handle;
-		this.batches = batches;
 		this.maxAnswerBytes = handle.getClientConfig()
 			.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
 	}
@@ -107,11 +109,6 @@ class SubtreeWatch {
 	/** Whether the data of a node is read. */
 	boolean reads(String path) {
 		return keepsData() && !keepsOnlyName(path);
-	}
-
-	/** The newest transaction that the mirror knows of. */
-	long newestSeen() {
-		return this.mirror.newestZxid();
 	}
 
 	/** The most bytes that an answer may have. */
@@ -152,12 +149,12 @@ class SubtreeWatch {
 
 	/** Reads all that the mirror keeps. */
 	void readAll() {
-		startReading(SubtreeReader.ofAll(this, this.mirror.tree(), this.batches));
+		startReading(Scope.ALL, List.of(root()));
 	}
 
-	void startReading(SubtreeReader started) {
-		this.reader = started;
-		started.proceed();
+	void startReading(Scope scope, Collection<String> paths) {
+		this.reader = new SubtreeReader(this.mirror, this, scope, paths);
+		this.reader.proceed();
 	}
 
 	/** Reads the parts that were asked for since the last reading. */
@@ -177,7 +174,7 @@ class SubtreeWatch {
 		Stream<String> paths = this.mirror.options().watchesParts()
 				? asked.stream().map((part) -> Paths.child(root(), part))
 				: known.filter((path) -> this.mirror.isPartOf(path, asked));
-		SubtreeReader started = SubtreeReader.ofParts(paths.toList(), this, this.mirror.tree(), this.batches);
+		SubtreeReader started = new SubtreeReader(this.mirror, this, Scope.PARTS, paths.toList());
 		this.reader = started;
 		// The listeners are told on the event thread, also if there is nothing to read.
 		afterReceived(started::proceed);
@@ -189,7 +186,7 @@ class SubtreeWatch {
 		this.partsInReading = Set.of();
 		endReading();
 		if (this.queue == null) {
-			this.queue = new ChangeQueue(this, this.mirror, this.batches);
+			this.queue = new ChangeQueue(this, this.mirror);
 			this.mirror.publishSynced(this, nodes, newest, read);
 		}
 		else {
@@ -201,7 +198,7 @@ class SubtreeWatch {
 
 	void endReading() {
 		this.reader = null;
-		this.batches.succeeded();
+		this.mirror.batches().succeeded();
 	}
 
 	/** The mirror has the snapshot: from now on the handle may be used. */
@@ -210,12 +207,12 @@ class SubtreeWatch {
 	}
 
 	private void event(WatchedEvent event) {
-		if (event.getType() == EventType.None) {
-			connection(event.getState());
-		}
-		else {
+		if (event.getType() != EventType.None) {
 			this.mirror.heard();
 			nodeEvent(event);
+		}
+		else if (CONNECTION_LOST.contains(event.getState())) {
+			this.mirror.detach(this, Code.CONNECTIONLOSS);
 		}
 	}
 
@@ -266,14 +263,6 @@ class SubtreeWatch {
 			this.mirror.publishNames(this, (names != null) ? new HashSet<>(names) : Set.of());
 			listNames();
 		}, Code.NONODE), null);
-	}
-
-	private void connection(KeeperState state) {
-		switch (state) {
-			case Disconnected, Expired, Closed, AuthFailed -> this.mirror.detach(this, Code.CONNECTIONLOSS);
-			default -> {
-			}
-		}
 	}
 
 	/**
@@ -382,25 +371,6 @@ class SubtreeWatch {
 			boolean answered = results != null && results.size() == operations.size();
 			takeAnswer(answered ? Code.OK.intValue() : rc, () -> step.accept(results));
 		}, null);
-	}
-
-	/** The ensemble refuses what cannot be done without. */
-	void refused(Code code) {
-		this.mirror.detach(this, code);
-	}
-
-	void keepsOldData(Node known) {
-		this.mirror.retry().keepsOldData(known);
-	}
-
-	void misses(String path) {
-		if (keepsData()) {
-			this.mirror.retry().misses(path);
-		}
-	}
-
-	void tooManyChildren(String path, int children) {
-		this.mirror.retry().tooManyChildren(path, children, this.maxAnswerBytes);
 	}
 
 	/** The connection is lost. */

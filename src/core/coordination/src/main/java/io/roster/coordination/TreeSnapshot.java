@@ -19,31 +19,16 @@ import org.pcollections.TreePMap;
 /**
  * A snapshot in persistent maps: the next one shares all but the changed path with this
  * one, so that a change costs O(log n).
+ *
+ * @param root the path of the subtree
+ * @param loaded whether the subtree was read
+ * @param revision see {@link Snapshot#revision()}
+ * @param rootNode {@code null} if the root does not exist
+ * @param byParent the children by name, for the path of each parent. Holds no empty map
+ * @param size the number of nodes below the root
  */
-final class TreeSnapshot implements Snapshot {
-
-	private final String root;
-
-	private final boolean loaded;
-
-	private final long revision;
-
-	private final @Nullable Node rootNode;
-
-	/** Parent path to the children by name. Holds no empty map. */
-	private final HashPMap<String, TreePMap<String, Node>> children;
-
-	private final int size;
-
-	private TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node rootNode,
-			HashPMap<String, TreePMap<String, Node>> children, int size) {
-		this.root = root;
-		this.loaded = loaded;
-		this.revision = revision;
-		this.rootNode = rootNode;
-		this.children = children;
-		this.size = size;
-	}
+record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node rootNode,
+		HashPMap<String, TreePMap<String, Node>> byParent, int size) implements Snapshot {
 
 	static TreeSnapshot unread(String root) {
 		return new TreeSnapshot(root, false, 0, null, HashTreePMap.empty(), 0);
@@ -69,16 +54,6 @@ final class TreeSnapshot implements Snapshot {
 	}
 
 	@Override
-	public long revision() {
-		return this.revision;
-	}
-
-	@Override
-	public boolean loaded() {
-		return this.loaded;
-	}
-
-	@Override
 	public Optional<Node> node(String path) {
 		return Optional.ofNullable(find(path));
 	}
@@ -90,47 +65,42 @@ final class TreeSnapshot implements Snapshot {
 		if (path.length() < 2) {
 			return null;
 		}
-		TreePMap<String, Node> siblings = this.children.get(Paths.parent(path));
+		TreePMap<String, Node> siblings = this.byParent.get(Paths.parent(path));
 		return (siblings != null) ? siblings.get(Paths.name(path)) : null;
 	}
 
 	@Override
 	public Collection<Node> children(String path) {
-		TreePMap<String, Node> nodes = this.children.get(path);
+		TreePMap<String, Node> nodes = this.byParent.get(path);
 		return (nodes != null) ? Collections.unmodifiableCollection(nodes.values()) : List.of();
-	}
-
-	@Override
-	public int size() {
-		return this.size;
 	}
 
 	/** All nodes, the root included, in no order. */
 	private Stream<Node> all() {
 		return Stream.concat(Stream.ofNullable(this.rootNode),
-				this.children.values().stream().flatMap((siblings) -> siblings.values().stream()));
+				this.byParent.values().stream().flatMap((siblings) -> siblings.values().stream()));
 	}
 
 	TreeSnapshot with(Node node) {
 		if (node.path().equals(this.root)) {
-			return new TreeSnapshot(this.root, this.loaded, this.revision, node, this.children, this.size);
+			return new TreeSnapshot(this.root, this.loaded, this.revision, node, this.byParent, this.size);
 		}
 		String parent = Paths.parent(node.path());
-		TreePMap<String, Node> siblings = this.children.getOrDefault(parent, TreePMap.empty());
+		TreePMap<String, Node> siblings = this.byParent.getOrDefault(parent, TreePMap.empty());
 		TreePMap<String, Node> more = siblings.plus(node.name(), node);
-		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode, this.children.plus(parent, more),
+		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode, this.byParent.plus(parent, more),
 				this.size + more.size() - siblings.size());
 	}
 
 	TreeSnapshot without(String path) {
 		if (path.equals(this.root)) {
-			return new TreeSnapshot(this.root, this.loaded, this.revision, null, this.children, this.size);
+			return new TreeSnapshot(this.root, this.loaded, this.revision, null, this.byParent, this.size);
 		}
 		String parent = Paths.parent(path);
-		TreePMap<String, Node> siblings = this.children.getOrDefault(parent, TreePMap.empty());
+		TreePMap<String, Node> siblings = this.byParent.getOrDefault(parent, TreePMap.empty());
 		TreePMap<String, Node> fewer = siblings.minus(Paths.name(path));
-		HashPMap<String, TreePMap<String, Node>> rest = fewer.isEmpty() ? this.children.minus(parent)
-				: this.children.plus(parent, fewer);
+		HashPMap<String, TreePMap<String, Node>> rest = fewer.isEmpty() ? this.byParent.minus(parent)
+				: this.byParent.plus(parent, fewer);
 		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode, rest,
 				this.size + fewer.size() - siblings.size());
 	}
@@ -163,7 +133,7 @@ final class TreeSnapshot implements Snapshot {
 	}
 
 	TreeSnapshot at(long revision) {
-		return new TreeSnapshot(this.root, this.loaded, revision, this.rootNode, this.children, this.size);
+		return new TreeSnapshot(this.root, this.loaded, revision, this.rootNode, this.byParent, this.size);
 	}
 
 	@Override

@@ -174,11 +174,8 @@ final class AclScan {
 				synchronized (this) {
 					names.forEach((name) -> this.waiting.add(ZKPaths.makePath(path, name)));
 				}
-				next();
 			}
-			else {
-				finish(path, Code.get(rc), null);
-			}
+			finish(path, Code.get(rc), null);
 		}, null);
 	}
 

@@ -56,20 +56,13 @@ public final class Elections {
 		saw(lastZxid(handle));
 	}
 
-	private void sawGreater(long seen) {
-		long before;
-		synchronized (this) {
-			before = this.epoch;
-			if (seen <= before) {
-				return;
-			}
-			this.epoch = seen;
-			if (before == NONE) {
-				return;
-			}
+	private synchronized void sawGreater(long seen) {
+		long before = this.epoch;
+		this.epoch = Math.max(before, seen);
+		if (seen > before && before != NONE) {
 			this.count++;
+			logger.info("A new leader was elected: epoch {} (was {})", seen, before);
 		}
-		logger.info("A new leader was elected: epoch {} (was {})", seen, before);
 	}
 
 	/**
