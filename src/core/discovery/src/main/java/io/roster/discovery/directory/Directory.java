@@ -369,7 +369,8 @@ public final class Directory implements AutoCloseable {
 			ServiceIndex now = update.index();
 			if (now.loaded() && now.differsFrom(before)) {
 				this.index = now;
-				this.subscribers.forEach((each) -> each.put(before, update, (service) -> snapshot(now, service)));
+				this.subscribers
+					.forEach((each) -> each.putChanges(before, update, (service) -> snapshot(now, service)));
 			}
 		}
 		this.subscribers.forEach(Subscriber::deliver);

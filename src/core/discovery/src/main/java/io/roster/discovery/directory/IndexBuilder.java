@@ -78,7 +78,7 @@ final class IndexBuilder {
 		this.restored = true;
 		Changes changes = new Changes();
 		instances.forEach((each) -> this.registeredNodes.put(each, changes));
-		return applyChanges(changes, false);
+		return applyChanges(new Update(this.index), changes, false);
 	}
 
 	/** Takes what a mirror shows. */
@@ -93,7 +93,7 @@ final class IndexBuilder {
 		if (event instanceof MirrorEvent.Changed changed) {
 			change(root, changed.change(), changes);
 		}
-		return applyChanges(changes, false);
+		return applyChanges(new Update(this.index), changes, false);
 	}
 
 	private void change(MirroredRoot root, NodeChange change, Changes changes) {
@@ -161,7 +161,7 @@ final class IndexBuilder {
 		root.markLoaded();
 		this.someReadAt = this.fromEnsemble ? this.someReadAt : this.ticker.getAsLong();
 		this.fromEnsemble |= this.roots.stream().allMatch(MirroredRoot::isLoaded);
-		return applyChanges(changes, firstReading);
+		return applyChanges(new Update(this.index), changes, firstReading);
 	}
 
 	private void compare(MirroredRoot root, Snapshot snapshot, Predicate<String> services, Changes changes) {
@@ -209,10 +209,6 @@ final class IndexBuilder {
 				? snapshot.children(above).stream().flatMap((service) -> snapshot.children(service.path()).stream())
 				: Stream.empty();
 		return Stream.concat(sequential, curator);
-	}
-
-	private Update applyChanges(Changes changes, boolean firstReading) {
-		return applyChanges(new Update(this.index), changes, firstReading);
 	}
 
 	private Update applyChanges(Update update, Changes changes, boolean firstReading) {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * fixes their order, and delivered outside of it by whichever thread comes first, one at
  * a time.
  */
-final class ListenerQueue<E> {
+class ListenerQueue<E> {
 
 	private static final Logger log = LoggerFactory.getLogger(ListenerQueue.class);
 

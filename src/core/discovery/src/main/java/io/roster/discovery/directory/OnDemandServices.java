@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.discovery.InstanceParser;
 
@@ -99,17 +98,10 @@ final class OnDemandServices {
 
 	/** Counts the znodes of the services that are not listed. */
 	void countNodes(NodeChange change) {
-		if (change instanceof NodeChange.Created created) {
-			count(created.node(), 1);
-		}
-		else if (change instanceof NodeChange.Deleted deleted) {
-			count(deleted.node(), -1);
-		}
-	}
-
-	private void count(Node node, int difference) {
-		String service = this.enabled ? this.instanceParser.service(node.path()) : null;
+		boolean counts = this.enabled && !(change instanceof NodeChange.Updated);
+		String service = counts ? this.instanceParser.service(change.node().path()) : null;
 		if (service != null && !isListed(service)) {
+			int difference = (change instanceof NodeChange.Created) ? 1 : -1;
 			if (this.nodes.merge(service, difference, Integer::sum) <= 0) {
 				this.nodes.remove(service);
 			}

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -218,29 +217,25 @@ final class RegisteredNodes {
 
 		/** Those that were listed before, and are not listed now. */
 		List<InstanceVersion> gone() {
-			return part(this.gone, (node) -> !this.came.containsKey(node));
+			return this.gone.values().stream().filter((each) -> !hasCome(each)).toList();
 		}
 
 		/** Those that are listed now, and were not listed before. */
 		List<InstanceVersion> came() {
-			return part(this.came, (node) -> !this.gone.containsKey(node));
+			return this.came.values().stream().filter((each) -> !hasGone(each)).toList();
 		}
 
 		/** Those that were listed before, and whose node says something else now. */
 		List<InstanceVersion> changed() {
-			return part(this.came, this.gone::containsKey);
+			return this.came.values().stream().filter(this::hasGone).toList();
 		}
 
 		boolean hasCome(InstanceVersion instance) {
 			return this.came.containsKey(NodeId.of(instance));
 		}
 
-		private static List<InstanceVersion> part(Map<NodeId, InstanceVersion> all, Predicate<NodeId> condition) {
-			return all.entrySet()
-				.stream()
-				.filter((entry) -> condition.test(entry.getKey()))
-				.map(Map.Entry::getValue)
-				.toList();
+		private boolean hasGone(InstanceVersion instance) {
+			return this.gone.containsKey(NodeId.of(instance));
 		}
 
 		private record NodeId(String path, long czxid) {

@@ -34,7 +34,7 @@ final class SnapshotKeeper implements AutoCloseable {
 
 	private final AtomicBoolean writing = new AtomicBoolean();
 
-	private volatile boolean failing;
+	private final AtomicBoolean failing = new AtomicBoolean();
 
 	/** Seen by the directory's thread and then by the closing one. */
 	private volatile @Nullable ServiceIndex seen;
@@ -42,9 +42,8 @@ final class SnapshotKeeper implements AutoCloseable {
 	/** The revision of the lists that the file has. */
 	private volatile @Nullable Long written;
 
-	private volatile boolean tried;
-
-	private volatile long triedAt;
+	/** The earliest time of the next write, on the ticker. */
+	private volatile long dueAt;
 
 	private volatile Instant seenAt = Instant.EPOCH;
 
@@ -52,6 +51,7 @@ final class SnapshotKeeper implements AutoCloseable {
 		this.file = file;
 		this.ticker = ticker;
 		this.clock = clock;
+		this.dueAt = ticker.getAsLong();
 	}
 
 	/**
@@ -76,7 +76,7 @@ final class SnapshotKeeper implements AutoCloseable {
 	void keep(ServiceIndex index, Duration age) {
 		this.seen = index;
 		this.seenAt = this.clock.instant().minus(age);
-		boolean due = !this.tried || this.ticker.getAsLong() - this.triedAt >= PAUSE.toNanos();
+		boolean due = this.ticker.getAsLong() - this.dueAt >= 0;
 		if (due && isNews(index) && this.writing.compareAndSet(false, true)) {
 			this.thread.execute(this::write);
 		}
@@ -91,33 +91,22 @@ final class SnapshotKeeper implements AutoCloseable {
 		ServiceIndex index = this.seen;
 		try {
 			if (index != null && isNews(index)) {
-				this.tried = true;
-				this.triedAt = this.ticker.getAsLong();
+				this.dueAt = this.ticker.getAsLong() + PAUSE.toNanos();
 				this.file.write(index, this.seenAt);
 				this.written = index.revision();
-				succeeded();
+				if (this.failing.getAndSet(false)) {
+					log.info("the snapshot {} is written again", this.file.path());
+				}
 			}
 		}
 		catch (IOException | RuntimeException ex) {
-			failed(ex);
+			if (!this.failing.getAndSet(true)) {
+				log.warn("the snapshot {} cannot be written, so a restart while the ensemble is away will begin with "
+						+ "an older one or none", this.file.path(), ex);
+			}
 		}
 		finally {
 			this.writing.set(false);
-		}
-	}
-
-	private void succeeded() {
-		if (this.failing) {
-			this.failing = false;
-			log.info("the snapshot {} is written again", this.file.path());
-		}
-	}
-
-	private void failed(Exception cause) {
-		if (!this.failing) {
-			this.failing = true;
-			log.warn("the snapshot {} cannot be written, so a restart while the ensemble is away will begin with {}",
-					this.file.path(), "an older one or none", cause);
 		}
 	}
 

@@ -7,11 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One listener, of one service or of all, and the events on their way to it.
  */
-final class Subscriber {
+final class Subscriber extends ListenerQueue<ServiceEvent> {
 
 	private final @Nullable String service;
-
-	private final ListenerQueue<ServiceEvent> listenerQueue;
 
 	/**
 	 * Follows one service or all.
@@ -19,8 +17,8 @@ final class Subscriber {
 	 * @param listener whom to tell
 	 */
 	Subscriber(@Nullable String service, ServiceListener listener) {
+		super(listener::onEvent);
 		this.service = service;
-		this.listenerQueue = new ListenerQueue<>(listener::onEvent);
 	}
 
 	/**
@@ -30,10 +28,10 @@ final class Subscriber {
 	 */
 	void begin(ServiceIndex index, Function<String, ServiceEvent> snapshot) {
 		if (this.service == null) {
-			index.services().keySet().forEach((each) -> this.listenerQueue.put(snapshot.apply(each)));
+			index.services().keySet().forEach((each) -> put(snapshot.apply(each)));
 		}
 		else if (index.isLoaded(this.service)) {
-			this.listenerQueue.put(snapshot.apply(this.service));
+			put(snapshot.apply(this.service));
 		}
 	}
 
@@ -43,29 +41,21 @@ final class Subscriber {
 	 * @param update the lists now, and what has changed
 	 * @param snapshot makes the event that has the whole list of a service
 	 */
-	void put(ServiceIndex before, IndexBuilder.Update update, Function<String, ServiceEvent> snapshot) {
+	void putChanges(ServiceIndex before, IndexBuilder.Update update, Function<String, ServiceEvent> snapshot) {
 		boolean first = (this.service != null) ? !before.isLoaded(this.service) : !before.loaded();
 		if (first) {
 			begin(update.index(), snapshot);
 			return;
 		}
 		if (this.service == null) {
-			update.renewed().forEach((each) -> this.listenerQueue.put(snapshot.apply(each)));
+			update.renewed().forEach((each) -> put(snapshot.apply(each)));
 		}
 		for (ServiceEvent event : update.events()) {
 			if ((this.service != null) ? this.service.equals(event.service())
 					: !update.renewed().contains(event.service())) {
-				this.listenerQueue.put(event);
+				put(event);
 			}
 		}
-	}
-
-	void deliver() {
-		this.listenerQueue.deliver();
-	}
-
-	void close() {
-		this.listenerQueue.close();
 	}
 
 }

@@ -34,11 +34,8 @@ record OwnNode(String path, long czxid, long session, int version, @Nullable Ins
 	}
 
 	boolean isSameZnode(Node node) {
-		return this.czxid == node.czxid() && (node.stat() == null || isSameZnode(node.stat()));
-	}
-
-	boolean isSameZnode(Stat stat) {
-		return stat.getCzxid() == this.czxid && stat.getEphemeralOwner() == this.session;
+		Stat stat = node.stat();
+		return this.czxid == node.czxid() && (stat == null || stat.getEphemeralOwner() == this.session);
 	}
 
 	boolean isShown(Node node, int version) {

@@ -23,8 +23,14 @@ final class ZnodeCalls {
 
 	private final Runnable afterReply;
 
-	/** The request that is not answered yet, or whose reply was lost. */
-	private @Nullable Sent sent;
+	/** The future of the open request: it is not answered yet, or its reply was lost. */
+	private @Nullable CompletableFuture<Reply> sent;
+
+	/** The session of the open request. */
+	private long session;
+
+	/** Whether the reply to the open request was lost. */
+	private boolean lost;
 
 	/**
 	 * Without requests at first.
@@ -47,18 +53,19 @@ final class ZnodeCalls {
 	 * @param then takes it, unless it is lost
 	 */
 	void await(Znodes znodes, CompletableFuture<Reply> reply, Consumer<Reply> then) {
-		Sent mine = new Sent(znodes.session());
-		this.sent = mine;
+		this.sent = reply;
+		this.session = znodes.session();
+		this.lost = false;
 		CompletableFuture<Void> unused = reply
-			.thenAccept((answer) -> this.tasks.run(() -> answered(mine, answer, then)));
+			.thenAccept((answer) -> this.tasks.run(() -> answered(reply, answer, then)));
 	}
 
-	private void answered(Sent mine, Reply reply, Consumer<Reply> then) {
+	private void answered(CompletableFuture<Reply> mine, Reply reply, Consumer<Reply> then) {
 		if (this.sent != mine) {
 			return;
 		}
 		if (reply.outcome() == Outcome.LOST) {
-			mine.lost = true;
+			this.lost = true;
 		}
 		else {
 			this.sent = null;
@@ -68,7 +75,7 @@ final class ZnodeCalls {
 	}
 
 	void forgetOtherSessions(long session) {
-		if (this.sent != null && this.sent.session != session) {
+		if (this.session != session) {
 			this.sent = null;
 		}
 	}
@@ -80,22 +87,9 @@ final class ZnodeCalls {
 	 */
 	boolean resynced(long session) {
 		forgetOtherSessions(session);
-		boolean wasLost = this.sent != null && this.sent.lost;
+		boolean wasLost = this.sent != null && this.lost;
 		this.sent = wasLost ? null : this.sent;
 		return wasLost;
-	}
-
-	/** Compared by identity, since two requests of one session are two. */
-	private static final class Sent {
-
-		private final long session;
-
-		private boolean lost;
-
-		private Sent(long session) {
-			this.session = session;
-		}
-
 	}
 
 }
