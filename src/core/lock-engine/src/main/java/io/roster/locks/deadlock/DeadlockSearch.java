@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.roster.locks.Deadlock;
 import io.roster.locks.DeadlockList;
@@ -86,7 +87,9 @@ public final class DeadlockSearch {
 		}
 		List<WaitLine> waits = waits(queues, lines).stream().map(WaitLine::ofThreads).toList();
 		List<Deadlock> now = new WaitGraph(waits).deadlocks();
-		tell(this.found.deadlocks(), now);
+		List<Deadlock> before = this.found.deadlocks();
+		without(now, before).forEach((deadlock) -> log.warn("Deadlock: {}", deadlock.describe()));
+		without(before, now).forEach((deadlock) -> log.info("A deadlock is gone: {}", deadlock.describe()));
 		this.found = new DeadlockList(Long.toString(queues.revision()), now);
 	}
 
@@ -109,19 +112,10 @@ public final class DeadlockSearch {
 		}
 	}
 
-	private static void tell(List<Deadlock> before, List<Deadlock> now) {
-		Set<Key> known = keys(before);
-		Set<Key> still = keys(now);
-		now.stream()
-			.filter((deadlock) -> !known.contains(Key.of(deadlock)))
-			.forEach((deadlock) -> log.warn("Deadlock: {}", deadlock.describe()));
-		before.stream()
-			.filter((deadlock) -> !still.contains(Key.of(deadlock)))
-			.forEach((deadlock) -> log.info("A deadlock is gone: {}", deadlock.describe()));
-	}
-
-	private static Set<Key> keys(List<Deadlock> deadlocks) {
-		return deadlocks.stream().map(Key::of).collect(Collectors.toSet());
+	/** The deadlocks that are not among the others. */
+	private static Stream<Deadlock> without(List<Deadlock> deadlocks, List<Deadlock> others) {
+		Set<Key> keys = others.stream().map(Key::of).collect(Collectors.toSet());
+		return deadlocks.stream().filter((deadlock) -> !keys.contains(Key.of(deadlock)));
 	}
 
 	/**

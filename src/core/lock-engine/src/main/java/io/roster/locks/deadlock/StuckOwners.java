@@ -145,34 +145,21 @@ final class StuckOwners {
 
 	/**
 	 * A wait that never ends.
+	 *
+	 * @param actor who waits
+	 * @param lock the name of the lock
+	 * @param nearest those in front, back to the nearest one that leads on to all others
+	 * @param allHolders those of the queue who hold, or would if it were for this queue
+	 * alone
+	 * @param holdersBefore how many of the holders are in front
 	 */
-	private static final class Wait {
+	@SuppressWarnings("ArrayRecordComponent") // never compared
+	private record Wait(int actor, String lock, int[] nearest, List<Integer> allHolders, int holdersBefore) {
 
 		private static final int[] NOBODY = {};
 
-		private final int actor;
-
-		private final String lock;
-
-		/** Those in front back to the nearest one that leads on to all others. */
-		private final int[] nearest;
-
-		/** Those of the queue who hold, or would if it were for this queue alone. */
-		private final List<Integer> holders;
-
-		/** How many of them are in front. */
-		private final int holdersBefore;
-
-		Wait(int actor, String lock, int[] nearest, List<Integer> holders) {
-			this.actor = actor;
-			this.lock = lock;
-			this.nearest = nearest;
-			this.holders = holders;
-			this.holdersBefore = holders.size();
-		}
-
 		private Stream<Integer> holders() {
-			return this.holders.subList(0, this.holdersBefore).stream();
+			return this.allHolders.subList(0, this.holdersBefore).stream();
 		}
 
 		int[] holders(Set<Integer> among) {
@@ -227,7 +214,8 @@ final class StuckOwners {
 		}
 
 		private Wait wait(int actor, List<Integer> nearest, List<Integer> holders) {
-			return new Wait(actor, this.lock, nearest.stream().mapToInt(Integer::intValue).toArray(), holders);
+			return new Wait(actor, this.lock, nearest.stream().mapToInt(Integer::intValue).toArray(), holders,
+					holders.size());
 		}
 
 	}

@@ -10,7 +10,6 @@ import java.util.Map;
 
 import io.roster.locks.Deadlock;
 import io.roster.locks.deadlock.WaitLine.Owner;
-import io.roster.locks.deadlock.WaitLine.Spot;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +41,8 @@ final class WaitGraph {
 
 	WaitGraph(List<WaitLine> queues) {
 		this.lines = queues.stream().map(this::line).toList();
-		this.waits = new int[this.owners.size()];
-		for (Line line : this.lines) {
-			for (int place = 0; place < line.actors.length; place++) {
-				this.waits[line.actors[place]] += line.waits[place] ? 1 : 0;
-			}
-		}
+		// At first each place waits.
+		this.waits = this.linesOf.stream().mapToInt(List::size).toArray();
 		reduce();
 	}
 
@@ -87,8 +82,8 @@ final class WaitGraph {
 		int exclusivesLeft = 0;
 		for (int place = 0; place < line.actors.length; place++) {
 			int actor = line.actors[place];
-			int before = line.shared[place] ? exclusivesLeft : left;
-			if (line.waits[place] && before < line.permits) {
+			int before = line.isShared(place) ? exclusivesLeft : left;
+			if (line.waits[place] && before < line.queue.permits()) {
 				line.waits[place] = false;
 				this.waits[actor]--;
 				if (this.waits[actor] == 0) {
@@ -97,7 +92,7 @@ final class WaitGraph {
 			}
 			if (this.waits[actor] > 0) {
 				left++;
-				exclusivesLeft += line.shared[place] ? 0 : 1;
+				exclusivesLeft += line.isShared(place) ? 0 : 1;
 			}
 		}
 	}
@@ -138,10 +133,10 @@ final class WaitGraph {
 	private StuckOwners stuck() {
 		StuckOwners stuck = new StuckOwners(this.owners);
 		for (Line line : this.lines) {
-			StuckOwners.Queue queue = stuck.queue(line.lock);
+			StuckOwners.Queue queue = stuck.queue(line.queue.lock());
 			for (int place = 0; place < line.actors.length; place++) {
 				if (this.waits[line.actors[place]] > 0) {
-					queue.add(line.actors[place], line.shared[place], line.waits[place]);
+					queue.add(line.actors[place], line.isShared(place), line.waits[place]);
 				}
 			}
 		}
@@ -150,13 +145,9 @@ final class WaitGraph {
 
 	private static final class Line {
 
-		private final String lock;
-
-		private final int permits;
+		private final WaitLine queue;
 
 		private final int[] actors;
-
-		private final boolean[] shared;
 
 		/** Whether it waits for ever, as far as is known. */
 		private final boolean[] waits;
@@ -164,16 +155,14 @@ final class WaitGraph {
 		private boolean isOpen = true;
 
 		Line(WaitLine queue) {
-			List<Spot> places = queue.places();
-			this.lock = queue.lock();
-			this.permits = queue.permits();
-			this.actors = new int[places.size()];
-			this.shared = new boolean[places.size()];
-			this.waits = new boolean[places.size()];
+			this.queue = queue;
+			this.actors = new int[queue.places().size()];
+			this.waits = new boolean[this.actors.length];
 			Arrays.fill(this.waits, true);
-			for (int place = 0; place < places.size(); place++) {
-				this.shared[place] = places.get(place).shared();
-			}
+		}
+
+		boolean isShared(int place) {
+			return this.queue.places().get(place).shared();
 		}
 
 	}

@@ -57,7 +57,7 @@ final class AcquireRules {
 		TrackedLease lease = input.lease();
 		LeaseNodes leaseNodes = input.leaseNodes();
 		for (PendingRequest.Acquire request : lease.acquires) {
-			if (request.refusal == null) {
+			if (!request.isRefused()) {
 				continue;
 			}
 			if (leaseNodes == null) {
@@ -65,7 +65,7 @@ final class AcquireRules {
 			}
 			boolean isDeleted = request.owns(leaseNodes) && request.equals(lease.refused());
 			if (lease.releases.isEmpty() && !isDeleted) {
-				return (request.refusal instanceof AcquireResult.Refused) ? stillWaiting(request, input, leaseNodes)
+				return (request.decided instanceof AcquireResult.Refused) ? stillWaiting(request, input, leaseNodes)
 						: Step.Answer.ended(request);
 			}
 		}
@@ -145,7 +145,7 @@ final class AcquireRules {
 			if (!kind.has(mode)) {
 				return first.isSynced ? new Step.Answer<>(first, new AcquireResult.WrongKind(kind)) : input.sync();
 			}
-			if (first.isOnlyIfFree() && queue != null && !queue.isFree(mode)) {
+			if (first.isOnlyIfFree && queue != null && !queue.isFree(mode)) {
 				return new Step.Answer<>(first, new AcquireResult.Refused(List.of(), 0));
 			}
 			prefixes.put(lock, NodeName.prefix(Objects.requireNonNull(input.lease().id()), kind, mode));

@@ -35,8 +35,7 @@ final class KindRules {
 			return null;
 		}
 		for (QueueNode node : leaseNodes.nodes()) {
-			LockQueue queue = input.queues().find(node.lock());
-			if (queue != null && fitsAsAnotherKind(queue, node)) {
+			if (fitsAsAnotherKind(input.queue(node), node)) {
 				return new Step.Delete(leaseNodes.nodes(), input.lease().lastOwnWrite.version(), Step.Reason.MISPLACED,
 						List.of());
 			}
@@ -49,8 +48,7 @@ final class KindRules {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
 		if (!acquires.isEmpty()) {
 			for (QueueNode node : leaseNodes.nodes()) {
-				LockQueue queue = input.queues().find(node.lock());
-				LockKind kind = (queue != null) ? kindAgainst(queue, node) : null;
+				LockKind kind = kindAgainst(input.queue(node), node);
 				if (kind != null) {
 					return new Step.Refuse(acquires.get(0), new AcquireResult.WrongKind(kind));
 				}

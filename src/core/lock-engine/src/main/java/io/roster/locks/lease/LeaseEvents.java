@@ -34,16 +34,16 @@ public final class LeaseEvents {
 	public static LockEvent of(Step.EndByOperator end, Queues queues, long now, long revision) {
 		QueueNode node = end.nodes()
 			.stream()
-			.filter((each) -> each.lock().equals(end.request().lock()))
+			.filter((each) -> each.lock().equals(end.request().lock))
 			.findFirst()
 			.orElse(end.nodes().get(0));
 		LockQueue queue = queues.find(node.lock());
 		// A replica that learns of a waiter first takes it for the holder until then.
 		boolean waits = queue != null && queue.line().containsKey(node.name()) && !queue.holds(node.name());
 		Long since = waits ? null : node.heldSince();
-		return end.request().isForced() ? ended(node, LockEvent.Cause.FORCED, since, end.request(), now, revision)
+		return end.request().isForced ? ended(node, LockEvent.Cause.FORCED, since, end.request(), now, revision)
 				: new LockEvent.Revoked(node.lock(), node.name().text(), String.valueOf(node.lease()), node.owner(),
-						node.principal(), end.request().reason(), end.request().by());
+						node.principal(), end.request().reason, end.request().by);
 	}
 
 	/**
@@ -112,7 +112,7 @@ public final class LeaseEvents {
 		UUID lease = node.lease();
 		return new LockEvent.Ended(node.lock(), node.name().text(), (lease != null) ? lease.toString() : null,
 				node.owner(), node.principal(), cause, (since != null) ? Duration.ofNanos(now - since) : null,
-				(order != null) ? order.reason() : null, (order != null) ? order.by() : null, revision);
+				(order != null) ? order.reason : null, (order != null) ? order.by : null, revision);
 	}
 
 }

@@ -376,12 +376,12 @@ public final class LeaseProtocol {
 			private Change change(Queues queues, QueueNode node) {
 				String path = queues.path(node);
 				LeaseData data = node.data();
-				if (this.request.isForced() || data == null) {
+				if (this.request.isForced || data == null) {
 					return new Change.Remove(path, StoreRequest.ANY);
 				}
 				// The first reason stays. Another write would restart the TTL.
 				return (data.revoked() != null) ? new Change.Check(path, node.version())
-						: new Change.Update(path, data.revoked(this.request.reason()).bytes(), node.version());
+						: new Change.Update(path, data.revoked(this.request.reason).bytes(), node.version());
 			}
 
 		}

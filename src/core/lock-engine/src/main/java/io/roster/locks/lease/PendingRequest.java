@@ -42,6 +42,16 @@ public abstract sealed class PendingRequest<R> {
 
 	private final Duration maxWait;
 
+	private final R gone;
+
+	private final R notYours;
+
+	/**
+	 * The answer that stands, whatever becomes of the lease: the refusal of an acquire,
+	 * or {@code RELEASED} after a delete that has succeeded or whose reply was lost.
+	 */
+	@Nullable R decided;
+
 	private long arrival;
 
 	private long deadline;
@@ -60,18 +70,22 @@ public abstract sealed class PendingRequest<R> {
 	 * @param principal who asks
 	 * @param principalType the type of the principal's credentials
 	 * @param maxWait how long it may wait for others
+	 * @param gone the answer if the lease is gone
+	 * @param notYours the answer if the lease belongs to another principal
 	 */
 	PendingRequest(Collection<String> locks, @Nullable String principal, @Nullable String principalType,
-			Duration maxWait) {
+			Duration maxWait, R gone, R notYours) {
 		this.locks = (locks.size() > 1) ? new TreeSet<>(locks) : Set.copyOf(locks);
 		this.principal = principal;
 		this.principalType = principalType;
 		this.maxWait = maxWait;
+		this.gone = gone;
+		this.notYours = notYours;
 	}
 
-	private PendingRequest(Claim claim) {
+	private PendingRequest(Claim claim, R gone, R notYours) {
 		this((claim.lock() != null) ? List.of(claim.lock()) : List.of(), claim.principal(), claim.principalType(),
-				Duration.ZERO);
+				Duration.ZERO, gone, notYours);
 	}
 
 	/**
@@ -91,10 +105,14 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/** The answer when the lease is gone: what was done or refused before, or GONE. */
-	abstract R resultAtEnd();
+	R resultAtEnd() {
+		return (this.decided != null) ? this.decided : this.gone;
+	}
 
 	/** The answer where the lease belongs to another principal. */
-	abstract R notYours();
+	R notYours() {
+		return (this.decided != null) ? this.decided : this.notYours;
+	}
 
 	/**
 	 * The answer.
@@ -173,7 +191,7 @@ public abstract sealed class PendingRequest<R> {
 
 		private final AcquireRequest request;
 
-		private final boolean isOnlyIfFree;
+		final boolean isOnlyIfFree;
 
 		/** Its nodes were created for an earlier request, and renewed for this one. */
 		boolean joined;
@@ -192,9 +210,6 @@ public abstract sealed class PendingRequest<R> {
 
 		/** Those who hold the locks were read, to name them in a refusal. */
 		boolean holdersRead;
-
-		/** How it will be answered when it leaves nothing behind. */
-		@Nullable AcquireResult refusal;
 
 		/**
 		 * The version of nodes that were created for this request, and that no other call
@@ -217,7 +232,8 @@ public abstract sealed class PendingRequest<R> {
 		 * others hold a lock or wait for it
 		 */
 		public Acquire(AcquireRequest request, boolean isOnlyIfFree) {
-			super(request.locks(), request.principal(), request.principalType(), request.maxWait());
+			super(request.locks(), request.principal(), request.principalType(), request.maxWait(),
+					new AcquireResult.Gone(), new AcquireResult.NotYours());
 			this.request = request;
 			this.isOnlyIfFree = isOnlyIfFree;
 		}
@@ -230,16 +246,16 @@ public abstract sealed class PendingRequest<R> {
 			return this.request;
 		}
 
-		boolean isOnlyIfFree() {
-			return this.isOnlyIfFree;
-		}
-
 		/**
 		 * Refuses it. It is answered when it leaves nothing behind.
 		 * @param result how it will be answered
 		 */
 		public void refuse(AcquireResult result) {
-			this.refusal = result;
+			this.decided = result;
+		}
+
+		boolean isRefused() {
+			return this.decided != null;
 		}
 
 		/**
@@ -312,16 +328,6 @@ public abstract sealed class PendingRequest<R> {
 					|| (other.czxid() == own.czxid() && other.toString().compareTo(own.toString()) <= 0);
 		}
 
-		@Override
-		AcquireResult resultAtEnd() {
-			return (this.refusal != null) ? this.refusal : new AcquireResult.Gone();
-		}
-
-		@Override
-		AcquireResult notYours() {
-			return (this.refusal != null) ? this.refusal : new AcquireResult.NotYours();
-		}
-
 	}
 
 	/**
@@ -329,7 +335,7 @@ public abstract sealed class PendingRequest<R> {
 	 */
 	public static final class Renew extends PendingRequest<RenewResult> {
 
-		private final @Nullable Long token;
+		final @Nullable Long token;
 
 		private final @Nullable AcquireRequest request;
 
@@ -342,7 +348,7 @@ public abstract sealed class PendingRequest<R> {
 		 * @param endAfter after which time the lease ends, {@code null} to keep it
 		 */
 		public Renew(Claim claim, @Nullable Long token, @Nullable Duration endAfter) {
-			super(claim);
+			super(claim, new RenewResult.Gone(), new RenewResult.NotYours());
 			this.token = token;
 			this.request = null;
 			this.endAfter = endAfter;
@@ -353,14 +359,11 @@ public abstract sealed class PendingRequest<R> {
 		 * @param request the request, which has the token
 		 */
 		public Renew(AcquireRequest request) {
-			super(request.locks(), request.principal(), request.principalType(), Duration.ZERO);
+			super(request.locks(), request.principal(), request.principalType(), Duration.ZERO, new RenewResult.Gone(),
+					new RenewResult.NotYours());
 			this.token = FencingTokens.parse(request.fencingToken());
 			this.request = request;
 			this.endAfter = null;
-		}
-
-		@Nullable Long token() {
-			return this.token;
 		}
 
 		/** What is to stand in the lease's node. */
@@ -375,16 +378,6 @@ public abstract sealed class PendingRequest<R> {
 			return this.request != null && this.request.mode() != node.mode();
 		}
 
-		@Override
-		RenewResult resultAtEnd() {
-			return new RenewResult.Gone();
-		}
-
-		@Override
-		RenewResult notYours() {
-			return new RenewResult.NotYours();
-		}
-
 	}
 
 	/**
@@ -394,15 +387,12 @@ public abstract sealed class PendingRequest<R> {
 
 		private final Claim claim;
 
-		/** Nodes were deleted for it, as far as is known. */
-		boolean deleted;
-
 		/**
 		 * A new request.
 		 * @param claim which lease
 		 */
 		public Release(Claim claim) {
-			super(claim);
+			super(claim, ReleaseResult.GONE, ReleaseResult.NOT_YOURS);
 			this.claim = claim;
 		}
 
@@ -412,16 +402,6 @@ public abstract sealed class PendingRequest<R> {
 		 */
 		public Claim claim() {
 			return this.claim;
-		}
-
-		@Override
-		ReleaseResult resultAtEnd() {
-			return this.deleted ? ReleaseResult.RELEASED : ReleaseResult.GONE;
-		}
-
-		@Override
-		ReleaseResult notYours() {
-			return this.deleted ? ReleaseResult.RELEASED : ReleaseResult.NOT_YOURS;
 		}
 
 	}
@@ -436,17 +416,7 @@ public abstract sealed class PendingRequest<R> {
 		 * @param claim which lease
 		 */
 		public Find(Claim claim) {
-			super(claim);
-		}
-
-		@Override
-		FindResult resultAtEnd() {
-			return new FindResult.Gone();
-		}
-
-		@Override
-		FindResult notYours() {
-			return new FindResult.NotYours();
+			super(claim, new FindResult.Gone(), new FindResult.NotYours());
 		}
 
 	}
@@ -456,13 +426,13 @@ public abstract sealed class PendingRequest<R> {
 	 */
 	public static final class End extends PendingRequest<EndResult> {
 
-		private final String lock;
+		final String lock;
 
-		private final String reason;
+		final String reason;
 
-		private final @Nullable String by;
+		final @Nullable String by;
 
-		private final boolean isForced;
+		final boolean isForced;
 
 		boolean isDone;
 
@@ -474,37 +444,11 @@ public abstract sealed class PendingRequest<R> {
 		 * @param isForced whether the nodes are deleted at once, or the lease is revoked
 		 */
 		public End(String lock, String reason, @Nullable String by, boolean isForced) {
-			super(List.of(), null, null, Duration.ZERO);
+			super(List.of(), null, null, Duration.ZERO, EndResult.GONE, EndResult.GONE);
 			this.lock = lock;
 			this.reason = reason;
 			this.by = by;
 			this.isForced = isForced;
-		}
-
-		String lock() {
-			return this.lock;
-		}
-
-		String reason() {
-			return this.reason;
-		}
-
-		@Nullable String by() {
-			return this.by;
-		}
-
-		boolean isForced() {
-			return this.isForced;
-		}
-
-		@Override
-		EndResult resultAtEnd() {
-			return EndResult.GONE;
-		}
-
-		@Override
-		EndResult notYours() {
-			return EndResult.GONE;
 		}
 
 	}

@@ -33,7 +33,7 @@ final class ReleaseRules {
 		if (!request.isSynced) {
 			return input.sync();
 		}
-		if (nodes.stream().noneMatch((node) -> node.lock().equals(request.lock()))) {
+		if (nodes.stream().noneMatch((node) -> node.lock().equals(request.lock))) {
 			return Step.Answer.ended(request);
 		}
 		List<QueueNode> outdated = nodes.stream().filter((node) -> !node.isDataCurrent()).toList();
@@ -60,7 +60,7 @@ final class ReleaseRules {
 		if (lease.releases.isEmpty()) {
 			return null;
 		}
-		if (lease.releases.stream().anyMatch((release) -> !release.deleted && !release.isSynced)) {
+		if (lease.releases.stream().anyMatch((release) -> release.decided == null && !release.isSynced)) {
 			return input.sync();
 		}
 		return lease.requests()

@@ -37,7 +37,7 @@ final class RenewalRules {
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		boolean isAsked = !input.lease().finds.isEmpty();
 		for (PendingRequest.Renew request : input.lease().renewals) {
-			isAsked |= request.token() == null;
+			isAsked |= request.token == null;
 		}
 		return isAsked ? input.listNames(leaseNodes) : null;
 	}
@@ -65,7 +65,7 @@ final class RenewalRules {
 	 */
 	static @Nullable Step refuseOtherTokenOrMode(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Renew request : input.lease().renewals) {
-			Long token = request.token();
+			Long token = request.token;
 			if (token != null && !input.conditions().tokens().isOf(token, leaseNodes.czxid())) {
 				return request.isSynced ? Step.Answer.ended(request) : input.sync();
 			}
@@ -135,7 +135,7 @@ final class RenewalRules {
 	 * may still see a released node in front.
 	 */
 	private static Step renewed(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
-		Long token = request.token();
+		Long token = request.token;
 		if (token != null) {
 			return new Step.Answer<>(request,
 					new RenewResult.Renewed(input.heldWith(token, leaseNodes, request.arrival())));

@@ -93,13 +93,27 @@ public final class ReplicaState {
 		return this.leases.get(id);
 	}
 
+	private @Nullable TrackedLease leaseOf(NodeName node) {
+		return (node.lease() != null) ? find(node.lease()) : null;
+	}
+
+	/**
+	 * Whether this replica awaits a reply for the lease of a node.
+	 * @param node the node
+	 * @return {@code false} if the node has no lease
+	 */
+	public boolean awaitsReply(QueueNode node) {
+		TrackedLease lease = leaseOf(node.name());
+		return lease != null && lease.awaitsReply();
+	}
+
 	/**
 	 * Whether this replica has refused the request of a node, and deletes the node.
 	 * @param node the name of the node
 	 * @return whether the node is about to leave
 	 */
 	public boolean isRefused(NodeName node) {
-		TrackedLease lease = (node.lease() != null) ? this.leases.get(node.lease()) : null;
+		TrackedLease lease = leaseOf(node);
 		return lease != null && lease.refused() != null;
 	}
 
@@ -279,16 +293,10 @@ public final class ReplicaState {
 		this.changed.accept(node);
 	}
 
-	private void wakeLeaseOf(QueueNode node) {
-		TrackedLease lease = (node.name().lease() != null) ? this.leases.get(node.name().lease()) : null;
-		if (lease != null) {
-			wakeUnlessBusy(lease);
-		}
-	}
-
 	/** A reply that a lease waits for will wake it. Before that, it has no next step. */
-	private void wakeUnlessBusy(TrackedLease lease) {
-		if (!lease.awaitsReply()) {
+	private void wakeLeaseOf(QueueNode node) {
+		TrackedLease lease = leaseOf(node.name());
+		if (lease != null && !lease.awaitsReply()) {
 			wake(lease);
 		}
 	}
@@ -313,11 +321,11 @@ public final class ReplicaState {
 		if (queue == null || there == null || !there.isSame(node.czxid())) {
 			return;
 		}
-		TrackedLease lease = (node.name().lease() != null) ? this.leases.get(node.name().lease()) : null;
+		TrackedLease lease = leaseOf(node.name());
 		if (lease != null) {
 			lease.nodes.remove(node.key());
 			lease.nodeGoneAt = now();
-			wakeUnlessBusy(lease);
+			wakeLeaseOf(node);
 		}
 		if (lease != null && lease.id() != null && there.data() != null && there.data().ends()) {
 			String lock = (there.locks().size() == 1) ? there.lock() : null;

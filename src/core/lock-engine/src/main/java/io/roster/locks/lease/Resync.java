@@ -20,55 +20,40 @@ import org.jspecify.annotations.Nullable;
  */
 final class Resync {
 
-	private final Queues before;
-
-	private final long lastContactAt;
-
-	private final long now;
-
-	private final Map<String, LockQueue> locks = new HashMap<>();
-
-	private Resync(Queues before, long lastContactAt, long now) {
-		this.before = before;
-		this.lastContactAt = lastContactAt;
-		this.now = now;
+	private Resync() {
 	}
 
 	static Queues of(Queues before, StoreEvent.Resynced event, long lastContactAt, long now) {
-		Resync resync = new Resync(event.isRebuilt() ? Queues.none(before.root()) : before, lastContactAt, now);
-		event.znodes().forEach(resync::take);
+		Queues known = event.isRebuilt() ? Queues.none(before.root()) : before;
+		Map<String, LockQueue> locks = new HashMap<>();
+		for (StoreEvent.Znode znode : event.znodes()) {
+			NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
+			if (znode.node() == null) {
+				locks.put(znode.lock(), lock(znode, known.find(znode.lock()), now));
+			}
+			else if (name != null) {
+				QueueNode old = known.find(new NodeKey(znode.lock(), name));
+				QueueNode node = (old != null && old.isSame(znode.czxid())) ? old.reconnected(lastContactAt, now)
+						: QueueNode.created(znode.lock(), name, znode.czxid(), now);
+				locks.computeIfPresent(znode.lock(), (lock, queue) -> queue.with(node, now));
+			}
+		}
 		Queues after = Queues.none(before.root()).at(event.revision());
-		for (LockQueue queue : resync.locks.values()) {
+		for (LockQueue queue : locks.values()) {
 			after = after.with(queue);
 		}
 		return after;
 	}
 
-	private void take(StoreEvent.Znode znode) {
-		if (znode.node() == null) {
-			this.locks.put(znode.lock(), lock(znode, this.before.find(znode.lock())));
-			return;
-		}
-		NodeName name = NodeName.parse(znode.node());
-		LockQueue queue = this.locks.get(znode.lock());
-		if (name != null && queue != null) {
-			QueueNode known = this.before.find(new NodeKey(znode.lock(), name));
-			QueueNode node = (known != null && known.isSame(znode.czxid()))
-					? known.reconnected(this.lastContactAt, this.now)
-					: QueueNode.created(znode.lock(), name, znode.czxid(), this.now);
-			this.locks.put(znode.lock(), queue.with(node, this.now));
-		}
-	}
-
-	private LockQueue lock(StoreEvent.Znode znode, @Nullable LockQueue known) {
-		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), this.now)
+	private static LockQueue lock(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
+		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now)
 			.withNumbering(new Numbering(znode.created(), znode.created() != null));
 		boolean isSame = known != null && known.czxid() == znode.czxid() && znode.czxid() != QueueNode.UNKNOWN_CZXID;
 		LockConfig config = (known != null && isSame) ? known.config() : null;
 		if (config == null) {
 			return queue;
 		}
-		LockQueue declared = queue.withConfig(znode.czxid(), config, this.now);
+		LockQueue declared = queue.withConfig(znode.czxid(), config, now);
 		boolean isConfigCurrent = known != null && known.isConfigCurrent() && !config.semaphore();
 		return !isConfigCurrent ? declared.withOutdatedConfig(znode.czxid()) : declared;
 	}

@@ -41,7 +41,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		}
 		List<PendingRequest.Acquire> openAcquires = new ArrayList<>(lease.acquires.size());
 		for (PendingRequest.Acquire request : lease.acquires) {
-			if (request.refusal == null) {
+			if (!request.isRefused()) {
 				openAcquires.add(request);
 			}
 		}
@@ -126,19 +126,19 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 
 	/** What a holder is told; what is left of the TTL counts from a time. */
 	Lease held(LeaseNodes nodes, long since) {
-		return lease(nodes, LeaseState.HELD, rest(nodes, since));
+		return heldWith(this.conditions.tokens().of(nodes.first()), nodes, since);
 	}
 
 	/**
 	 * The same for a holder who shows its token, and keeps it although the floor rises.
 	 */
 	Lease heldWith(long token, LeaseNodes nodes, long since) {
-		return lease(nodes, LeaseState.HELD, rest(nodes, since), token);
+		return lease(nodes, token, rest(nodes, since));
 	}
 
 	/** What a waiting client is told. */
 	Lease waiting(LeaseNodes nodes, long since) {
-		return lease(nodes, LeaseState.WAITING, rest(nodes, since));
+		return lease(nodes, null, rest(nodes, since));
 	}
 
 	/**
@@ -150,31 +150,27 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		if (!holds(nodes)) {
 			return waiting(nodes, nodes.first().ttlStart());
 		}
+		long token = this.conditions.tokens().of(nodes.first());
 		TrackedLease.OwnWrite write = this.lease.lastOwnWrite;
 		if (write.czxid() != nodes.czxid()) {
-			return lease(nodes, LeaseState.HELD, 0);
+			return lease(nodes, token, 0);
 		}
 		long ttl = Math.min(write.ttlNanos(), nodes.data().ttlNanos());
-		return lease(nodes, LeaseState.HELD, Durations.restMillis(ttl - (this.conditions.time() - write.arrival())));
+		return lease(nodes, token, Durations.restMillis(ttl - (this.conditions.time() - write.arrival())));
 	}
 
 	private long rest(LeaseNodes nodes, long since) {
 		return Durations.restMillis(nodes.data().ttlNanos() - (this.conditions.time() - since));
 	}
 
-	private Lease lease(LeaseNodes nodes, LeaseState state, long expiresInMs) {
-		return lease(nodes, state, expiresInMs, null);
-	}
-
-	private Lease lease(LeaseNodes nodes, LeaseState state, long expiresInMs, @Nullable Long shown) {
+	/** A lease with a token is held, and a lease without a token waits. */
+	private Lease lease(LeaseNodes nodes, @Nullable Long token, long expiresInMs) {
 		QueueNode first = nodes.first();
 		LeaseData data = nodes.data();
-		LockQueue queue = this.queues.find(first.lock());
-		boolean holds = state == LeaseState.HELD;
-		return new Lease(first.lock(), String.valueOf(first.lease()), data.owner(), data.mode(), state,
-				(holds || queue == null) ? 0 : queue.position(first.name()),
-				holds ? Long.toString((shown != null) ? shown : this.conditions.tokens().of(first)) : null,
-				Durations.text(data.ttl()), expiresInMs, first.locks());
+		LeaseState state = (token != null) ? LeaseState.HELD : LeaseState.WAITING;
+		int position = (token != null) ? 0 : queue(first).position(first.name());
+		return new Lease(first.lock(), String.valueOf(first.lease()), data.owner(), data.mode(), state, position,
+				Objects.toString(token, null), Durations.text(data.ttl()), expiresInMs, first.locks());
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 
 import io.roster.coordination.znode.Outcome;
 import io.roster.locks.LockEvent;
+import io.roster.locks.ReleaseResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.lease.TrackedLease.OwnWrite;
 import io.roster.locks.lease.TrackedLease.SentStep;
@@ -183,7 +184,7 @@ public final class StateUpdates {
 		if (step instanceof Step.Delete delete && this.state.nodes(delete.nodes()).isEmpty()) {
 			tell(delete);
 		}
-		else if (step instanceof Step.EndByOperator end && end.request().isForced()
+		else if (step instanceof Step.EndByOperator end && end.request().isForced
 				&& this.state.nodes(end.nodes()).isEmpty()) {
 			tell(end);
 		}
@@ -429,7 +430,7 @@ public final class StateUpdates {
 	private void afterDelete(TrackedLease lease, Step.Delete step, StoreReply reply) {
 		boolean isOne = step.nodes().size() == 1;
 		if (reply.isDone() || reply.isLost()) {
-			step.releases().forEach((release) -> release.deleted = true);
+			step.releases().forEach((release) -> release.decided = ReleaseResult.RELEASED);
 		}
 		if (step.reason() == Step.Reason.MISPLACED) {
 			// They go on in other nodes, whatever becomes of these.
@@ -483,7 +484,7 @@ public final class StateUpdates {
 	private void afterEnd(TrackedLease lease, Step.EndByOperator step, StoreReply reply) {
 		if (reply.isDone()) {
 			tell(step);
-			if (step.request().isForced()) {
+			if (step.request().isForced) {
 				step.nodes().forEach(this.state::remove);
 			}
 		}

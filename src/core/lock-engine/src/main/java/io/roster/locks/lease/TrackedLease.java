@@ -134,7 +134,7 @@ public final class TrackedLease {
 	 */
 	PendingRequest.@Nullable Acquire refused() {
 		PendingRequest.Acquire last = this.acquires.isEmpty() ? null : this.acquires.get(this.acquires.size() - 1);
-		return (last != null && last.refusal != null && this.renewals.isEmpty() && mayDelete(last)) ? last : null;
+		return (last != null && last.isRefused() && this.renewals.isEmpty() && mayDelete(last)) ? last : null;
 	}
 
 	private boolean mayDelete(PendingRequest.Acquire request) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.roster.coordination.znode.Outcome;
@@ -58,12 +59,12 @@ final class Declarations {
 	}
 
 	/** Repeated by its caller, it finds what it has done. */
-	void declare(String lock, LockConfig wanted, Call<DeclareResult> call) {
+	void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call) {
 		declare(lock, wanted, call, TRIES);
 	}
 
-	private void declare(String lock, LockConfig wanted, Call<DeclareResult> call, int tries) {
-		if (!call.isEnded()) {
+	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries) {
+		if (!call.isDone()) {
 			this.replica.store()
 				.send(new StoreRequest.Sync(),
 						(synced) -> this.replica.store()
@@ -72,7 +73,8 @@ final class Declarations {
 		}
 	}
 
-	private void declare(String lock, LockConfig wanted, Call<DeclareResult> call, int tries, StoreReply read) {
+	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries,
+			StoreReply read) {
 		if (!read.isDone()) {
 			fail(call, read);
 			return;
@@ -88,7 +90,7 @@ final class Declarations {
 			commit(declaration(lock, wanted), then);
 		}
 		else if (stands.equals(wanted)) {
-			call.end(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
+			call.complete(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
 		}
 		else if (witness != null && mayBeUsed) {
 			raise(lock, witness, wanted, znode, then);
@@ -174,16 +176,16 @@ final class Declarations {
 				new Change.Update(path(lock), wanted.bytes(), read.version())), then);
 	}
 
-	private void written(String lock, LockConfig wanted, Call<DeclareResult> call, StoreReply reply, boolean mayBeUsed,
-			int tries) {
+	private void written(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, StoreReply reply,
+			boolean mayBeUsed, int tries) {
 		if (reply.isDone()) {
 			log.info("Lock {} was declared a {} of {}", lock, wanted.kind(), wanted.permitsOrOne());
-			call.end(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
+			call.complete(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
 		}
 		else if (reply.outcome() == Outcome.NOT_EMPTY && !mayBeUsed) {
 			this.replica.reader().read(List.of(), List.of(lock), (answered) -> {
 				LockQueue queue = this.replica.queues().find(lock);
-				call.end((queue != null) ? new DeclareResult.InUse(queue.kind(), queue.permits())
+				call.complete((queue != null) ? new DeclareResult.InUse(queue.kind(), queue.permits())
 						: new DeclareResult.InUse(LockKind.MUTEX, 1));
 			});
 		}
@@ -200,8 +202,8 @@ final class Declarations {
 		return (config.kind() != null) ? config.kind() : LockKind.MUTEX;
 	}
 
-	private static void fail(Call<?> call, StoreReply reply) {
-		call.fail((reply.failure() != null && !reply.isLost()) ? reply.failure()
+	private static void fail(CompletableFuture<?> call, StoreReply reply) {
+		call.completeExceptionally((reply.failure() != null && !reply.isLost()) ? reply.failure()
 				: LocksUnavailableException.because("the ensemble could not be asked"));
 	}
 

@@ -70,18 +70,18 @@ final class QueueReader implements NodeReader {
 		return this.replica.call((call) -> this.replica.store().send(new StoreRequest.Sync(), (synced) -> {
 			QueueNode node = this.state.queues().find(key);
 			if (!synced.isDone()) {
-				call.fail(unanswered());
+				call.completeExceptionally(unanswered());
 			}
 			else if (node == null || node.type() != QueueNode.Type.UNREAD) {
-				call.end(Optional.ofNullable(node));
+				call.complete(Optional.ofNullable(node));
 			}
 			else {
 				read(List.of(node), List.of(), (answered) -> {
 					if (answered) {
-						call.end(Optional.ofNullable(this.state.queues().find(key)));
+						call.complete(Optional.ofNullable(this.state.queues().find(key)));
 					}
 					else {
-						call.fail(unanswered());
+						call.completeExceptionally(unanswered());
 					}
 				});
 			}
@@ -108,21 +108,17 @@ final class QueueReader implements NodeReader {
 			Function<QueueViews, T> view) {
 		RuntimeException reason = this.replica.whyUnavailable();
 		if (reason != null) {
-			return this.replica.isLoaded() ? CompletableFuture.completedFuture(view.apply(views()))
+			return this.replica.isLoaded() ? CompletableFuture.completedFuture(view.apply(this.replica.views()))
 					: CompletableFuture.failedFuture(reason);
 		}
-		QueueViews views = views();
+		QueueViews views = this.replica.views();
 		List<QueueNode> nodes = outdated.apply(views);
 		List<String> locks = views.outdatedLocks(lock);
 		if (nodes.isEmpty() && locks.isEmpty()) {
 			return CompletableFuture.completedFuture(view.apply(views));
 		}
-		return this.replica.<Boolean>call((call) -> read(nodes, locks, call::end))
-			.thenApply((answered) -> view.apply(views()));
-	}
-
-	private QueueViews views() {
-		return new QueueViews(this.state.queues(), this.replica.tokens(), this.replica.now());
+		return this.replica.<Boolean>call((call) -> read(nodes, locks, call::complete))
+			.thenApply((answered) -> view.apply(this.replica.views()));
 	}
 
 }

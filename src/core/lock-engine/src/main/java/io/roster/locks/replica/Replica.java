@@ -3,22 +3,22 @@ package io.roster.locks.replica;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.roster.coordination.znode.Tasks;
 import io.roster.locks.LockEvent;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.audit.AuditRecords;
 import io.roster.locks.deadlock.DeadlockSearch;
-import io.roster.locks.lease.TrackedLease;
 import io.roster.locks.lease.ReplicaState;
 import io.roster.locks.lease.StateUpdates;
 import io.roster.locks.queue.FencingTokens;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.QueueNode;
+import io.roster.locks.queue.QueueViews;
 import io.roster.locks.queue.Queues;
 import io.roster.locks.store.LockStore;
 import io.roster.locks.store.StoreEvent;
@@ -85,7 +85,7 @@ final class Replica {
 		this.reader = new QueueReader(this);
 		this.deadlocks = new DeadlockSearch(this.state::queues, this.reader, ticker);
 		this.driver = new LeaseDriver(this, this.updates, options, records, protocol);
-		this.watches = new QueueWatches(this.state::queues, this.reader, this::tokens, ticker, this::awaitsReply);
+		this.watches = new QueueWatches(this.state::queues, this.reader, this::views, this.state::awaitsReply);
 	}
 
 	/** Begins to follow the ensemble. */
@@ -110,13 +110,6 @@ final class Replica {
 	void tell(LockEvent event) {
 		this.executor.afterUnlock(
 				() -> this.listeners.forEach((listener) -> SerialExecutor.isolated(() -> listener.accept(event))));
-	}
-
-	/** Whether the reply to an own request may say what stands in a node. */
-	private boolean awaitsReply(QueueNode node) {
-		UUID id = node.name().lease();
-		TrackedLease lease = (id != null) ? this.state.find(id) : null;
-		return lease != null && lease.awaitsReply();
 	}
 
 	private void take(StoreEvent found) {
@@ -168,21 +161,30 @@ final class Replica {
 	}
 
 	/**
-	 * Makes a call about no single lease, which is answered in time. Thread-safe.
+	 * Runs a call about no single lease, and fails the call if it takes too long.
+	 * Thread-safe.
+	 * @param <T> the answer
+	 * @param body runs in the serial executor, and must complete its future there
+	 * @return the answer, which completes outside of the serial executor
 	 */
-	<T> CompletableFuture<T> call(Consumer<Call<T>> body) {
-		Call<T> call = new Call<>(this.executor);
+	<T> CompletableFuture<T> call(Consumer<CompletableFuture<T>> body) {
+		CompletableFuture<T> call = new CompletableFuture<>();
+		// The empty stage takes the result, and also a failure, out of the executor.
+		CompletableFuture<T> answer = Tasks.withCause(call.whenCompleteAsync((result, failure) -> {
+		}, this.executor::afterUnlock));
 		this.executor.execute(() -> {
 			RuntimeException reason = whyUnavailable();
 			if (reason != null) {
-				call.fail(reason);
+				call.completeExceptionally(reason);
 				return;
 			}
-			call.deadline = after(this.options.answerWithin(), () -> call.fail(LocksUnavailableException
-				.because("the ensemble did not answer in time; whether it did what was asked is not known")));
+			SerialExecutor.Timer deadline = after(this.options.answerWithin(),
+					() -> call.completeExceptionally(LocksUnavailableException
+						.because("the ensemble did not answer in time; whether it did what was asked is not known")));
+			CompletableFuture<T> unused = call.whenComplete((result, failure) -> deadline.cancel());
 			body.accept(call);
 		});
-		return call.future();
+		return answer;
 	}
 
 	/**
@@ -214,6 +216,10 @@ final class Replica {
 	/** Thread-safe. */
 	Queues queues() {
 		return this.state.queues();
+	}
+
+	QueueViews views() {
+		return new QueueViews(queues(), tokens(), now());
 	}
 
 	/** Thread-safe. */

@@ -40,11 +40,6 @@ final class SerialExecutor implements Executor {
 
 	private long timersMade;
 
-	SerialExecutor() {
-		this(() -> {
-		});
-	}
-
 	/**
 	 * An executor.
 	 * @param afterEachTask runs after each task, as a part of it

@@ -144,7 +144,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return {@code true} if it can grant, renew and expire
 	 */
 	public boolean available() {
-		return this.replica.isInSync() && !this.store.isStale() && this.timer.runs();
+		return this.replica.isInSync() && !this.mirror.stale() && this.timer.runs();
 	}
 
 	/**
@@ -323,11 +323,11 @@ public final class ZooKeeperLocks implements Locks {
 			CompletableFuture<?> unused = this.records.read()
 				.whenComplete((stored, failure) -> this.replica.executor().execute(() -> {
 					if (failure == null) {
-						call.end(this.trail.page(stored, before, name, after, limit));
+						call.complete(this.trail.page(stored, before, name, after, limit));
 					}
 					else {
-						call.fail((failure.getCause() instanceof LocksUnavailableException reason) ? reason
-								: LocksUnavailableException.because("the ensemble could not be asked"));
+						call.completeExceptionally((failure.getCause() instanceof LocksUnavailableException reason)
+								? reason : LocksUnavailableException.because("the ensemble could not be asked"));
 					}
 				}));
 		});
@@ -451,7 +451,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return the age, on this machine's monotonic clock
 	 */
 	public Duration age() {
-		return this.store.age();
+		return this.mirror.age();
 	}
 
 	/**

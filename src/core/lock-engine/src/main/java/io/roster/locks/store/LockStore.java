@@ -357,22 +357,6 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Whether what the events have told may be behind the ensemble.
-	 * @return whether the connection is lost, or silent
-	 */
-	public boolean isStale() {
-		return this.mirror.stale();
-	}
-
-	/**
-	 * How long ago the ensemble was last heard of.
-	 * @return the age, on this machine's monotonic clock
-	 */
-	public Duration age() {
-		return this.mirror.age();
-	}
-
-	/**
 	 * Why the ensemble refuses this replica, if it does.
 	 * @return a sentence for an operator, without a password, or {@code null}
 	 */

@@ -52,14 +52,7 @@ final class ChangedNodes {
 		this.read.clear();
 	}
 
-	void removeIf(Predicate<NodeKey> condition) {
-		this.nodes.keySet().removeIf(condition);
-	}
-
-	boolean contains(NodeKey key) {
-		return this.nodes.containsKey(key);
-	}
-
+	/** A view: removing a key removes the node. */
 	Set<NodeKey> keys() {
 		return this.nodes.keySet();
 	}

@@ -6,12 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.roster.locks.QueueEvent;
-import io.roster.locks.queue.FencingTokens;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.NodeReader;
@@ -44,9 +42,7 @@ public final class QueueWatches {
 
 	private final NodeReader reader;
 
-	private final Supplier<FencingTokens> tokens;
-
-	private final LongSupplier ticker;
+	private final Supplier<QueueViews> views;
 
 	private final WatchThread thread = new WatchThread();
 
@@ -74,17 +70,15 @@ public final class QueueWatches {
 	 * For one replica.
 	 * @param queues the queues as they are now
 	 * @param reader reads what the queues do not know
-	 * @param tokens gives what makes the fencing tokens now
-	 * @param ticker the replica's monotonic clock
+	 * @param views shows the queues as they are now
 	 * @param awaitsReply whether the reply to an own request may say what stands in a
 	 * node
 	 */
-	public QueueWatches(Supplier<Queues> queues, NodeReader reader, Supplier<FencingTokens> tokens, LongSupplier ticker,
+	public QueueWatches(Supplier<Queues> queues, NodeReader reader, Supplier<QueueViews> views,
 			Predicate<QueueNode> awaitsReply) {
 		this.queues = queues;
 		this.reader = reader;
-		this.tokens = tokens;
-		this.ticker = ticker;
+		this.views = views;
 		this.changed = new ChangedNodes(queues, reader, awaitsReply);
 	}
 
@@ -116,7 +110,7 @@ public final class QueueWatches {
 		Set<Watcher> others = this.watchers.get(watcher.lock);
 		if (others != null && others.remove(watcher) && others.isEmpty()) {
 			this.watchers.remove(watcher.lock);
-			this.changed.removeIf((key) -> !isWatched(key.lock()));
+			this.changed.keys().removeIf((key) -> !isWatched(key.lock()));
 		}
 	}
 
@@ -135,7 +129,7 @@ public final class QueueWatches {
 	 */
 	private void snapshot(String lock, List<Watcher> all) {
 		all.forEach((watcher) -> watcher.hasBegun = false);
-		QueueViews views = views();
+		QueueViews views = this.views.get();
 		this.thread.execute(all, () -> {
 			List<QueueNode> nodes = lock.isEmpty() ? List.of() : views.outdatedNodes(lock, Integer.MAX_VALUE);
 			this.reader.read(nodes, views.outdatedLocks(lock.isEmpty() ? null : lock),
@@ -157,14 +151,10 @@ public final class QueueWatches {
 		List<Watcher> listeners = all.stream().filter((watcher) -> !watcher.isClosed).toList();
 		if (!listeners.isEmpty()) {
 			listeners.forEach(this::begin);
-			QueueViews views = views();
+			QueueViews views = this.views.get();
 			tell(listeners, () -> lock.isEmpty() ? new QueueEvent.AllLocks(views.locks())
 					: new QueueEvent.Snapshot(views.lock(lock, Integer.MAX_VALUE)));
 		}
-	}
-
-	private QueueViews views() {
-		return new QueueViews(this.queues.get(), this.tokens.get(), this.ticker.getAsLong());
 	}
 
 	/**
@@ -173,7 +163,7 @@ public final class QueueWatches {
 	private void begin(Watcher watcher) {
 		watcher.hasBegun = true;
 		watcher.ahead.clear();
-		this.toldSince.keySet().removeIf((key) -> watcher.watches(key.lock()) && !this.changed.contains(key));
+		this.toldSince.keySet().removeIf((key) -> watcher.watches(key.lock()) && !this.changed.keys().contains(key));
 		for (NodeKey key : this.changed.keys()) {
 			if (watcher.watches(key.lock())) {
 				watcher.ahead.put(key, now(key));
@@ -292,17 +282,18 @@ public final class QueueWatches {
 	private void tell(List<Watcher> listeners, @Nullable Told before, @Nullable Told now, QueueNode last) {
 		// While others wait to be told, the listeners do not have the state of all locks.
 		String revision = Long.toString(this.changed.keys().isEmpty() ? this.queues.get().revision() : this.complete);
+		QueueViews views = this.views.get();
 		boolean isSame = before != null && now != null && before.node().isSame(now.node().czxid());
 		if (before != null && !isSame) {
 			LockQueue queue = this.queues.get().find(last.lock());
 			int position = (queue != null) ? queue.position(last.name()) : 0;
-			tell(listeners, new QueueEvent.Removed(revision, views().place(last, before.isHolding(), position)));
+			tell(listeners, new QueueEvent.Removed(revision, views.place(last, before.isHolding(), position)));
 		}
 		if (now != null && !isSame) {
-			tell(listeners, new QueueEvent.Added(revision, views().places(List.of(now.node())).get(0)));
+			tell(listeners, new QueueEvent.Added(revision, views.places(List.of(now.node())).get(0)));
 		}
 		else if (now != null && before != null && now.differsFrom(before)) {
-			tell(listeners, new QueueEvent.Updated(revision, views().places(List.of(now.node())).get(0)));
+			tell(listeners, new QueueEvent.Updated(revision, views.places(List.of(now.node())).get(0)));
 		}
 	}
 

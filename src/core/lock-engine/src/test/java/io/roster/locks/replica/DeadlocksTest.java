@@ -227,7 +227,8 @@ class DeadlocksTest extends ReplicasTest {
 		acquire(this.a, "ann", this.lock).join();
 		String there = "/locks/" + this.lock + "/" + nodes().get(0);
 		List<StoreReply> replies = new CopyOnWriteArrayList<>();
-		SerialExecutor executor = new SerialExecutor();
+		SerialExecutor executor = new SerialExecutor(() -> {
+		});
 		Mirror mirror = this.a.coordination.mirror("/locks", MirrorOptions.namesOnly());
 		try (LockStore store = new LockStore(mirror, () -> Znodes.inStepWith(mirror), true)) {
 			store.open(executor, (event) -> {

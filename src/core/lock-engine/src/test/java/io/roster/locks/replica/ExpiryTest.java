@@ -156,10 +156,11 @@ class ExpiryTest extends ReplicasTest {
 		BlockingQueue<StoreEvent> events = new LinkedBlockingQueue<>();
 		Mirror mirror = this.a.coordination.mirror("/locks", MirrorOptions.namesOnly());
 		try (LockStore store = new LockStore(mirror, () -> Znodes.inStepWith(mirror), true)) {
-			store.open(new SerialExecutor(), events::add);
+			store.open(new SerialExecutor(() -> {
+			}), events::add);
 			assertThat(events.poll(30, TimeUnit.SECONDS)).isInstanceOf(StoreEvent.Resynced.class);
 			this.a.link.holdAnswers();
-			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> store.age().compareTo(silence) > 0);
+			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> mirror.age().compareTo(silence) > 0);
 			this.a.link.cut();
 			assertThat(events.poll(30, TimeUnit.SECONDS)).isInstanceOfSatisfying(StoreEvent.Disconnected.class,
 					(event) -> assertThat(event.age()).isGreaterThan(silence));

@@ -85,7 +85,8 @@ class LargeDataTest extends ReplicasTest {
 			this.raw.create().creatingParentsIfNeeded().forPath("/locks/lock-" + i);
 		}
 		List<String> paths = IntStream.range(0, COUNT).mapToObj((i) -> "/locks/lock-" + i).toList();
-		SerialExecutor executor = new SerialExecutor();
+		SerialExecutor executor = new SerialExecutor(() -> {
+		});
 		Mirror mirror = this.a.coordination.mirror("/locks", MirrorOptions.namesOnly());
 		try (LockStore store = new LockStore(mirror, () -> Znodes.inStepWith(mirror), true)) {
 			store.open(executor, (event) -> {
@@ -114,7 +115,8 @@ class LargeDataTest extends ReplicasTest {
 			int size = (paths.indexOf(path) < 8) ? 1 : 150_000;
 			this.raw.create().creatingParentsIfNeeded().forPath(path, new byte[size]);
 		}
-		SerialExecutor executor = new SerialExecutor();
+		SerialExecutor executor = new SerialExecutor(() -> {
+		});
 		Mirror mirror = this.a.coordination.mirror("/locks", MirrorOptions.namesOnly());
 		try (LockStore store = new LockStore(mirror, () -> Znodes.inStepWith(mirror), true)) {
 			store.open(executor, (event) -> {

@@ -40,7 +40,8 @@ final class LocksModel implements Locks {
 
 	private final LongSupplier ticker;
 
-	private final SerialExecutor executor = new SerialExecutor();
+	private final SerialExecutor executor = new SerialExecutor(() -> {
+	});
 
 	private final ModelQueues queues;
 

@@ -140,7 +140,8 @@ class PartsTest {
 
 	@Test
 	void whatIsDueRunsInTheOrderOfItsTimeAndWhatIsCancelledDoesNot() {
-		SerialExecutor executor = new SerialExecutor();
+		SerialExecutor executor = new SerialExecutor(() -> {
+		});
 		executor.at(30, () -> this.done.add("30"));
 		executor.at(10, () -> this.done.add("10"));
 		SerialExecutor.Timer cancelled = executor.at(20, () -> this.done.add("20"));
@@ -160,7 +161,8 @@ class PartsTest {
 
 	@Test
 	void timersOutliveAClockThatRunsOver() {
-		SerialExecutor executor = new SerialExecutor();
+		SerialExecutor executor = new SerialExecutor(() -> {
+		});
 		executor.at(Long.MAX_VALUE - 5, () -> this.done.add("before"));
 		executor.at(Long.MIN_VALUE + 5, () -> this.done.add("after"));
 		executor.runDue(Long.MAX_VALUE);
@@ -171,7 +173,8 @@ class PartsTest {
 
 	@Test
 	void aBodyThatIsBroughtFromWithinAnotherRunsAfterItAndAFailureIsIsolated() {
-		SerialExecutor executor = new SerialExecutor();
+		SerialExecutor executor = new SerialExecutor(() -> {
+		});
 		executor.execute(() -> {
 			executor.execute(() -> this.done.add("inner"));
 			executor.afterUnlock(() -> this.done.add("afterwards"));
