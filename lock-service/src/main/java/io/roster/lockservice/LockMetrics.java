@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -103,10 +104,7 @@ class LockMetrics implements MeterBinder {
 				}
 			}
 			else if (event instanceof LockEvent.Answered answered) {
-				Counter counter = this.acquires.get(answered.outcome());
-				if (counter != null) {
-					counter.increment();
-				}
+				Objects.requireNonNull(this.acquires.get(answered.outcome())).increment();
 			}
 			else if (event instanceof LockEvent.Ended ended) {
 				ended(ended);
@@ -120,9 +118,8 @@ class LockMetrics implements MeterBinder {
 		}
 
 		private void ended(LockEvent.Ended ended) {
-			Duration held = ended.held();
-			if (held != null) {
-				this.hold.record(held);
+			if (ended.held() != null) {
+				this.hold.record(ended.held());
 			}
 			if (ended.cause() == LockEvent.Cause.EXPIRED) {
 				this.expiries.increment();

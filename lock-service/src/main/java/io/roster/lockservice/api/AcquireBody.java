@@ -44,30 +44,15 @@ record AcquireBody(
 		@Schema(description = "Strings that are shown in the queue. The service does not interpret them.",
 				example = "{\"invoice\":\"42\"}") @Nullable Map<String, String> metadata){
 
-	private static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
-
-	static LeaseCall toCall(@Nullable AcquireBody body, String lock, UUID lease, Requester requester,
-			Duration defaultTtl) {
-		return new LeaseCall.Acquire(
-				((body != null) ? body : EMPTY).toRequest(List.of(lock), lease, requester, defaultTtl), false);
-	}
+	static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
 
 	AcquireRequest toRequest(List<String> locks, UUID lease, Requester requester, Duration defaultTtl) {
-		return new AcquireRequest(locks, lease, this.owner, parseMode(),
+		return new AcquireRequest(locks, lease, this.owner,
+				RequestText.constant("mode", this.mode, Mode.EXCLUSIVE, "EXCLUSIVE or SHARED"),
 				RequestText.duration("ttl", this.ttl, defaultTtl),
 				RequestText.duration("wait", this.maxWait, Duration.ZERO), checkedMetadata(), requester.principal(),
-				parseOnDeadlock(), this.fencingToken, requester.type());
-	}
-
-	private Mode parseMode() {
-		return (this.mode != null) ? RequestText.constant("mode", this.mode, Mode.class, "EXCLUSIVE or SHARED")
-				: Mode.EXCLUSIVE;
-	}
-
-	private OnDeadlock parseOnDeadlock() {
-		return (this.onDeadlock != null)
-				? RequestText.constant("onDeadlock", this.onDeadlock, OnDeadlock.class, "WAIT or REFUSE")
-				: OnDeadlock.WAIT;
+				RequestText.constant("onDeadlock", this.onDeadlock, OnDeadlock.WAIT, "WAIT or REFUSE"),
+				this.fencingToken, requester.type());
 	}
 
 	private Map<String, String> checkedMetadata() {

@@ -37,12 +37,11 @@ class AsyncAnswers {
 		return send(this.calls.answer(outcome, toResponse, extraTime), () -> outcome.cancel(false));
 	}
 
-	Object answer(LeaseCall call) {
-		return answer(call, Function.identity());
+	Object answer(LeaseCalls.Pending pending) {
+		return answer(pending, Function.identity());
 	}
 
-	Object answer(LeaseCall call, Function<ResponseEntity<Object>, ResponseEntity<Object>> adapt) {
-		LeaseCalls.Pending pending = this.calls.begin(call, Requester.of(this.http));
+	Object answer(LeaseCalls.Pending pending, Function<ResponseEntity<Object>, ResponseEntity<Object>> adapt) {
 		Runnable forget = this.connections.add(this.http, pending::interrupt);
 		return send(pending.response().whenComplete((response, failure) -> forget.run()).thenApply(adapt),
 				pending::interrupt);

@@ -215,11 +215,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		CompletableFuture<?> unused = pending.response().thenAccept((response) -> {
 			this.waiting.remove(pending);
 			int status = response.getStatusCode().value();
-			if (status == HttpStatus.OK.value() && pending.call() instanceof LeaseCall.Acquire acquire) {
-				listen(acquire.request().lease());
-			}
-			if (status == HttpStatus.OK.value() && pending.call() instanceof LeaseCall.Renew renew) {
-				listen(renew.claim().lease());
+			if (status == HttpStatus.OK.value() && pending.lease() != null) {
+				listen(pending.lease());
 			}
 			answer(new Answer(Reply.of(call, response), () -> {
 				this.unansweredInAll.decrementAndGet();
@@ -293,9 +290,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			while (next.size() < ANSWERS_IN_A_MESSAGE && !this.answers.isEmpty()) {
 				next.add(this.answers.remove());
 			}
-		}
-		if (next.isEmpty()) {
-			return;
 		}
 		try {
 			send(next);

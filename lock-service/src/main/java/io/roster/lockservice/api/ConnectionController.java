@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Gauge;
@@ -47,29 +48,19 @@ class ConnectionController extends GracefulLifecycle {
 
 	private final LeaseCalls calls;
 
-	private final CallReports reports;
-
-	private final ZooKeeperLocks locks;
-
-	private final WriterThreads writers;
-
-	private final JsonMapper json;
-
-	private final OpenRequestLimit limit;
+	/** Makes the connection for a handshake. */
+	private final Function<HttpServletRequest, CallConnection> factory;
 
 	private final Set<CallConnection> open = ConcurrentHashMap.newKeySet();
-
-	private final AtomicInteger unanswered = new AtomicInteger();
 
 	ConnectionController(LeaseCalls calls, CallReports reports, ZooKeeperLocks locks, WriterThreads writers,
 			JsonMapper json, OpenRequestLimit openRequests, MeterRegistry meters) {
 		this.calls = calls;
-		this.reports = reports;
-		this.locks = locks;
-		this.writers = writers;
-		this.json = json;
+		AtomicInteger unanswered = new AtomicInteger();
 		// Counted apart from waiting calls: many clients share a key.
-		this.limit = openRequests.part(SHARE);
+		OpenRequestLimit limit = openRequests.part(SHARE);
+		this.factory = (request) -> new CallConnection(calls, reports, locks, writers, json,
+				Caller.of(request).orElseThrow(), request.getRemoteAddr(), limit, this.open, unanswered);
 		Gauge.builder("roster.locks.connections", this.open, Set::size)
 			.description("Open connections of lock clients")
 			.register(meters);
@@ -81,13 +72,11 @@ class ConnectionController extends GracefulLifecycle {
 		if (!this.calls.available()) {
 			throw LocksUnavailableException.because("this replica stops, or does not reach ZooKeeper");
 		}
-		CallConnection connection = new CallConnection(this.calls, this.reports, this.locks, this.writers, this.json,
-				Caller.of(request).orElseThrow(), request.getRemoteAddr(), this.limit, this.open, this.unanswered);
 		ServerContainer container = (ServerContainer) request.getServletContext()
 			.getAttribute(ServerContainer.class.getName());
 		container.upgradeHttpToWebSocket(request, response,
 				ServerEndpointConfig.Builder.create(CallConnection.class, PATH)
-					.configurator(new Handshake(connection))
+					.configurator(new Handshake(this.factory.apply(request)))
 					.build(),
 				Map.of());
 	}

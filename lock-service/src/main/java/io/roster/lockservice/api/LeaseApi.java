@@ -19,8 +19,7 @@ import org.springframework.web.bind.annotation.RequestParam;
  * Describes the calls of the {@link LeaseController} to their users. Each returns its
  * {@code ResponseEntity}, or a {@code DeferredResult} of one.
  */
-@Tag(name = "leases",
-		description = "Acquire, renew and release locks. Every call can be repeated, at any " + "replica.")
+@Tag(name = "leases", description = "Acquire, renew and release locks. Every call can be repeated, at any replica.")
 @SharedResponses.LeaseRefused
 @SharedResponses.Unavailable
 interface LeaseApi {
@@ -153,7 +152,7 @@ interface LeaseApi {
 			@RequestBody(required = false) @Nullable AcquireBody body);
 
 	@Operation(summary = "Renew a lease for its TTL",
-			description = "Keeps a held lock, or a place in the queue, for " + "another TTL.")
+			description = "Keeps a held lock, or a place in the queue, for another TTL.")
 	@ApiResponse(responseCode = "200", description = "The lease is valid for another TTL.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = Lease.class),
 					examples = @ExampleObject(HELD)))
@@ -191,7 +190,7 @@ interface LeaseApi {
 			description = "The next renewal is answered with 410 and the reason. The lock passes on when the "
 					+ "holder releases it, or when its TTL has passed. The audit trail records the reason.")
 	@ApiResponse(responseCode = "200",
-			description = "The lease can no longer be renewed (REVOKED), or it had " + "ended before (GONE).",
+			description = "The lease can no longer be renewed (REVOKED), or it had ended before (GONE).",
 			content = @Content(mediaType = "application/json",
 					schema = @Schema(implementation = LeaseResponses.Revoked.class),
 					examples = @ExampleObject("{\"state\":\"REVOKED\"}")))

@@ -2,7 +2,9 @@ package io.roster.lockservice.api;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -10,13 +12,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.GracefulLifecycle;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
+import io.roster.locks.Claim;
 import io.roster.locks.FindResult;
 import io.roster.locks.InvalidLockRequestException;
+import io.roster.locks.LockNames;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.LockServiceProperties;
 import lombok.RequiredArgsConstructor;
@@ -28,7 +33,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * Passes each {@link LeaseCall} to the locks, and answers it. No thread waits.
+ * Passes each acquire, renewal and release to the locks, and answers it. No thread waits.
  * <p>
  * When the replica stops, all calls that wait for a lock are answered that they still
  * wait. Their nodes are kept, and the clients repeat the calls at another replica. If a
@@ -67,11 +72,23 @@ class LeaseCalls extends GracefulLifecycle {
 	 */
 	Pending begin(LeaseRoute route, Supplier<@Nullable JsonNode> body, Requester requester) {
 		try {
-			return begin(route.toCall(body.get(), this.json, requester, this.properties.defaultTtl()), requester);
+			JsonNode tree = body.get();
+			return switch (route.type()) {
+				case ACQUIRE -> acquire(read(tree, AcquireBody.class), Objects.requireNonNull(route.name()),
+						LockNames.parseLease(route.lease()), requester);
+				case ACQUIRE_SEVERAL -> acquireSeveral(read(tree, MultiAcquireBody.class), requester);
+				case RENEW, RENEW_SEVERAL ->
+					renew(read(tree, RenewBody.class), requester.claim(route.name(), route.lease()));
+				case RELEASE, RELEASE_SEVERAL -> release(requester.claim(route.name(), route.lease()));
+			};
 		}
 		catch (RuntimeException ex) {
 			return refuse(ex);
 		}
+	}
+
+	private <T> @Nullable T read(@Nullable JsonNode body, Class<T> type) {
+		return (body != null) ? this.json.treeToValue(body, type) : null;
 	}
 
 	/** Answers a call that never reaches the locks. */
@@ -79,42 +96,45 @@ class LeaseCalls extends GracefulLifecycle {
 		return new Pending(null, CompletableFuture.completedFuture(this.problems.toResponse(cause)), null);
 	}
 
-	/**
-	 * Begins a call.
-	 * @throws InvalidLockRequestException if the locks refuse it at once
-	 */
-	Pending begin(LeaseCall call, Requester requester) {
-		if (call instanceof LeaseCall.Acquire acquire) {
-			return acquire(acquire, requester);
-		}
-		if (call instanceof LeaseCall.Renew renew) {
-			return new Pending(call, answer(this.locks.renew(renew.claim(), renew.fencingToken(), renew.endAfter()),
-					(result) -> MultiLease.ifSeveral(renew.claim().lock() == null, LeaseResponses.renewed(result)),
-					Duration.ZERO), null);
-		}
-		return new Pending(call,
-				answer(this.locks.release(((LeaseCall.Release) call).claim()), LeaseResponses::released, Duration.ZERO),
+	/** The claim has no lock if the call has come to {@code /multi-locks}. */
+	Pending renew(@Nullable RenewBody optional, Claim claim) {
+		RenewBody body = Objects.requireNonNullElse(optional, RenewBody.EMPTY);
+		return new Pending(claim.lease(), answer(this.locks.renew(claim, body.fencingToken(), body.parseEndAfter()),
+				(result) -> MultiLease.ifSeveral(claim.lock() == null, LeaseResponses.renewed(result)), Duration.ZERO),
 				null);
 	}
 
-	private Pending acquire(LeaseCall.Acquire call, Requester requester) {
-		AcquireRequest request = call.request();
-		CompletableFuture<AcquireResult> outcome;
+	Pending release(Claim claim) {
+		return new Pending(null, answer(this.locks.release(claim), LeaseResponses::released, Duration.ZERO), null);
+	}
+
+	Pending acquireSeveral(@Nullable MultiAcquireBody body, Requester requester) {
+		if (body == null) {
+			throw new InvalidRequestException("body", "The body is missing.");
+		}
 		try {
-			outcome = acquireWithinLimit(request);
+			return acquire(body.toRequest(requester, this.properties.defaultTtl()), true, requester);
 		}
 		catch (InvalidLockRequestException ex) {
 			// Below /multi-locks, one lock alone is a list too.
-			throw (call.several() && ex.field().equals("lock"))
-					? new InvalidLockRequestException("locks", String.valueOf(ex.getMessage())) : ex;
+			throw ex.field().equals("lock") ? new InvalidLockRequestException("locks", String.valueOf(ex.getMessage()))
+					: ex;
 		}
+	}
+
+	Pending acquire(@Nullable AcquireBody optional, String lock, UUID lease, Requester requester) {
+		AcquireBody body = Objects.requireNonNullElse(optional, AcquireBody.EMPTY);
+		return acquire(body.toRequest(List.of(lock), lease, requester, this.properties.defaultTtl()), false, requester);
+	}
+
+	private Pending acquire(AcquireRequest request, boolean several, Requester requester) {
+		CompletableFuture<AcquireResult> outcome = acquireWithinLimit(request);
 		CompletableFuture<ResponseEntity<Object>> answered = outcome
 			.thenApply((result) -> LeaseResponses.acquired(result, requester))
 			.exceptionallyCompose((failure) -> outcome.isCancelled() ? interrupted(request)
 					: CompletableFuture.failedFuture(failure));
-		Pending pending = new Pending(call,
-				answer(answered, (response) -> MultiLease.ifSeveral(call.several(), response), request.maxWait()),
-				outcome);
+		Pending pending = new Pending(request.lease(),
+				answer(answered, (response) -> MultiLease.ifSeveral(several, response), request.maxWait()), outcome);
 		this.waiting.add(pending);
 		CompletableFuture<?> unused = pending.response().thenRun(() -> {
 			this.waiting.remove(pending);
@@ -189,25 +209,16 @@ class LeaseCalls extends GracefulLifecycle {
 		return interrupted.stream().map(Pending::response);
 	}
 
-	/** A call on its way. */
-	@RequiredArgsConstructor
-	static final class Pending {
-
-		private final @Nullable LeaseCall call;
-
-		private final CompletableFuture<ResponseEntity<Object>> response;
-
-		private final @Nullable CompletableFuture<AcquireResult> acquire;
-
-		/** Returns {@code null} if the request was refused before it became a call. */
-		@Nullable LeaseCall call() {
-			return this.call;
-		}
-
-		/** Never fails. Mostly completes on ZooKeeper's event thread: do not block it. */
-		CompletableFuture<ResponseEntity<Object>> response() {
-			return this.response;
-		}
+	/**
+	 * A call on its way.
+	 *
+	 * @param lease the lease that the call acquires or renews; otherwise {@code null}
+	 * @param response never fails. Mostly completes on ZooKeeper's event thread: do not
+	 * block it
+	 * @param acquire the outcome of an acquire
+	 */
+	record Pending(@Nullable UUID lease, CompletableFuture<ResponseEntity<Object>> response,
+			@Nullable CompletableFuture<AcquireResult> acquire) {
 
 		/** Ends the wait of an acquire. A release or a renewal goes on. */
 		void interrupt() {

@@ -6,7 +6,6 @@ import java.util.UUID;
 import io.roster.locks.Claim;
 import io.roster.locks.LockNames;
 import io.roster.locks.replica.ZooKeeperLocks;
-import io.roster.lockservice.LockServiceProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ class LeaseController implements LeaseApi {
 
 	private final AsyncAnswers answers;
 
-	private final LockServiceProperties properties;
+	private final LeaseCalls calls;
 
 	/** The request that is served just now: a proxy of Spring's. */
 	private final HttpServletRequest http;
@@ -43,7 +42,8 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PutMapping("/{lease}")
 	public Object acquire(String lock, String lease, @Nullable AcquireBody body) {
-		return this.answers.answer(toCall(lock, LockNames.parseLease(lease), body));
+		return this.answers
+			.answer(this.calls.acquire(body, lock, LockNames.parseLease(lease), Requester.of(this.http)));
 	}
 
 	@Override
@@ -53,11 +53,8 @@ class LeaseController implements LeaseApi {
 		URI location = UriComponentsBuilder.fromPath(this.http.getContextPath() + LeaseRoute.LEASE)
 			.encode()
 			.build(lock, lease);
-		return this.answers.answer(toCall(lock, lease, body), (response) -> withLocation(location, response));
-	}
-
-	private LeaseCall toCall(String lock, UUID lease, @Nullable AcquireBody body) {
-		return AcquireBody.toCall(body, lock, lease, Requester.of(this.http), this.properties.defaultTtl());
+		return this.answers.answer(this.calls.acquire(body, lock, lease, Requester.of(this.http)),
+				(response) -> withLocation(location, response));
 	}
 
 	private static ResponseEntity<Object> withLocation(URI location, ResponseEntity<Object> response) {
@@ -71,7 +68,7 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lock, String lease, @Nullable RenewBody body) {
-		return this.answers.answer(RenewBody.toCall(body, claim(lock, lease)));
+		return this.answers.answer(this.calls.renew(body, claim(lock, lease)));
 	}
 
 	@Override
@@ -86,7 +83,7 @@ class LeaseController implements LeaseApi {
 		Claim claim = claim(lock, lease);
 		return RevokeBody.isForced(force, reason) ? this.answers.answer(
 				this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
-				LeaseResponses::forced) : this.answers.answer(new LeaseCall.Release(claim));
+				LeaseResponses::forced) : this.answers.answer(this.calls.release(claim));
 	}
 
 	@Override
@@ -99,7 +96,7 @@ class LeaseController implements LeaseApi {
 	}
 
 	private Claim claim(String lock, String lease) {
-		return Requester.of(this.http).claim(lock, LockNames.parseLease(lease));
+		return Requester.of(this.http).claim(lock, lease);
 	}
 
 }

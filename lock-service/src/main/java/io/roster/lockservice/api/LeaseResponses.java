@@ -3,11 +3,11 @@ package io.roster.lockservice.api;
 import java.util.List;
 import java.util.Set;
 
+import io.roster.http.problem.ProblemException;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.DeclareResult;
 import io.roster.locks.EndResult;
 import io.roster.locks.FindResult;
-import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
 import io.roster.locks.LockKind;
 import io.roster.locks.Place;
@@ -17,9 +17,6 @@ import io.roster.lockservice.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 
@@ -45,7 +42,7 @@ final class LeaseResponses {
 			return ResponseEntity.ok(held.lease());
 		}
 		if (result instanceof AcquireResult.Waiting waiting) {
-			return waiting(waiting.lease());
+			return ResponseEntity.accepted().body(waiting.lease());
 		}
 		if (result instanceof AcquireResult.Refused refused) {
 			List<Place> holders = named(refused.holders()).stream().map(requester::see).toList();
@@ -111,7 +108,7 @@ final class LeaseResponses {
 	}
 
 	static ResponseEntity<Object> forced(EndResult result) {
-		return released((result == EndResult.DONE) ? Released.State.RELEASED : Released.State.GONE);
+		return released((result == EndResult.DONE) ? ReleaseResult.RELEASED : ReleaseResult.GONE);
 	}
 
 	static ResponseEntity<Object> revoked(EndResult result) {
@@ -125,10 +122,6 @@ final class LeaseResponses {
 			.with("kind", inUse.kind())
 			.with("permits", inUse.permits())
 			.toResponse();
-	}
-
-	static ResponseEntity<Object> waiting(Lease lease) {
-		return ResponseEntity.status(HttpStatus.ACCEPTED).body(lease);
 	}
 
 	static ResponseEntity<Object> renewed(RenewResult result) {
@@ -150,14 +143,10 @@ final class LeaseResponses {
 
 	static ResponseEntity<Object> released(ReleaseResult result) {
 		return switch (result) {
-			case RELEASED -> released(Released.State.RELEASED);
-			case GONE -> released(Released.State.GONE);
+			case RELEASED -> ResponseEntity.ok(new Released(Released.State.RELEASED));
+			case GONE -> ResponseEntity.ok(new Released(Released.State.GONE));
 			case NOT_YOURS -> notYours();
 		};
-	}
-
-	private static ResponseEntity<Object> released(Released.State state) {
-		return ResponseEntity.ok(new Released(state));
 	}
 
 	/**
@@ -167,7 +156,7 @@ final class LeaseResponses {
 	 */
 	static ResponseEntity<Object> interrupted(FindResult result) {
 		return (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING)
-				? waiting(found.lease())
+				? ResponseEntity.accepted().body(found.lease())
 				: unavailable(Problem.REPLICA_STOPPING, "The lease does not wait at this replica any more.", 1);
 	}
 
@@ -176,10 +165,7 @@ final class LeaseResponses {
 	}
 
 	private static ResponseEntity<Object> unavailable(Problem kind, String fact, long retryAfterSeconds) {
-		return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE)
-			.header(HttpHeaders.RETRY_AFTER, Long.toString(retryAfterSeconds))
-			.contentType(MediaType.APPLICATION_PROBLEM_JSON)
-			.body(kind.because(fact));
+		return new ProblemException(kind.because(fact), Math.toIntExact(retryAfterSeconds)).toResponse();
 	}
 
 	private static ResponseEntity<Object> notYours() {
@@ -191,11 +177,8 @@ final class LeaseResponses {
 	}
 
 	static ResponseEntity<Object> problem(ProblemDetail problem) {
-		ResponseEntity.BodyBuilder answer = ResponseEntity.status(problem.getStatus());
-		if (LATER.contains(problem.getStatus())) {
-			answer.header(HttpHeaders.RETRY_AFTER, "5");
-		}
-		return answer.contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
+		boolean isLater = LATER.contains(problem.getStatus());
+		return (isLater ? new ProblemException(problem, 5) : new ProblemException(problem)).toResponse();
 	}
 
 	/**

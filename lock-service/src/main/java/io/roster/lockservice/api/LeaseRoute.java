@@ -1,23 +1,18 @@
 package io.roster.lockservice.api;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.locks.Claim;
-import io.roster.locks.LockNames;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.web.util.UriUtils;
 
 /**
- * The method and the path of a {@link LeaseCall}.
+ * The method and the path of a call that acquires, renews or releases a lease.
  *
  * @param type which call it is
  * @param lock the percent-encoded name of the lock; {@code null} below
@@ -63,31 +58,8 @@ record LeaseRoute(Type type, @Nullable String lock, String lease) {
 				? new LeaseRoute(type, lock, Objects.requireNonNullElse(lease, "")) : null;
 	}
 
-	/**
-	 * Makes the call.
-	 * @param body the body of the request, if it has one
-	 * @throws RuntimeException if a name or the body is invalid
-	 */
-	LeaseCall toCall(@Nullable JsonNode body, JsonMapper json, Requester requester, Duration defaultTtl) {
-		return switch (this.type) {
-			case ACQUIRE -> AcquireBody.toCall(read(body, json, AcquireBody.class), Objects.requireNonNull(name()),
-					LockNames.parseLease(this.lease), requester, defaultTtl);
-			case ACQUIRE_SEVERAL ->
-				MultiAcquireBody.toCall(read(body, json, MultiAcquireBody.class), requester, defaultTtl);
-			case RENEW, RENEW_SEVERAL -> RenewBody.toCall(read(body, json, RenewBody.class), claim(requester));
-			case RELEASE, RELEASE_SEVERAL -> new LeaseCall.Release(claim(requester));
-		};
-	}
-
-	private static <T> @Nullable T read(@Nullable JsonNode body, JsonMapper json, Class<T> type) {
-		return (body != null) ? json.treeToValue(body, type) : null;
-	}
-
-	private Claim claim(Requester requester) {
-		return requester.claim(name(), LockNames.parseLease(this.lease));
-	}
-
-	private @Nullable String name() {
+	/** The decoded name of the lock. */
+	@Nullable String name() {
 		try {
 			return (this.lock != null) ? UriUtils.decode(this.lock, StandardCharsets.UTF_8) : null;
 		}

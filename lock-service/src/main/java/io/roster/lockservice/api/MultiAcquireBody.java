@@ -3,6 +3,7 @@ package io.roster.lockservice.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -43,13 +44,6 @@ record MultiAcquireBody(
 		@Schema(description = "Strings that are shown in the queues. The service does not interpret them.",
 				example = "{\"transfer\":\"42\"}") @Nullable Map<String, String> metadata){
 
-	static LeaseCall toCall(@Nullable MultiAcquireBody body, Requester requester, Duration defaultTtl) {
-		if (body == null) {
-			throw new InvalidRequestException("body", "The body is missing.");
-		}
-		return new LeaseCall.Acquire(body.toRequest(requester, defaultTtl), true);
-	}
-
 	AcquireRequest toRequest(Requester requester, Duration defaultTtl) {
 		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();
 		return new AcquireBody(this.owner, null, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,
@@ -58,12 +52,10 @@ record MultiAcquireBody(
 	}
 
 	private List<String> checkedLocks() {
-		List<String> names = (this.locks != null) ? this.locks.stream().filter((name) -> name != null).toList()
-				: List.of();
-		if (this.locks == null || names.size() < this.locks.size()) {
+		if (this.locks == null || this.locks.stream().anyMatch(Objects::isNull)) {
 			throw new InvalidRequestException("locks", "locks is a list of the names of locks, without null.");
 		}
-		return names;
+		return this.locks;
 	}
 
 }

@@ -1,9 +1,7 @@
 package io.roster.lockservice.api;
 
 import io.roster.locks.Claim;
-import io.roster.locks.LockNames;
 import io.roster.locks.replica.ZooKeeperLocks;
-import io.roster.lockservice.LockServiceProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,7 @@ class MultiLockController implements MultiLockApi {
 
 	private final AsyncAnswers answers;
 
-	private final LockServiceProperties properties;
+	private final LeaseCalls calls;
 
 	/** The request that is served just now: a proxy of Spring's. */
 	private final HttpServletRequest http;
@@ -35,14 +33,13 @@ class MultiLockController implements MultiLockApi {
 	@Override
 	@PostMapping
 	public Object acquire(MultiAcquireBody body) {
-		return this.answers
-			.answer(MultiAcquireBody.toCall(body, Requester.of(this.http), this.properties.defaultTtl()));
+		return this.answers.answer(this.calls.acquireSeveral(body, Requester.of(this.http)));
 	}
 
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lease, @Nullable RenewBody body) {
-		return this.answers.answer(RenewBody.toCall(body, claim(lease)));
+		return this.answers.answer(this.calls.renew(body, claim(lease)));
 	}
 
 	@Override
@@ -55,11 +52,11 @@ class MultiLockController implements MultiLockApi {
 	@Override
 	@DeleteMapping("/{lease}")
 	public Object release(String lease) {
-		return this.answers.answer(new LeaseCall.Release(claim(lease)));
+		return this.answers.answer(this.calls.release(claim(lease)));
 	}
 
 	private Claim claim(String lease) {
-		return Requester.of(this.http).claim(null, LockNames.parseLease(lease));
+		return Requester.of(this.http).claim(null, lease);
 	}
 
 }

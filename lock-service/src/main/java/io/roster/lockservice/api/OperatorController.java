@@ -63,8 +63,7 @@ class OperatorController {
 	@Operation(summary = "Remove a holder or waiter that has no lease",
 			description = "For clients of Curator and of other ZooKeeper libraries. The queue of the lock shows "
 					+ "the name of their znode. The client is not informed. The audit trail records the reason.")
-	@ApiResponse(responseCode = "200",
-			description = "The place has ended, by this call (RELEASED) or before " + "(GONE).",
+	@ApiResponse(responseCode = "200", description = "The place has ended, by this call (RELEASED) or before (GONE).",
 			content = @Content(mediaType = "application/json",
 					schema = @Schema(implementation = LeaseResponses.Released.class),
 					examples = @ExampleObject("{\"state\":\"RELEASED\"}")))

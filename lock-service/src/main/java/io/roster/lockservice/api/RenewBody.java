@@ -2,7 +2,6 @@ package io.roster.lockservice.api;
 
 import java.time.Duration;
 
-import io.roster.locks.Claim;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +16,10 @@ record RenewBody(
 				+ "keep others out after the work. The lease ends then, even if the client has stopped. It cannot be "
 				+ "renewed again, but released.", example = "10s") @Nullable String endAfter) {
 
-	private static final RenewBody EMPTY = new RenewBody(null, null);
+	static final RenewBody EMPTY = new RenewBody(null, null);
 
-	static LeaseCall toCall(@Nullable RenewBody optional, Claim claim) {
-		RenewBody body = (optional != null) ? optional : EMPTY;
-		return new LeaseCall.Renew(claim, body.fencingToken,
-				(body.endAfter != null) ? RequestText.duration("endAfter", body.endAfter, Duration.ZERO) : null);
+	@Nullable Duration parseEndAfter() {
+		return (this.endAfter != null) ? RequestText.duration("endAfter", this.endAfter, Duration.ZERO) : null;
 	}
 
 }

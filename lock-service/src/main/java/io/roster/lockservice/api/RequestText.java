@@ -55,9 +55,9 @@ final class RequestText {
 	 * Reads a constant of an enum by its exact name.
 	 * @param choices the names, for the refusal
 	 */
-	static <E extends Enum<E>> E constant(String field, String text, Class<E> type, String choices) {
+	static <E extends Enum<E>> E constant(String field, @Nullable String text, E absent, String choices) {
 		try {
-			return Enum.valueOf(type, text);
+			return (text != null) ? Enum.valueOf(absent.getDeclaringClass(), text) : absent;
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidRequestException(field, "%s is %s, and not '%s'.".formatted(field, choices, text));

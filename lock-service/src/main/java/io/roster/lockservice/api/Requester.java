@@ -1,10 +1,9 @@
 package io.roster.lockservice.api;
 
-import java.util.UUID;
-
 import io.roster.http.access.Caller;
 import io.roster.http.access.Role;
 import io.roster.locks.Claim;
+import io.roster.locks.LockNames;
 import io.roster.locks.LockView;
 import io.roster.locks.Place;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,8 +28,8 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 		return new Requester(caller.principal().orElse(null), caller.type(), caller.role() == Role.OPERATOR);
 	}
 
-	Claim claim(@Nullable String lock, UUID lease) {
-		return new Claim(lock, lease, this.principal, this.type);
+	Claim claim(@Nullable String lock, String lease) {
+		return new Claim(lock, LockNames.parseLease(lease), this.principal, this.type);
 	}
 
 	/** A queue with nothing in it with which this requester could act but may not. */

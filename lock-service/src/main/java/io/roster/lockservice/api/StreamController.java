@@ -31,7 +31,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  */
 @Tag(name = "locks")
 @ApiResponse(responseCode = "429",
-		description = "The limit of waiting calls and streams of this principal at " + "this replica is reached.",
+		description = "The limit of waiting calls and streams of this principal at this replica is reached.",
 		content = @Content(mediaType = "application/problem+json",
 				examples = @ExampleObject(StreamController.TOO_MANY)))
 @SharedResponses.NotReadYet

@@ -8,9 +8,9 @@
  * lock has a znode that this replica has not read yet, {@code readLocks} comes first.
  * <ol>
  * <li>{@code LeaseCallFilter} takes the {@code PUT}, or {@code CallConnection} takes the
- * same call from a WebSocket. {@code LeaseRoute} makes a {@code LeaseCall} of it, and
- * {@code LeaseCalls} passes it to {@code ZooKeeperLocks.acquire}. An unusual request
- * reaches {@code LeaseCalls} through {@code LeaseController}.</li>
+ * same call from a WebSocket. {@code LeaseRoute} reads its method and its path, and
+ * {@code LeaseCalls} passes the call to {@code ZooKeeperLocks.acquire}. An unusual
+ * request reaches {@code LeaseCalls} through {@code LeaseController}.</li>
  * <li>{@code ZooKeeperLocks} checks the request, and submits it to the
  * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} gives it to
  * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with its id, and
