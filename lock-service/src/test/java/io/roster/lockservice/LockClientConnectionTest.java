@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -93,17 +94,54 @@ class LockClientConnectionTest {
 
 	@Test
 	void aThousandCallsWaitOnOneConnectionWithoutAThreadEach() throws Exception {
+		Duration lasting = Duration.ofMinutes(10);
+		this.client.close();
+		this.client = LockClient.builder()
+			.url(replica.url())
+			.answerTimeout(BOUND)
+			.defaults(PATIENT.withTtl(lasting).withMaxWait(lasting))
+			.build();
 		HeldLock held = connected();
 		int threads = ManagementFactory.getThreadMXBean().getThreadCount();
 		List<CompletableFuture<Optional<HeldLock>>> waiting = new ArrayList<>();
 		for (int i = 0; i < 1_000; i++) {
-			waiting.add(this.client.tryAcquireAsync(this.lock, PATIENT));
+			waiting.add(this.client.tryAcquireAsync(this.lock, this.client.defaults()));
+			if (i % 20 == 0) {
+				// A slow replica catches up. Behind all calls, a ping would time out.
+				held.renew();
+			}
 		}
 		awaitWaiters(1_000);
 		awaitConnections(1);
 		assertThat(ManagementFactory.getThreadMXBean().getThreadCount()).isLessThan(threads + 500);
 		held.close();
 		assertThat(waiting.get(0)).succeedsWithin(BOUND).satisfies((granted) -> assertThat(granted).isPresent());
+	}
+
+	@Test
+	void aClosedClientKeepsNoThreadForEachUrl() throws Exception {
+		ThreadGroup threads = new ThreadGroup("client");
+		FutureTask<LockClient> built = new FutureTask<>(
+				LockClient.builder().url(replica.url()).url(second.url())::build);
+		new Thread(threads, built).start();
+		this.client.close();
+		this.client = built.get();
+		connected().close();
+		assertThat(selectors(threads)).isEqualTo(3);
+		this.client.close();
+		// One stays, for locks that are released after the close.
+		await().atMost(BOUND).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
+			System.gc();
+			assertThat(selectors(threads)).isOne();
+		});
+	}
+
+	private static long selectors(ThreadGroup group) {
+		return Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.filter((thread) -> group.equals(thread.getThreadGroup()) && thread.getName().endsWith("SelectorManager"))
+			.count();
 	}
 
 	@Test

@@ -20,10 +20,10 @@ public final class ConnectedCalls {
 
 	public ConnectedCalls(URI url, String key) {
 		HttpClient client = HttpClient.newBuilder().executor(this.threads).build();
-		this.replica = new Replica(client, client, this.threads, url, new BearerToken(() -> key), TIMEOUT,
-				System::nanoTime, (lease) -> {
+		this.replica = new Replica(url, client, new Replica.Context(client, this.threads, new BearerToken(() -> key),
+				TIMEOUT, System::nanoTime, (lease) -> {
 				}, () -> {
-				});
+				}));
 	}
 
 	/**
@@ -32,8 +32,7 @@ public final class ConnectedCalls {
 	 */
 	public <T> CompletableFuture<T> send(String method, String path, String body,
 			BiFunction<Integer, String, T> answer) {
-		return this.replica
-			.send(new Request(method, path, body, TIMEOUT), new Replicas.Caller(new CompletableFuture<>()))
+		return this.replica.send(new Request(method, path, body, TIMEOUT), new Replicas.Caller())
 			.thenApplyAsync((answered) -> answer.apply(answered.status(), answered.body().toString()), this.threads);
 	}
 

@@ -5,8 +5,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * One acquisition of one lock: the same call with the same lease, until the lock is held
  * or the wait has passed. Waits without a thread.
@@ -17,26 +15,24 @@ final class Acquisition {
 
 	private final LeaseCalls calls;
 
-	private final AcquireOptions options;
-
 	private final long waitUntil;
 
 	private final long giveUpAt;
 
 	private final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
 
-	private volatile @Nullable CompletableFuture<Answer> call;
+	private volatile CompletableFuture<?> call = CompletableFuture.completedFuture(null);
 
 	/** The service has put the lease into the queue. */
 	private volatile boolean isQueued;
 
-	Acquisition(LockClient client, LeaseCalls calls, AcquireOptions options) {
+	Acquisition(LockClient client, LeaseCalls calls) {
 		this.client = client;
 		this.calls = calls;
-		this.options = options;
+		long wait = calls.options().maxWait().toNanos();
 		long now = calls.now();
-		this.waitUntil = now + options.maxWait().toNanos();
-		this.giveUpAt = now + Math.max(options.maxWait().toNanos(), client.patience().toNanos());
+		this.waitUntil = now + wait;
+		this.giveUpAt = now + Math.max(wait, client.patience().toNanos());
 	}
 
 	CompletableFuture<Optional<HeldLock>> start() {
@@ -53,10 +49,7 @@ final class Acquisition {
 	 * The caller goes away, or the client: whatever stands in the queue goes away too.
 	 */
 	private CompletableFuture<?> giveUp() {
-		CompletableFuture<Answer> current = this.call;
-		if (current != null) {
-			current.cancel(true);
-		}
+		this.call.cancel(true);
 		return this.calls.release();
 	}
 
@@ -71,7 +64,6 @@ final class Acquisition {
 	private void next() {
 		if (!this.result.isDone()) {
 			CompletableFuture<Answer> sent = this.calls.acquire(this.waitUntil, this.giveUpAt);
-			this.call = sent;
 			follow(sent, this::settle);
 			if (this.result.isDone()) {
 				// Given up before the call was known.
@@ -81,6 +73,7 @@ final class Acquisition {
 	}
 
 	private void follow(CompletableFuture<Answer> sent, Consumer<Answer> settlement) {
+		this.call = sent;
 		var unused = sent.whenComplete((answer, failure) -> {
 			try {
 				if (answer != null) {
@@ -133,15 +126,13 @@ final class Acquisition {
 	private void granted(Answer answer) {
 		long token = answer.fencingToken();
 		long remaining = this.calls.deadline(answer) - this.calls.now();
-		if (answer.vouched() && remaining >= this.options.ttl().toNanos() / 2) {
+		if (answer.vouched() && remaining >= this.calls.ttl().toNanos() / 2) {
 			hold(token, answer);
 			return;
 		}
 		// The call may have stood in the queue for long, and its lease counts from when
 		// it was sent.
-		CompletableFuture<Answer> renewal = this.calls.renew(token, this.calls.now() + this.options.ttl().toNanos());
-		this.call = renewal;
-		follow(renewal, (renewed) -> {
+		follow(this.calls.renew(token, this.calls.now() + this.calls.ttl().toNanos()), (renewed) -> {
 			if (renewed.status() == Answer.GONE) {
 				throw this.calls.lost(renewed);
 			}
@@ -156,9 +147,9 @@ final class Acquisition {
 	private void hold(long token, Answer answer) {
 		if (this.calls.deadline(answer) - this.calls.now() <= 0) {
 			throw new LockUnavailableException("lock %s was granted in an answer that took longer than its TTL of %s"
-				.formatted(this.calls.lock(), this.options.ttl()), null);
+				.formatted(this.calls.lock(), this.calls.ttl()), null);
 		}
-		HeldLock held = this.client.hold(this.calls, token, answer, this.options.renewed());
+		HeldLock held = this.client.hold(this.calls, token, answer);
 		if (!this.result.complete(Optional.of(held))) {
 			// Nobody waits for it any more, and it is being given back.
 			held.forget();

@@ -1,12 +1,12 @@
 package io.roster.locks.client;
 
 import java.io.IOException;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 import io.roster.locks.LeaseState;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a replica answered.
@@ -36,7 +36,7 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 
 	private static final int TOO_MANY_REQUESTS = 429;
 
-	private static final int SERVER_ERROR = 500;
+	static final int SERVER_ERROR = 500;
 
 	static final String LOCK_HELD = "lock-held";
 
@@ -53,9 +53,9 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 	 * @throws CompletionException if the body is not JSON, so that something else than a
 	 * lock service has answered
 	 */
-	static Answer of(int status, @Nullable String retryAfter, byte[] content, long sentAt) {
-		// The other form of the header, a date, would need a clock in common.
-		boolean isSeconds = retryAfter != null && retryAfter.matches("\\d{1,4}");
+	static Answer of(ResponseInfo response, byte[] content, long sentAt) {
+		int status = response.statusCode();
+		String retryAfter = response.headers().firstValue("Retry-After").orElse("");
 		Json body = Json.MISSING;
 		try {
 			body = Json.read(new String(content, StandardCharsets.UTF_8));
@@ -65,7 +65,8 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 				throw new CompletionException(new IOException("it answered " + status + " without JSON", ex));
 			}
 		}
-		return new Answer(status, body, sentAt, isSeconds ? Integer.parseInt(retryAfter) : 0);
+		// The other form of the header, a date, would need a clock in common.
+		return new Answer(status, body, sentAt, retryAfter.matches("\\d{1,4}") ? Integer.parseInt(retryAfter) : 0);
 	}
 
 	/** A replica that stops can end a call so. It has granted and renewed nothing. */

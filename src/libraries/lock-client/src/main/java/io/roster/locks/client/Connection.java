@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -232,15 +233,14 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	private String nextMessage() {
-		StringBuilder message = new StringBuilder("[");
+		StringJoiner message = new StringJoiner(",", "[", "]");
 		synchronized (this.outgoing) {
-			message.append(this.outgoing.remove());
-			for (String call = this.outgoing.peek(); call != null
-					&& message.length() + call.length() < MAX_CHARS; call = this.outgoing.peek()) {
-				message.append(',').append(this.outgoing.remove());
+			message.add(this.outgoing.remove());
+			while (!this.outgoing.isEmpty() && message.length() + this.outgoing.element().length() < MAX_CHARS) {
+				message.add(this.outgoing.remove());
 			}
 		}
-		return message.append(']').toString();
+		return message.toString();
 	}
 
 	private boolean hasMore() {

@@ -132,12 +132,11 @@ public final class HeldLock implements AutoCloseable {
 		if (this.closed || this.loss != null) {
 			return Duration.ZERO;
 		}
-		long nanos = this.deadline - this.calls.now();
-		if (nanos <= 0) {
+		Duration remaining = this.calls.until(this.deadline);
+		if (remaining.isZero()) {
 			lose(Reason.EXPIRED, this.doubt);
-			return Duration.ZERO;
 		}
-		return Duration.ofNanos(nanos);
+		return remaining;
 	}
 
 	/**
@@ -195,7 +194,7 @@ public final class HeldLock implements AutoCloseable {
 
 	/** The same, unless the TTL of the lease must not begin anew. */
 	void checkIfRenewed() {
-		if (this.calls.renewed()) {
+		if (this.calls.options().renewed()) {
 			check();
 		}
 	}
@@ -345,7 +344,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.calls.await(giveBack());
+		LeaseCalls.await(giveBack(), "lease " + lease() + " of lock " + lock());
 	}
 
 	/**
@@ -365,17 +364,13 @@ public final class HeldLock implements AutoCloseable {
 	private synchronized CompletableFuture<?> giveBack() {
 		this.closed = true;
 		if (this.release == null) {
+			boolean isKept = this.keptUntil - this.calls.now() > 0;
 			// In this order, so that a client that is closed now knows of it. A renewal
 			// that comes in between finds this closed.
-			this.release = leave();
+			this.release = isKept ? this.calls.endAt(this.fencingToken, this.keptUntil) : this.calls.release();
 			over();
 		}
 		return this.release;
-	}
-
-	private CompletableFuture<?> leave() {
-		boolean isKept = this.keptUntil - this.calls.now() > 0;
-		return isKept ? this.calls.endAt(this.fencingToken, this.keptUntil) : this.calls.release();
 	}
 
 	/** Ends what is being given back already. */
@@ -393,7 +388,7 @@ public final class HeldLock implements AutoCloseable {
 		if (isHeld()) {
 			lose(Reason.CLIENT_CLOSED, "the client was closed");
 		}
-		return this.calls.renewed() ? giveBack() : CompletableFuture.completedFuture(null);
+		return this.calls.options().renewed() ? giveBack() : CompletableFuture.completedFuture(null);
 	}
 
 	@Override

@@ -3,6 +3,8 @@ package io.roster.locks.client;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import com.eclipsesource.json.JsonArray;
 import com.eclipsesource.json.JsonObject;
@@ -27,6 +29,9 @@ record Json(JsonValue value) {
 
 	static final Json MISSING = new Json(NULL);
 
+	/** Half of a surrogate pair cannot be sent as UTF-8. */
+	private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
+
 	/**
 	 * Reads one JSON value.
 	 * @param json the text; if it is empty, the value is missing
@@ -43,18 +48,8 @@ record Json(JsonValue value) {
 
 	/** Writes JSON that every connection takes. */
 	static String write(@Nullable Object value) {
-		String json = plain(value).toString();
-		StringBuilder sent = new StringBuilder(json.length());
-		json.codePoints().forEach((character) -> {
-			if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
-				// Half of a pair cannot be sent as UTF-8.
-				sent.append("\\u").append(Integer.toHexString(character));
-			}
-			else {
-				sent.appendCodePoint(character);
-			}
-		});
-		return sent.toString();
+		return HALF_PAIR.matcher(plain(value).toString())
+			.replaceAll((half) -> Matcher.quoteReplacement("\\u" + Integer.toHexString(half.group().charAt(0))));
 	}
 
 	/** The same value of the types that JSON has. */

@@ -53,9 +53,6 @@ public final class LeaderElection implements AutoCloseable {
 
 	private volatile boolean closed;
 
-	// Guarded by this.
-	private boolean started;
-
 	// Used only by the thread of the election.
 	private boolean troubled;
 
@@ -86,8 +83,7 @@ public final class LeaderElection implements AutoCloseable {
 		if (this.closed) {
 			throw new IllegalStateException("the election of the leader of " + this.lock + " is closed");
 		}
-		if (!this.started && !this.client.isStandingBy()) {
-			this.started = true;
+		if (this.thread.getState() == Thread.State.NEW && !this.client.isStandingBy()) {
 			this.thread.start();
 		}
 	}

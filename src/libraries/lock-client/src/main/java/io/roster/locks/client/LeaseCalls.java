@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -59,7 +60,14 @@ final class LeaseCalls {
 	/** How often the lease was asked for. */
 	private final AtomicInteger acquires = new AtomicInteger();
 
-	private LeaseCalls(LockClient client, List<String> locks, boolean several, AcquireOptions options) {
+	/**
+	 * Makes a new lease.
+	 * @param several whether the calls go to {@code /multi-locks}, also for one lock
+	 */
+	LeaseCalls(LockClient client, List<String> locks, boolean several, AcquireOptions options) {
+		if (several && options.mode() != Mode.EXCLUSIVE) {
+			throw new IllegalArgumentException("several locks at once need the mode EXCLUSIVE, not " + options.mode());
+		}
 		this.client = client;
 		this.locks = List.copyOf(locks);
 		this.several = several;
@@ -67,18 +75,7 @@ final class LeaseCalls {
 		this.ttl = options.ttl();
 	}
 
-	static LeaseCalls of(LockClient client, String lock, AcquireOptions options) {
-		return new LeaseCalls(client, List.of(lock), false, options);
-	}
-
-	static LeaseCalls ofSeveral(LockClient client, List<String> locks, AcquireOptions options) {
-		if (options.mode() != Mode.EXCLUSIVE) {
-			throw new IllegalArgumentException("several locks at once need the mode EXCLUSIVE, not " + options.mode());
-		}
-		return new LeaseCalls(client, locks, true, options);
-	}
-
-	/** For people. */
+	/** The names of the locks, for messages. */
 	String lock() {
 		return String.join(", ", this.locks);
 	}
@@ -100,9 +97,8 @@ final class LeaseCalls {
 		this.ttl = longer;
 	}
 
-	/** Whether the lease is renewed for as long as it is held. */
-	boolean renewed() {
-		return this.options.renewed();
+	AcquireOptions options() {
+		return this.options;
 	}
 
 	long now() {
@@ -125,7 +121,7 @@ final class LeaseCalls {
 	CompletableFuture<Answer> acquire(long waitUntil, long giveUpAt) {
 		return this.client.replicas().send(() -> {
 			this.acquires.incrementAndGet();
-			return put(this.ttl, callWait(waitUntil), null);
+			return put(this.ttl, shorter(until(waitUntil), shorter(this.ttl.dividedBy(2), LONGEST_CALL)), null);
 		}, giveUpAt);
 	}
 
@@ -148,9 +144,8 @@ final class LeaseCalls {
 	}
 
 	private Request put(Duration asked, Duration wait, @Nullable String fencingToken) {
-		String owner = this.options.owner();
 		Map<String, Object> body = new LinkedHashMap<>();
-		body.put("owner", (owner != null) ? owner : this.client.owner());
+		body.put("owner", Objects.requireNonNullElse(this.options.owner(), this.client.owner()));
 		if (this.several) {
 			body.put("lease", this.lease);
 			body.put("locks", this.locks.stream().map(LockNames::stored).toList());
@@ -173,9 +168,9 @@ final class LeaseCalls {
 				: new Request("PUT", path(""), Json.write(body), timeout);
 	}
 
-	private Duration callWait(long waitUntil) {
-		Duration rest = Duration.ofNanos(Math.max(0, waitUntil - now()));
-		return shorter(rest, shorter(this.ttl.dividedBy(2), LONGEST_CALL));
+	/** The time until a value of the ticker; zero if it has passed. */
+	Duration until(long time) {
+		return Duration.ofNanos(Math.max(0, time - now()));
 	}
 
 	private static Duration shorter(Duration one, Duration other) {
@@ -234,7 +229,7 @@ final class LeaseCalls {
 			boolean ends = answer != null && (answer.status() == Answer.OK
 					|| (answer.status() == Answer.GONE && !answer.problem(Answer.REVOKED)));
 			if (!ends) {
-				this.client.after(Duration.ofNanos(Math.max(0, time - now())), () -> {
+				this.client.after(until(time), () -> {
 					var unused = release();
 				});
 			}
@@ -243,17 +238,8 @@ final class LeaseCalls {
 	}
 
 	private Request lastRenewal(long fencingToken, long time) {
-		Duration rest = Duration.ofNanos(Math.max(0, time - now()));
-		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken), "endAfter", rest.toString()));
+		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken), "endAfter", until(time)));
 		return new Request("POST", path("/renew"), body, this.client.answerTimeout());
-	}
-
-	/**
-	 * Waits a few seconds at most for a release, which otherwise goes on in the
-	 * background.
-	 */
-	void await(CompletableFuture<?> release) {
-		await(release, "lease " + this.lease + " of lock " + lock());
 	}
 
 	CompletableFuture<Void> awaitAsync(CompletableFuture<?> release) {
@@ -264,6 +250,7 @@ final class LeaseCalls {
 			}, this.client.workers());
 	}
 
+	/** Waits a few seconds at most. The release then goes on in the background. */
 	static void await(CompletableFuture<?> release, String what) {
 		try {
 			release.get(LONGEST_CLOSE.toNanos(), TimeUnit.NANOSECONDS);

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -44,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * connection. If that fails or takes long, each call is an HTTP request. Besides the
  * threads for HTTP, the client has one thread for timers and one for listeners. Both are
  * daemon threads, and end after 10 s without work. One more daemon thread for each URL
- * reads the answers of its connection.
+ * reads the answers of its connection. It ends with a garbage collection after the close.
  */
 public final class LockClient implements AutoCloseable {
 
@@ -101,12 +100,11 @@ public final class LockClient implements AutoCloseable {
 			.sslContext(LazyTls.of(builder.sslContexts))
 			.sslParameters(builder.sslParameters)
 			.build();
-		HttpClient http = clients.apply(this.workers);
-		BearerToken token = new BearerToken(builder.bearerToken);
-		this.replicas = new Replicas(builder.urls.stream()
-			.map((url) -> new Replica(http, clients.apply(Runnable::run), this.workers, url, token,
-					builder.connectTimeout, builder.ticker, this::check, this::checkAll))
-			.toList(), builder.ticker, this.workers);
+		Replica.Context context = new Replica.Context(clients.apply(this.workers), this.workers,
+				new BearerToken(builder.bearerToken), builder.connectTimeout, this.ticker, this::check, this::checkAll);
+		this.replicas = new Replicas(
+				builder.urls.stream().map((url) -> new Replica(url, clients.apply(Runnable::run), context)).toList(),
+				this.ticker, this.workers);
 	}
 
 	/** This process, as {@code 4711@host}. */
@@ -250,7 +248,7 @@ public final class LockClient implements AutoCloseable {
 	 * the queue
 	 */
 	public Optional<HeldLock> tryAcquire(String lock, AcquireOptions options) throws InterruptedException {
-		return awaitAcquisition(start(new Acquisition(this, LeaseCalls.of(this, lock, options), options)));
+		return awaitAcquisition(start(new LeaseCalls(this, List.of(lock), false, options)));
 	}
 
 	private static Optional<HeldLock> awaitAcquisition(CompletableFuture<Optional<HeldLock>> acquisition)
@@ -286,7 +284,7 @@ public final class LockClient implements AutoCloseable {
 	 * @throws IllegalStateException if the client is already closed
 	 */
 	public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(String lock, AcquireOptions options) {
-		return onWorkers(start(new Acquisition(this, LeaseCalls.of(this, lock, options), options)));
+		return onWorkers(start(new LeaseCalls(this, List.of(lock), false, options)));
 	}
 
 	/**
@@ -317,7 +315,8 @@ public final class LockClient implements AutoCloseable {
 		return result;
 	}
 
-	private CompletableFuture<Optional<HeldLock>> start(Acquisition acquisition) {
+	private CompletableFuture<Optional<HeldLock>> start(LeaseCalls calls) {
+		Acquisition acquisition = new Acquisition(this, calls);
 		this.acquisitions.add(acquisition);
 		if (this.closed.get()) {
 			this.acquisitions.remove(acquisition);
@@ -360,7 +359,7 @@ public final class LockClient implements AutoCloseable {
 	 * @throws LockException as {@link #tryAcquire(String, AcquireOptions)}
 	 */
 	public Optional<HeldLock> tryAcquireAll(List<String> locks, AcquireOptions options) throws InterruptedException {
-		return awaitAcquisition(start(new Acquisition(this, LeaseCalls.ofSeveral(this, locks, options), options)));
+		return awaitAcquisition(start(new LeaseCalls(this, locks, true, options)));
 	}
 
 	/**
@@ -371,7 +370,7 @@ public final class LockClient implements AutoCloseable {
 	 * wait has passed
 	 */
 	public CompletableFuture<Optional<HeldLock>> tryAcquireAllAsync(List<String> locks, AcquireOptions options) {
-		return onWorkers(start(new Acquisition(this, LeaseCalls.ofSeveral(this, locks, options), options)));
+		return onWorkers(start(new LeaseCalls(this, locks, true, options)));
 	}
 
 	/**
@@ -504,13 +503,13 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/** Takes care of a lock that was granted. */
-	HeldLock hold(LeaseCalls calls, long fencingToken, Answer answer, boolean renewed) {
+	HeldLock hold(LeaseCalls calls, long fencingToken, Answer answer) {
 		HeldLock granted = new HeldLock(calls, fencingToken, calls.deadline(answer),
 				new LossListeners(this.threads, this.lossListeners));
 		String lease = granted.lease().toString();
 		LockReference reference = new LockReference(granted);
-		Runnable forget = () -> this.held.remove(lease, reference);
-		Renewal renewal = Renewal.start(reference, forget, calls, this.timer, renewed, answer.sentAt());
+		Renewal renewal = new Renewal(reference, () -> this.held.remove(lease, reference), calls, this.timer);
+		renewal.start(answer.sentAt());
 		this.held.put(lease, reference);
 		granted.whenOver(renewal::stop);
 		if (this.closed.get()) {
@@ -538,8 +537,7 @@ public final class LockClient implements AutoCloseable {
 
 	/** The exception that a failed call means to the caller. */
 	static RuntimeException known(@Nullable Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable cause = (failure != null) ? Replicas.cause(failure) : null;
 		return (cause instanceof LockException || cause instanceof IllegalStateException) ? (RuntimeException) cause
 				: new LockUnavailableException("the call to the lock service failed: " + cause, cause);
 	}

@@ -18,13 +18,11 @@ final class LossListeners {
 
 	private final Executor thread;
 
-	private final List<Consumer<LostLock>> ofClient;
-
-	private final List<Consumer<LostLock>> listeners = new ArrayList<>();
+	private final List<Consumer<LostLock>> listeners;
 
 	LossListeners(Executor thread, List<Consumer<LostLock>> ofClient) {
 		this.thread = thread;
-		this.ofClient = ofClient;
+		this.listeners = new ArrayList<>(ofClient);
 	}
 
 	void add(Consumer<LostLock> listener) {
@@ -36,7 +34,6 @@ final class LossListeners {
 	}
 
 	void tellAll(LostLock lost) {
-		this.ofClient.forEach((listener) -> tell(listener, lost));
 		this.listeners.forEach((listener) -> tell(listener, lost));
 	}
 

@@ -2,6 +2,7 @@ package io.roster.locks.client;
 
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,9 @@ final class Renewal {
 
 	private final Timer timer;
 
+	/** Whether the last renewal failed. Each change is logged once. */
+	private final AtomicBoolean unanswered = new AtomicBoolean();
+
 	// Guarded by this.
 	private Runnable cancelRenewal = () -> {
 	};
@@ -41,9 +45,7 @@ final class Renewal {
 
 	private boolean over;
 
-	private boolean unanswered;
-
-	private Renewal(LockReference reference, Runnable forget, LeaseCalls calls, Timer timer) {
+	Renewal(LockReference reference, Runnable forget, LeaseCalls calls, Timer timer) {
 		this.reference = reference;
 		this.forget = forget;
 		this.calls = calls;
@@ -53,14 +55,11 @@ final class Renewal {
 	/**
 	 * Starts to watch over a lock, and to renew it if its options say so.
 	 */
-	static Renewal start(LockReference reference, Runnable forget, LeaseCalls calls, Timer timer, boolean renewed,
-			long sentAt) {
-		Renewal renewal = new Renewal(reference, forget, calls, timer);
-		if (renewed) {
-			renewal.renewAfter(renewal.untilNext(sentAt));
+	void start(long sentAt) {
+		if (this.calls.options().renewed()) {
+			renewAfter(untilNext(sentAt));
 		}
-		renewal.watchDeadline();
-		return renewal;
+		watchDeadline();
 	}
 
 	synchronized void stop() {
@@ -95,7 +94,7 @@ final class Renewal {
 	private Duration untilNext(long sentAt) {
 		double third = (double) this.calls.ttl().toNanos() / RENEWALS_PER_TTL;
 		long spread = (long) (third * (1 - ThreadLocalRandom.current().nextDouble(SPREAD)));
-		return Duration.ofNanos(Math.max(0, sentAt + spread - this.calls.now()));
+		return this.calls.until(sentAt + spread);
 	}
 
 	private synchronized void renewAfter(Duration delay) {
@@ -114,7 +113,7 @@ final class Renewal {
 
 	private void settle(HeldLock held, @Nullable Answer answer, @Nullable Throwable failure) {
 		if (answer != null && held.renewed(answer)) {
-			if (reported(false)) {
+			if (this.unanswered.getAndSet(false)) {
 				log.info("Lock {} (lease {}) is renewed again", held.lock(), held.lease());
 			}
 			renewAfter(untilNext(answer.sentAt()));
@@ -124,18 +123,11 @@ final class Renewal {
 		if (remaining.isZero()) {
 			return;
 		}
-		if (!reported(true)) {
+		if (!this.unanswered.getAndSet(true)) {
 			log.warn("Lock {} (lease {}) could not be renewed and is held for {} more: {}", held.lock(), held.lease(),
 					remaining, (answer != null) ? answer.refused().getMessage() : String.valueOf(failure));
 		}
 		renewAfter(this.calls.ttl().dividedBy(RETRIES_PER_TTL));
-	}
-
-	/** Notes a change, which is logged once, and returns what was noted before. */
-	private synchronized boolean reported(boolean nowUnanswered) {
-		boolean before = this.unanswered;
-		this.unanswered = nowUnanswered;
-		return before;
 	}
 
 }

@@ -30,8 +30,6 @@ final class Replica {
 
 	private static final Logger log = LoggerFactory.getLogger(Replica.class);
 
-	private static final int SERVER_ERROR = 500;
-
 	/** How long HTTP is used after a connection was refused, or passed no messages. */
 	private static final Duration AFTER_REFUSAL = Duration.ofMinutes(1);
 
@@ -44,30 +42,11 @@ final class Replica {
 	/** When the holder of a lock is known after the answer to its call. */
 	private static final Duration SOON = Duration.ofMillis(500);
 
-	private final HttpClient http;
-
-	/**
-	 * Opens the connections. Its tasks run where they arise, so the thread that reads an
-	 * answer also wakes the caller. It serves nothing else: if its thread is held up,
-	 * calls still reach other replicas, and this one by HTTP.
-	 */
-	private final HttpClient sockets;
-
-	private final Executor threads;
-
 	private final URI url;
 
-	private final BearerToken token;
+	private final Context context;
 
-	private final Duration connectTimeout;
-
-	private final LongSupplier ticker;
-
-	private final Consumer<String> leaseEnds;
-
-	private final Runnable connected;
-
-	/** Calls answered by HTTP whose locks {@link #connected} has not looked at. */
+	/** Calls answered by HTTP whose locks the connection may not know. */
 	private final AtomicInteger untold = new AtomicInteger();
 
 	// Everything below is guarded by this.
@@ -83,20 +62,21 @@ final class Replica {
 	/** How many connections in a row have ended without a message of the replica. */
 	private int unproven;
 
-	private boolean closed;
+	/**
+	 * Opens the connections. Its tasks run where they arise, so the thread that reads an
+	 * answer also wakes the caller. It serves nothing else: if its thread is held up,
+	 * calls still reach other replicas, and this one by HTTP.
+	 * <p>
+	 * {@code null} after the close. In Java 17, its thread ends only when nothing refers
+	 * to it.
+	 */
+	private @Nullable HttpClient sockets;
 
-	Replica(HttpClient http, HttpClient sockets, Executor threads, URI url, BearerToken token, Duration connectTimeout,
-			LongSupplier ticker, Consumer<String> leaseEnds, Runnable connected) {
-		this.http = http;
-		this.sockets = sockets;
-		this.threads = threads;
+	Replica(URI url, HttpClient sockets, Context context) {
 		this.url = url;
-		this.token = token;
-		this.connectTimeout = connectTimeout;
-		this.ticker = ticker;
-		this.leaseEnds = leaseEnds;
-		this.connected = connected;
-		this.pausedUntil = ticker.getAsLong();
+		this.sockets = sockets;
+		this.context = context;
+		this.pausedUntil = context.ticker.getAsLong();
 	}
 
 	URI url() {
@@ -113,7 +93,7 @@ final class Replica {
 	 * @throws LockUnavailableException if there is no bearer token at the moment
 	 */
 	CompletableFuture<Answer> send(Request request, Replicas.Caller caller) {
-		String shown = this.token.header();
+		String shown = this.context.token.header();
 		return onConnection(request, shown, caller)
 			.thenCompose((answer) -> (answer != null) ? CompletableFuture.completedFuture(answer)
 					: onConnection(request, shown, caller))
@@ -126,34 +106,33 @@ final class Replica {
 	 * that the connection does not know of.
 	 */
 	private CompletableFuture<Answer> byHttpMeanwhile(Request request, String shown, Replicas.Caller caller) {
-		Connection before = connection();
+		boolean wasConnected = isConnected();
 		CompletableFuture<Answer> answer = byHttp(request, shown, caller);
-		return (before != null && before.isOpen()) ? answer
-				: answer.whenComplete((answered, failure) -> tellIfConnected());
+		return wasConnected ? answer : answer.whenComplete((answered, failure) -> tellIfConnected());
 	}
 
 	/**
 	 * A moment later the client knows the lock. Many calls may be answered until then.
 	 */
 	private void tellIfConnected() {
-		Connection open = connection();
-		if (open != null && open.isOpen() && this.untold.getAndIncrement() == 0) {
+		if (isConnected() && this.untold.getAndIncrement() == 0) {
 			tellSoon();
 		}
 	}
 
 	private void tellSoon() {
 		int told = this.untold.get();
-		CompletableFuture.delayedExecutor(SOON.toMillis(), TimeUnit.MILLISECONDS, this.threads).execute(() -> {
-			this.connected.run();
+		CompletableFuture.delayedExecutor(SOON.toMillis(), TimeUnit.MILLISECONDS, this.context.threads).execute(() -> {
+			this.context.connected.run();
 			if (!this.untold.compareAndSet(told, 0)) {
 				tellSoon();
 			}
 		});
 	}
 
-	private synchronized @Nullable Connection connection() {
-		return this.connection.getNow(null);
+	private synchronized boolean isConnected() {
+		Connection known = this.connection.getNow(null);
+		return known != null && known.isOpen();
 	}
 
 	private CompletableFuture<@Nullable Answer> onConnection(Request request, String shown, Replicas.Caller caller) {
@@ -173,17 +152,18 @@ final class Replica {
 				pause(null);
 			}
 		}
-		if (this.connection.isDone() && !usable && !this.closed && this.ticker.getAsLong() - this.pausedUntil >= 0) {
-			this.connection = open(shown);
+		if (this.connection.isDone() && !usable && this.sockets != null
+				&& this.context.ticker.getAsLong() - this.pausedUntil >= 0) {
+			this.connection = open(this.sockets.newWebSocketBuilder(), shown);
 			this.soon = this.connection.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 			CompletableFuture<?> unused = this.connection.thenAccept((open) -> tellIfConnected());
 		}
 		return this.connection.isDone() ? this.connection : this.soon;
 	}
 
-	private CompletableFuture<@Nullable Connection> open(String shown) {
-		Connection opening = new Connection(this.ticker, this.threads, this.leaseEnds);
-		WebSocket.Builder handshake = this.sockets.newWebSocketBuilder().connectTimeout(this.connectTimeout);
+	private CompletableFuture<@Nullable Connection> open(WebSocket.Builder handshake, String shown) {
+		Connection opening = new Connection(this.context.ticker, this.context.threads, this.context.leaseEnds);
+		handshake.connectTimeout(this.context.connectTimeout);
 		if (!shown.isEmpty()) {
 			handshake.header("Authorization", shown);
 		}
@@ -191,7 +171,7 @@ final class Replica {
 		URI address = URI.create("ws" + this.url.toString().substring("http".length()) + "/api/v1/connection");
 		// The handshake resolves the name of the host, which may block.
 		CompletableFuture<WebSocket> socket = CompletableFuture.completedFuture(address)
-			.thenComposeAsync((to) -> handshake.buildAsync(to, opening), this.threads);
+			.thenComposeAsync((to) -> handshake.buildAsync(to, opening), this.context.threads);
 		return socket.thenCompose(opening::opened).handle((pong, failure) -> {
 			if (pong == null) {
 				pause((failure != null) ? failure.getCause() : null);
@@ -207,9 +187,9 @@ final class Replica {
 	 */
 	private synchronized void pause(@Nullable Throwable failure) {
 		boolean refused = (failure instanceof WebSocketHandshakeException answered)
-				? answered.getResponse().statusCode() < SERVER_ERROR : !(failure instanceof IOException);
+				? answered.getResponse().statusCode() < Answer.SERVER_ERROR : !(failure instanceof IOException);
 		Duration pause = refused ? AFTER_REFUSAL : AFTER_FAILURE;
-		this.pausedUntil = this.ticker.getAsLong() + pause.toNanos();
+		this.pausedUntil = this.context.ticker.getAsLong() + pause.toNanos();
 		log.debug("{} is asked by HTTP for {}, because it opens no connection", this.url, pause, failure);
 	}
 
@@ -231,16 +211,12 @@ final class Replica {
 		if (!shown.isEmpty()) {
 			sent.header("Authorization", shown);
 		}
-		long sentAt = this.ticker.getAsLong();
+		long sentAt = this.context.ticker.getAsLong();
 		CompletableFuture<Answer> answer = new CompletableFuture<Answer>().orTimeout(request.timeout().toMillis(),
 				TimeUnit.MILLISECONDS);
-		CompletableFuture<?> exchange = this.http
-			.sendAsync(sent.build(),
-					(response) -> BodySubscribers
-						.mapping(BodySubscribers.ofByteArray(),
-								(body) -> answer.completeAsync(() -> Answer.of(response.statusCode(),
-										response.headers().firstValue("Retry-After").orElse(null), body, sentAt),
-										Runnable::run)));
+		CompletableFuture<?> exchange = this.context.http.sendAsync(sent.build(),
+				(response) -> BodySubscribers.mapping(BodySubscribers.ofByteArray(),
+						(body) -> answer.completeAsync(() -> Answer.of(response, body, sentAt), Runnable::run)));
 		CompletableFuture<?> unused = exchange.whenComplete((response, failure) -> {
 			if (failure != null) {
 				answer.completeExceptionally(failure);
@@ -257,12 +233,27 @@ final class Replica {
 
 	/** Closes the connection when its calls are answered. Later ones go by HTTP. */
 	synchronized void close() {
-		this.closed = true;
+		this.sockets = null;
 		CompletableFuture<?> unused = this.connection.thenAccept((open) -> {
 			if (open != null) {
 				open.close();
 			}
 		});
+	}
+
+	/**
+	 * What the replicas of one client share.
+	 *
+	 * @param http sends the calls that no connection takes
+	 * @param threads run what may block
+	 * @param token the credentials
+	 * @param connectTimeout the longest time for a handshake
+	 * @param ticker the time
+	 * @param leaseEnds takes the id of a lease whose end a connection reports
+	 * @param connected runs when a connection is open that may not know all held locks
+	 */
+	record Context(HttpClient http, Executor threads, BearerToken token, Duration connectTimeout, LongSupplier ticker,
+			Consumer<String> leaseEnds, Runnable connected) {
 	}
 
 }

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -61,9 +62,9 @@ final class Replicas {
 	 * it is cancelled no further attempt starts
 	 */
 	CompletableFuture<Answer> send(Supplier<Request> call, long giveUpAt) {
-		CompletableFuture<Answer> result = new CompletableFuture<>();
-		attempt(new Attempt(call, giveUpAt, 0, result, new Caller(result)));
-		return result;
+		Caller caller = new Caller();
+		attempt(new Attempt(call, giveUpAt, 0, caller));
+		return caller.result;
 	}
 
 	/**
@@ -79,7 +80,7 @@ final class Replicas {
 	}
 
 	private void attempt(Attempt attempt) {
-		if (attempt.result.isDone()) {
+		if (attempt.caller.isDone()) {
 			return;
 		}
 		try {
@@ -88,11 +89,11 @@ final class Replicas {
 		catch (LockUnavailableException ex) {
 			// There was no request to send, and may be one soon.
 			if (!later(attempt, Backoff.afterRound(attempt.number, 0))) {
-				attempt.result.completeExceptionally(ex);
+				attempt.caller.result.completeExceptionally(ex);
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			attempt.result.completeExceptionally(ex);
+			attempt.caller.result.completeExceptionally(ex);
 		}
 	}
 
@@ -106,21 +107,19 @@ final class Replicas {
 					settle(asked, answer, failure);
 				}
 				catch (RuntimeException | Error ex) {
-					attempt.result.completeExceptionally(ex);
+					attempt.caller.result.completeExceptionally(ex);
 				}
 			});
 	}
 
 	private void settle(Asked asked, @Nullable Answer answer, @Nullable Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
 		if (answer == null) {
+			Throwable cause = cause(Objects.requireNonNull(failure));
 			if (cause instanceof IOException || cause instanceof TimeoutException) {
 				failed(asked, "gave no answer (" + describe(cause) + ")", cause, 0);
 			}
 			else {
-				asked.attempt.result
-					.completeExceptionally((cause != null) ? cause : new IllegalStateException("no answer"));
+				asked.attempt.caller.result.completeExceptionally(cause);
 			}
 			return;
 		}
@@ -133,8 +132,12 @@ final class Replicas {
 			log.info("The lock service answers again, at {}", asked.replica.url().getAuthority());
 		}
 		if (!answer.isLater() || !again(asked, answer.retryAfter())) {
-			asked.attempt.result.complete(answer);
+			asked.attempt.caller.result.complete(answer);
 		}
+	}
+
+	static Throwable cause(Throwable failure) {
+		return (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause() : failure;
 	}
 
 	/** The exception of Java's HTTP client for an unknown host has no message. */
@@ -145,7 +148,7 @@ final class Replicas {
 
 	private void failed(Asked asked, String what, @Nullable Throwable cause, int retryAfter) {
 		Attempt attempt = asked.attempt;
-		if (attempt.result.isDone()) {
+		if (attempt.caller.isDone()) {
 			return;
 		}
 		int next = attempt.number + 1;
@@ -153,7 +156,7 @@ final class Replicas {
 			log.warn("No replica of the lock service answers: {} {}", asked.replica.url().getAuthority(), what);
 		}
 		if (!again(asked, retryAfter)) {
-			attempt.result.completeExceptionally(new LockUnavailableException(
+			attempt.caller.result.completeExceptionally(new LockUnavailableException(
 					"no replica of the lock service answered %s in time; after %d attempts %s%s %s%s".formatted(
 							asked.request.method(), next, asked.replica.url(), asked.request.path(), what,
 							advice(asked.replica.url(), cause)),
@@ -183,13 +186,11 @@ final class Replicas {
 			return false;
 		}
 		Executor later = CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, this.threads);
-		later.execute(() -> attempt(
-				new Attempt(attempt.call, attempt.giveUpAt, attempt.number + 1, attempt.result, attempt.caller)));
+		later.execute(() -> attempt(new Attempt(attempt.call, attempt.giveUpAt, attempt.number + 1, attempt.caller)));
 		return true;
 	}
 
-	private record Attempt(Supplier<Request> call, long giveUpAt, int number, CompletableFuture<Answer> result,
-			Caller caller) {
+	private record Attempt(Supplier<Request> call, long giveUpAt, int number, Caller caller) {
 	}
 
 	private record Asked(Attempt attempt, int index, Replica replica, Request request) {
@@ -201,14 +202,13 @@ final class Replicas {
 	 */
 	static final class Caller {
 
-		private final CompletableFuture<?> result;
+		private final CompletableFuture<Answer> result = new CompletableFuture<>();
 
-		private volatile @Nullable Future<?> exchange;
+		private volatile Future<?> exchange = CompletableFuture.completedFuture(null);
 
-		Caller(CompletableFuture<?> result) {
-			this.result = result;
+		Caller() {
 			// Once for all attempts: a future keeps what listens to it until it is done.
-			CompletableFuture<?> unused = result.whenComplete((answer, failure) -> cancelExchange());
+			CompletableFuture<?> unused = this.result.whenComplete((answer, failure) -> this.exchange.cancel(true));
 		}
 
 		boolean isDone() {
@@ -218,14 +218,7 @@ final class Replicas {
 		void begins(Future<?> next) {
 			this.exchange = next;
 			if (isDone()) {
-				cancelExchange();
-			}
-		}
-
-		private void cancelExchange() {
-			Future<?> current = this.exchange;
-			if (current != null) {
-				current.cancel(true);
+				next.cancel(true);
 			}
 		}
 

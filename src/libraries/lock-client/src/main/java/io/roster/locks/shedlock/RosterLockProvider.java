@@ -61,7 +61,7 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		try {
 			Optional<HeldLock> held = this.client.tryAcquire(configuration.getName(),
 					this.options.withTtl(configuration.getLockAtMostFor()));
-			return held.map((lock) -> TaskLock.of(lock, configuration));
+			return held.map((lock) -> new TaskLock(lock, configuration));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -16,14 +16,10 @@ final class TaskLock extends AbstractSimpleLock {
 
 	private final HeldLock held;
 
-	private TaskLock(HeldLock held, LockConfiguration configuration) {
+	TaskLock(HeldLock held, LockConfiguration configuration) {
 		super(configuration);
 		this.held = held;
-	}
-
-	static SimpleLock of(HeldLock held, LockConfiguration configuration) {
 		held.keepAtLeast(configuration.getLockAtLeastFor());
-		return new TaskLock(held, configuration);
 	}
 
 	@Override
@@ -35,7 +31,7 @@ final class TaskLock extends AbstractSimpleLock {
 	protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
 		try {
 			this.held.extend(configuration.getLockAtMostFor());
-			return Optional.of(of(this.held, configuration));
+			return Optional.of(new TaskLock(this.held, configuration));
 		}
 		catch (LeaseLostException ex) {
 			return Optional.empty();

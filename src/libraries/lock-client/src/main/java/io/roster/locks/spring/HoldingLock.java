@@ -32,37 +32,32 @@ final class HoldingLock implements Lock {
 	@Override
 	public void lock() {
 		this.delegate.lock();
-		locked();
+		countIf(true);
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		this.delegate.lockInterruptibly();
-		locked();
+		countIf(true);
 	}
 
 	@Override
 	public boolean tryLock() {
-		return locked(this.delegate.tryLock());
+		return countIf(this.delegate.tryLock());
 	}
 
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-		return locked(this.delegate.tryLock(time, unit));
+		return countIf(this.delegate.tryLock(time, unit));
 	}
 
-	private boolean locked(boolean locked) {
+	private boolean countIf(boolean locked) {
 		if (locked) {
-			locked();
+			this.holder = Thread.currentThread();
+			this.count++;
+			this.held.merge(this.name, new Hold(this, 1), (hold, added) -> new Hold(hold.lock, hold.count + 1));
 		}
 		return locked;
-	}
-
-	private void locked() {
-		this.holder = Thread.currentThread();
-		this.count++;
-		this.held.compute(this.name,
-				(key, hold) -> (hold == null) ? new Hold(this, 1) : new Hold(hold.lock, hold.count + 1));
 	}
 
 	/**
