@@ -1,6 +1,6 @@
 package io.roster.discovery.spring.actuate;
 
-import java.util.function.Supplier;
+import java.util.Optional;
 
 import io.roster.discovery.directory.ServiceCatalog;
 
@@ -18,31 +18,27 @@ import org.springframework.boot.health.contributor.Health;
  */
 public final class DirectoryHealthIndicator extends AbstractHealthIndicator {
 
-	private final Supplier<DiscoveryState> state;
+	private final DiscoveryState state;
 
-	DirectoryHealthIndicator(Supplier<DiscoveryState> state) {
+	DirectoryHealthIndicator(DiscoveryState state) {
 		super("the directory of services could not be read");
 		this.state = state;
 	}
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
-		DiscoveryState now = this.state.get();
-		ServiceCatalog services = now.catalog();
+		ServiceCatalog services = this.state.directory().services();
 		Health.Builder status = (services.loaded() && !services.stale()) ? builder.up() : builder.unknown();
-		status.withDetail("connected", now.connection().connected())
+		status.withDetail("connected", this.state.coordination().status().connected())
 			.withDetail("loaded", services.loaded())
 			.withDetail("stale", services.stale())
 			.withDetail("ageMs", services.age().toMillis());
-		if (now.staleSince() != null) {
-			status.withDetail("staleSince", now.staleSince());
-		}
-		if (now.refusal() != null) {
-			status.withDetail("refusal", now.refusal());
-		}
+		Optional.ofNullable(DiscoveryState.staleSince(services))
+			.ifPresent((time) -> status.withDetail("staleSince", time));
+		Optional.ofNullable(this.state.directory().refusal()).ifPresent((why) -> status.withDetail("refusal", why));
 		status.withDetail("services", services.services().size())
 			.withDetail("revision", services.revision())
-			.withDetail("registrations", now.registrations());
+			.withDetail("registrations", this.state.registrations());
 	}
 
 }

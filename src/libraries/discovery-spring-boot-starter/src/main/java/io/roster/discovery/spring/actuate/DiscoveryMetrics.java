@@ -3,7 +3,6 @@ package io.roster.discovery.spring.actuate;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -16,7 +15,6 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Binds {@code roster.discovery.*}: the age and the sizes of the lists, the own
@@ -24,50 +22,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 
-	private final Directory directory;
-
-	private final Coordination coordination;
-
-	private final @Nullable Registrar registrar;
+	private final DiscoveryState state;
 
 	private final List<Mirror> mirrors;
 
 	private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
-	DiscoveryMetrics(Directory directory, Coordination coordination, @Nullable Registrar registrar,
-			List<Mirror> mirrors) {
-		this.directory = directory;
-		this.coordination = coordination;
-		this.registrar = registrar;
+	DiscoveryMetrics(DiscoveryState state, List<Mirror> mirrors) {
+		this.state = state;
 		this.mirrors = mirrors;
 	}
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		bindLists(registry);
-		bindConnection(registry);
-		if (this.registrar != null) {
-			Gauge.builder("roster.discovery.registered", this.registrar, Registrar::registered)
+		bindLists(this.state.directory(), registry);
+		bindConnection(this.state.coordination(), registry);
+		this.state.registrar().ifAvailable((registrar) -> {
+			Gauge.builder("roster.discovery.registered", registrar, Registrar::registered)
 				.description("Instances of this application that are registered")
 				.baseUnit("instances")
 				.register(registry);
-			FunctionCounter.builder("roster.discovery.reregistrations", this.registrar, Registrar::reregistrations)
+			FunctionCounter.builder("roster.discovery.reregistrations", registrar, Registrar::reregistrations)
 				.description("Instances of this application that were registered again after their znode was lost")
 				.register(registry);
-		}
+		});
 	}
 
-	private void bindLists(MeterRegistry registry) {
-		Gauge.builder("roster.discovery.services", this.directory, (each) -> each.services().services().size())
+	private void bindLists(Directory directory, MeterRegistry registry) {
+		Gauge.builder("roster.discovery.services", directory, (each) -> each.services().services().size())
 			.description("Services that have instances")
 			.baseUnit("services")
 			.register(registry);
 		TimeGauge
-			.builder("roster.discovery.snapshot.age", this.directory, TimeUnit.MILLISECONDS,
-					(each) -> each.age().toMillis())
+			.builder("roster.discovery.snapshot.age", directory, TimeUnit.MILLISECONDS, (each) -> each.age().toMillis())
 			.description("Time since the last contact with ZooKeeper")
 			.register(registry);
-		Gauge.builder("roster.discovery.snapshot.stale", this.directory, (each) -> each.stale() ? 1 : 0)
+		Gauge.builder("roster.discovery.snapshot.stale", directory, (each) -> each.stale() ? 1 : 0)
 			.description("1 while the lists may be outdated because ZooKeeper is unreachable, otherwise 0")
 			.register(registry);
 		Timer publication = Timer.builder("roster.discovery.publication")
@@ -75,28 +65,24 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 			.register(registry);
 		this.mirrors.forEach((mirror) -> this.subscriptions
 			.add(mirror.observePublications((nanos) -> publication.record(nanos, TimeUnit.NANOSECONDS))));
-		ServiceMeters services = new ServiceMeters(this.directory, registry);
-		this.subscriptions.add(this.directory.subscribe(services));
+		ServiceMeters services = new ServiceMeters(directory, registry);
+		this.subscriptions.add(directory.subscribe(services));
 		this.subscriptions.add(services::close);
 	}
 
-	private void bindConnection(MeterRegistry registry) {
-		Gauge.builder("roster.discovery.connected", this.coordination, (each) -> each.status().connected() ? 1 : 0)
+	private static void bindConnection(Coordination coordination, MeterRegistry registry) {
+		Gauge.builder("roster.discovery.connected", coordination, (each) -> each.status().connected() ? 1 : 0)
 			.description("1 while the application is connected to ZooKeeper, otherwise 0")
 			.register(registry);
-		counter("roster.discovery.reconnects", (each) -> each.status().reconnects())
+		FunctionCounter.builder("roster.discovery.reconnects", coordination, (each) -> each.status().reconnects())
 			.description("Connections to ZooKeeper that were lost and restored")
 			.register(registry);
-		counter("roster.discovery.sessions.lost", (each) -> each.status().sessionsLost())
+		FunctionCounter.builder("roster.discovery.sessions.lost", coordination, (each) -> each.status().sessionsLost())
 			.description("ZooKeeper sessions that expired")
 			.register(registry);
-		counter("roster.discovery.elections", (each) -> each.status().elections())
+		FunctionCounter.builder("roster.discovery.elections", coordination, (each) -> each.status().elections())
 			.description("Elections of a new ZooKeeper leader that this application detected")
 			.register(registry);
-	}
-
-	private FunctionCounter.Builder<Coordination> counter(String name, ToDoubleFunction<Coordination> value) {
-		return FunctionCounter.builder(name, this.coordination, value);
 	}
 
 	/** Ends the subscriptions. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import io.micrometer.core.instrument.Counter;
@@ -14,7 +15,6 @@ import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.spring.RosterServiceInstance;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
@@ -32,8 +32,8 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 
 	private final Subscription subscription;
 
-	/** By service, and by the id of the instance. */
-	private final Map<String, Map<String, Registered>> gauges = new HashMap<>();
+	/** What removes each gauge: by service, and by the id of the instance. */
+	private final Map<String, Map<String, Runnable>> removals = new HashMap<>();
 
 	EjectionMeters(ObjectProvider<MeterRegistry> registries, Directory directory) {
 		this.registries = registries;
@@ -65,40 +65,31 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 			.tag("id", id)
 			.tag("cause", ejection.cause().name().toLowerCase(Locale.ROOT))
 			.register(registry);
-		this.gauges.computeIfAbsent(instance.getServiceId(), (service) -> new HashMap<>())
-			.put(id, new Registered(registry, gauge));
+		this.removals.computeIfAbsent(instance.getServiceId(), (service) -> new HashMap<>())
+			.put(id, () -> registry.remove(gauge));
 		removeUnlisted(instance.getServiceId());
 	}
 
 	@Override
 	public synchronized void readmitted(ServiceInstance instance, String reason) {
-		Map<String, Registered> ofService = this.gauges.get(instance.getServiceId());
-		if (ofService != null) {
-			remove(ofService.remove(instance.getInstanceId()));
-		}
+		remove(instance.getServiceId(), String.valueOf(instance.getInstanceId()));
 	}
 
 	private synchronized void removeUnlisted(String service) {
-		Map<String, Registered> ofService = this.gauges.get(service);
-		if (ofService != null && !ofService.isEmpty()) {
-			Set<String> unlisted = new HashSet<>(ofService.keySet());
+		Set<String> unlisted = new HashSet<>(this.removals.getOrDefault(service, Map.of()).keySet());
+		if (!unlisted.isEmpty()) {
 			this.directory.instances(service).instances().forEach((instance) -> unlisted.remove(instance.id()));
-			unlisted.forEach((id) -> remove(ofService.remove(id)));
+			unlisted.forEach((id) -> remove(service, id));
 		}
 	}
 
-	private static void remove(@Nullable Registered registered) {
-		if (registered != null) {
-			registered.registry().remove(registered.gauge());
-		}
+	private void remove(String service, String id) {
+		Optional.ofNullable(this.removals.get(service)).map((byId) -> byId.remove(id)).ifPresent(Runnable::run);
 	}
 
 	@Override
 	public void close() {
 		this.subscription.close();
-	}
-
-	private record Registered(MeterRegistry registry, Gauge gauge) {
 	}
 
 }

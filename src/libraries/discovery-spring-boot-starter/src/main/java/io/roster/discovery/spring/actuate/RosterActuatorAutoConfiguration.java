@@ -1,8 +1,6 @@
 package io.roster.discovery.spring.actuate;
 
-import java.time.Clock;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,7 +8,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.discovery.directory.Directory;
-import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.loadbalancer.RosterLoadBalancerAutoConfiguration;
@@ -27,6 +24,7 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the health indicator {@code roster},
@@ -35,13 +33,8 @@ import org.springframework.context.annotation.Configuration;
  */
 @AutoConfiguration(after = { RosterDiscoveryAutoConfiguration.class, RosterLoadBalancerAutoConfiguration.class })
 @ConditionalOnBean({ Directory.class, Coordination.class })
+@Import(DiscoveryState.class)
 public final class RosterActuatorAutoConfiguration {
-
-	private static Supplier<DiscoveryState> state(Directory directory, Coordination coordination,
-			ObjectProvider<Registrar> registrar) {
-		Clock clock = Clock.systemUTC();
-		return () -> DiscoveryState.of(directory, coordination, registrar.getIfAvailable(), clock);
-	}
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
@@ -50,9 +43,8 @@ public final class RosterActuatorAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(name = "rosterHealthIndicator")
 		@ConditionalOnEnabledHealthIndicator("roster")
-		DirectoryHealthIndicator rosterHealthIndicator(Directory directory, Coordination coordination,
-				ObjectProvider<Registrar> registrar) {
-			return new DirectoryHealthIndicator(state(directory, coordination, registrar));
+		DirectoryHealthIndicator rosterHealthIndicator(DiscoveryState state) {
+			return new DirectoryHealthIndicator(state);
 		}
 
 	}
@@ -64,10 +56,9 @@ public final class RosterActuatorAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		@ConditionalOnAvailableEndpoint
-		RosterEndpoint rosterEndpoint(Directory directory, ServiceLookup lookup, Coordination coordination,
-				ObjectProvider<Registrar> registrar, ObjectProvider<ServiceBalancers> balancers) {
-			return new RosterEndpoint(state(directory, coordination, registrar), directory, lookup,
-					balancers.getIfAvailable());
+		RosterEndpoint rosterEndpoint(DiscoveryState state, ServiceLookup lookup,
+				ObjectProvider<ServiceBalancers> balancers) {
+			return new RosterEndpoint(state, lookup, balancers.getIfAvailable());
 		}
 
 	}
@@ -78,12 +69,11 @@ public final class RosterActuatorAutoConfiguration {
 
 		@Bean(destroyMethod = "close")
 		@ConditionalOnMissingBean
-		DiscoveryMetrics rosterDiscoveryMetrics(Directory directory, Coordination coordination,
-				ObjectProvider<Registrar> registrar,
+		DiscoveryMetrics rosterDiscoveryMetrics(DiscoveryState state,
 				@Qualifier(RosterDiscoveryAutoConfiguration.MIRROR) ObjectProvider<Mirror> mirror,
 				@Qualifier(RosterDiscoveryAutoConfiguration.CURATOR_MIRROR) ObjectProvider<Mirror> curatorMirror) {
 			List<Mirror> mirrors = Stream.concat(mirror.stream(), curatorMirror.stream()).toList();
-			return new DiscoveryMetrics(directory, coordination, registrar.getIfAvailable(), mirrors);
+			return new DiscoveryMetrics(state, mirrors);
 		}
 
 		@Bean

@@ -4,12 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 import io.roster.coordination.Coordination;
 import io.roster.discovery.Instance;
 import io.roster.discovery.balance.Ejection;
-import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.discovery.spring.InstanceCounts;
@@ -31,36 +29,32 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 @Endpoint(id = "roster")
 final class RosterEndpoint {
 
-	private final Supplier<DiscoveryState> state;
-
-	private final Directory directory;
+	private final DiscoveryState state;
 
 	private final ServiceLookup lookup;
 
 	private final @Nullable ServiceBalancers balancers;
 
-	RosterEndpoint(Supplier<DiscoveryState> state, Directory directory, ServiceLookup lookup,
-			@Nullable ServiceBalancers balancers) {
+	RosterEndpoint(DiscoveryState state, ServiceLookup lookup, @Nullable ServiceBalancers balancers) {
 		this.state = state;
-		this.directory = directory;
 		this.lookup = lookup;
 		this.balancers = balancers;
 	}
 
 	@ReadOperation
 	Overview overview() {
-		DiscoveryState now = this.state.get();
-		ServiceCatalog catalog = now.catalog();
+		ServiceCatalog catalog = this.state.directory().services();
 		Map<String, Map<String, Integer>> services = new TreeMap<>();
 		catalog.services().forEach((each) -> services.put(each.name(), counts(each)));
 		return new Overview(catalog.revision(), catalog.loaded(), catalog.stale(), catalog.age().toMillis(),
-				now.staleSince(), ConnectionView.of(now.connection()), now.registrations(), services);
+				DiscoveryState.staleSince(catalog), ConnectionView.of(this.state.coordination().status()),
+				this.state.registrations(), services);
 	}
 
 	/** Nothing is counted of a service that this application does not call. */
 	private Map<String, Integer> counts(ServiceCatalog.Entry service) {
 		return (service.instances() == ServiceCatalog.NOT_LOADED) ? Map.of()
-				: InstanceCounts.of(this.directory.instances(service.name()));
+				: InstanceCounts.of(this.state.directory().instances(service.name()));
 	}
 
 	/**
