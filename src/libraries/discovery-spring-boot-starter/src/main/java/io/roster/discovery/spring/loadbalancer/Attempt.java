@@ -316,7 +316,7 @@ public final class Attempt implements AutoCloseable {
 	/** The request was cancelled, or nobody knows how it ended. */
 	@Override
 	public void close() {
-		end("unknown", null, this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED);
+		end(this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED);
 	}
 
 	private void end(String tag, @Nullable Throwable cause, Outcome end) {

@@ -13,9 +13,11 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.roster.discovery.balance.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -136,12 +138,7 @@ public final class ConnectionFailure {
 	}
 
 	private static boolean isCausedBy(@Nullable Throwable failure, Predicate<Throwable> kind) {
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-			if (kind.test(cause)) {
-				return true;
-			}
-		}
-		return false;
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(kind);
 	}
 
 	private static boolean isInstance(Throwable cause, Set<Class<? extends Throwable>> types) {

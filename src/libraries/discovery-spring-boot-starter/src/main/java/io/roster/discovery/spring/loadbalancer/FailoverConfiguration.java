@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 import feign.Client;
@@ -64,7 +63,7 @@ class FailoverConfiguration {
 		@Bean
 		static DeferringLoadBalancerInterceptor rosterDeferringLoadBalancerInterceptor(
 				ObjectProvider<BlockingLoadBalancerInterceptor> interceptors) {
-			return new FirstInterceptor.Deferring(interceptors);
+			return new FailoverInterceptor.Deferring(interceptors);
 		}
 
 		/** Spring Cloud's own adds the interceptor of Spring Retry, if that is there. */
@@ -133,10 +132,8 @@ class FailoverConfiguration {
 		@Bean
 		@Primary
 		FailoverExchangeFilter rosterFailoverExchangeFilter(ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-				ObjectProvider<List<LoadBalancerClientRequestTransformer>> transformers, Failover failover,
-				CurrentLane lane) {
-			return new FailoverExchangeFilter(loadBalancers, transformers.getIfAvailable(Collections::emptyList),
-					failover, lane);
+				List<LoadBalancerClientRequestTransformer> transformers, Failover failover, CurrentLane lane) {
+			return new FailoverExchangeFilter(loadBalancers, transformers, failover, lane);
 		}
 
 	}

@@ -4,7 +4,11 @@ import java.io.IOException;
 
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.lane.CurrentLane;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
+import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestFactory;
@@ -16,6 +20,9 @@ import org.springframework.http.client.ClientHttpResponse;
 
 /** The adapter of {@link Failover} for {@code RestClient} and {@code RestTemplate}. */
 final class FailoverInterceptor extends LoadBalancerInterceptor {
+
+	/** The interceptors behind the load balancer may go on with another thread. */
+	private static final String ATTEMPT = FailoverInterceptor.class.getName();
 
 	private final Failover failover;
 
@@ -38,21 +45,21 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,
 			byte[] body) throws IOException {
-		if (execution instanceof FirstInterceptor.WatchedExecution) {
-			request.getAttributes().put(FirstInterceptor.ATTEMPT, attempt);
+		if (execution instanceof WatchedExecution) {
+			request.getAttributes().put(ATTEMPT, attempt);
 			return execution.execute(request, body);
 		}
-		return attempt.exchange(() -> execution.execute(request, body), FirstInterceptor::status);
+		return attempt.exchange(() -> execution.execute(request, body), FailoverInterceptor::status);
 	}
 
 	@Override
 	public ClientHttpRequestInterceptor andThen(ClientHttpRequestInterceptor next) {
-		return new FirstInterceptor(this).andThen(next);
+		return new FirstInterceptor(this, next);
 	}
 
 	@Override
 	public ClientHttpRequestExecution apply(ClientHttpRequestExecution execution) {
-		return new FirstInterceptor(this).apply(execution);
+		return new FirstInterceptor(this, null).apply(execution);
 	}
 
 	/**
@@ -65,6 +72,78 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			headers.set(Baggage.HEADER, Baggage.withDefaultLane(headers.getOrEmpty(Baggage.HEADER), current));
 		}
 		return new RequestWithHeaders(request, headers);
+	}
+
+	static int status(ClientHttpResponse answer) throws IOException {
+		return answer.getStatusCode().value();
+	}
+
+	/**
+	 * The load balancer as the first interceptor of a client. Spring lets the first one
+	 * build the chain. So it sees the end of the chain, where nothing but the exchange
+	 * with the instance is left, and no other interceptor can be taken for the instance.
+	 */
+	private record FirstInterceptor(ClientHttpRequestInterceptor loadBalancer,
+			@Nullable ClientHttpRequestInterceptor behind) implements ClientHttpRequestInterceptor {
+
+		@Override
+		public FirstInterceptor andThen(ClientHttpRequestInterceptor next) {
+			return new FirstInterceptor(this.loadBalancer, (this.behind != null) ? this.behind.andThen(next) : next);
+		}
+
+		@Override
+		public ClientHttpRequestExecution apply(ClientHttpRequestExecution end) {
+			WatchedExecution rest = rest((request, body) -> exchange(end, request, body))::execute;
+			return (request, body) -> this.loadBalancer.intercept(request, body, rest);
+		}
+
+		@Override
+		public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
+				throws IOException {
+			return this.loadBalancer.intercept(request, body, rest(execution));
+		}
+
+		private ClientHttpRequestExecution rest(ClientHttpRequestExecution end) {
+			return (this.behind != null) ? this.behind.apply(end) : end;
+		}
+
+		private static ClientHttpResponse exchange(ClientHttpRequestExecution end, HttpRequest request, byte[] body)
+				throws IOException {
+			return (request.getAttributes().get(ATTEMPT) instanceof Attempt attempt && attempt.isTo(request.getURI()))
+					? attempt.onThisThread(
+							() -> attempt.exchange(() -> end.execute(request, body), FailoverInterceptor::status))
+					: end.execute(request, body);
+		}
+
+	}
+
+	/**
+	 * The interceptors behind the load balancer, with an end that reports to the
+	 * {@link Attempt}.
+	 */
+	private interface WatchedExecution extends ClientHttpRequestExecution {
+
+	}
+
+	/**
+	 * What Spring Cloud adds to the builder of a client.
+	 */
+	static final class Deferring extends DeferringLoadBalancerInterceptor {
+
+		Deferring(ObjectProvider<BlockingLoadBalancerInterceptor> interceptors) {
+			super(interceptors);
+		}
+
+		@Override
+		public ClientHttpRequestInterceptor andThen(ClientHttpRequestInterceptor next) {
+			return new FirstInterceptor(this, next);
+		}
+
+		@Override
+		public ClientHttpRequestExecution apply(ClientHttpRequestExecution end) {
+			return new FirstInterceptor(this, null).apply(end);
+		}
+
 	}
 
 }

@@ -10,7 +10,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 import io.roster.discovery.lane.Lanes;
+import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -80,7 +82,14 @@ record FailoverProxyExchange(ProxyExchange gateway,
 	 * attributes, where the filters of the route would not find the answer.
 	 */
 	private static ServerRequest observed(ServerRequest request, Attempt attempt) {
-		HttpServletRequest served = new ObservedServletRequest(request.servletRequest(), attempt);
+		HttpServletRequest served = new HttpServletRequestWrapper(request.servletRequest()) {
+
+			@Override
+			public ServletInputStream getInputStream() throws IOException {
+				return new ObservedServletInput(super.getInputStream(), attempt);
+			}
+
+		};
 		return (ServerRequest) Proxy.newProxyInstance(ServerRequest.class.getClassLoader(),
 				new Class<?>[] { ServerRequest.class },
 				(proxy, method, arguments) -> method.getName().equals("servletRequest") ? served

@@ -65,28 +65,14 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			});
 	}
 
+	/** Follows the redirects by the same client, which may have got a cookie. */
 	private Mono<ClientHttpResponse> followed(ClientHttpResponse answer, HttpMethod method, URI uri,
 			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int most) {
 		Redirect redirect = Redirect.of(method, uri, answer.getStatusCode().value(),
 				answer.getHeaders().getFirst(HttpHeaders.LOCATION), isApache());
-		return (redirect != null && most > 0 && follows(redirect, uri, headers))
-				? follow(redirect, answer, headers, request, most) : Mono.just(answer);
-	}
-
-	private boolean isApache() {
-		return this.usual instanceof HttpComponentsClientHttpConnector;
-	}
-
-	/** As the same client would by itself. */
-	private boolean follows(Redirect redirect, URI from, HttpHeaders headers) {
-		return !(isApache() && redirect.takesCredentials(headers))
-				&& this.settings.redirects() != HttpRedirects.DONT_FOLLOW
-				&& !(redirect.leavesTls(from) && this.usual instanceof JdkClientHttpConnector);
-	}
-
-	/** By the same client, which may have got a cookie. */
-	private Mono<ClientHttpResponse> follow(Redirect redirect, ClientHttpResponse answer, HttpHeaders headers,
-			Function<? super ClientHttpRequest, Mono<Void>> request, int most) {
+		if (redirect == null || most == 0 || !follows(redirect, uri, headers)) {
+			return Mono.just(answer);
+		}
 		redirect.adapt(headers);
 		Function<ClientHttpRequest, Mono<Void>> next = (sent) -> request
 			.apply(new AdaptedRequest(sent, redirect.sameBody(), (own) -> {
@@ -99,6 +85,17 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			.doOnNext(DataBufferUtils.releaseConsumer())
 			.then(Mono.defer(() -> balanced().connect(redirect.method(), redirect.uri(), next)))
 			.flatMap((second) -> followed(second, redirect.method(), redirect.uri(), headers, next, most - 1));
+	}
+
+	private boolean isApache() {
+		return this.usual instanceof HttpComponentsClientHttpConnector;
+	}
+
+	/** As the same client would by itself. */
+	private boolean follows(Redirect redirect, URI from, HttpHeaders headers) {
+		return !(isApache() && redirect.takesCredentials(headers))
+				&& this.settings.redirects() != HttpRedirects.DONT_FOLLOW
+				&& !(redirect.leavesTls(from) && this.usual instanceof JdkClientHttpConnector);
 	}
 
 	/** A request whose headers somebody changes or reads at the last moment. */

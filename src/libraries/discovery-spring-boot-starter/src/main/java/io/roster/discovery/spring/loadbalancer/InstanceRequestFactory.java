@@ -103,16 +103,15 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
 			this.attempt.alone = true;
 			ClientHttpResponse answer = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
-					FirstInterceptor::status);
-			return follow(answer, this.method, this.uri, HttpHeaders.copyOf(headers), this.body);
+					FailoverInterceptor::status);
+			return follow(answer, HttpHeaders.copyOf(headers));
 		}
 
 		/** By the same client, which may have got a cookie. */
-		private ClientHttpResponse follow(ClientHttpResponse first, HttpMethod method, URI uri, HttpHeaders headers,
-				@Nullable Body body) throws IOException {
+		private ClientHttpResponse follow(ClientHttpResponse first, HttpHeaders headers) throws IOException {
 			ClientHttpResponse answer = first;
-			Redirect last = new Redirect(method, uri, true, true, false);
-			Body content = body;
+			Redirect last = new Redirect(this.method, this.uri, true, true, false);
+			Body content = this.body;
 			for (int followed = 0; followed < Redirect.MOST; followed++) {
 				Redirect next = Redirect.of(last.method(), last.uri(), answer.getStatusCode().value(),
 						answer.getHeaders().getFirst(HttpHeaders.LOCATION), false);

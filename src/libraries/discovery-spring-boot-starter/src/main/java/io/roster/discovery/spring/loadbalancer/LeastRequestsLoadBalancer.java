@@ -109,11 +109,11 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 			case RESERVE ->
 				this.reserves.read(this.service).then(Mono.fromSupplier(() -> this.reserves.instances(this.service)));
 		};
-		return listed
-			.flatMap((there) -> choose(search, there, place).map(Mono::just).orElseGet(() -> choose(search, places)));
+		return listed.flatMap(
+				(there) -> chooseAmong(search, there, place).map(Mono::just).orElseGet(() -> choose(search, places)));
 	}
 
-	private Optional<Response<ServiceInstance>> choose(Search search, List<ServiceInstance> there,
+	private Optional<Response<ServiceInstance>> chooseAmong(Search search, List<ServiceInstance> there,
 			@Nullable Place place) {
 		if (there.isEmpty()) {
 			return Optional.empty();
@@ -159,9 +159,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	/** A request that may fail is better than one that fails for certain. */
 	private Response<ServiceInstance> lastResort(Search search) {
-		Optional<Response<ServiceInstance>> chosen = choose(search, search.home().atHome(), null)
-			.or(() -> choose(search, this.reserves.instances(this.service), null))
-			.or(() -> choose(search, search.home().all(), null));
+		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null)
+			.or(() -> chooseAmong(search, this.reserves.instances(this.service), null))
+			.or(() -> chooseAmong(search, search.home().all(), null));
 		if (chosen.isEmpty()) {
 			this.balancers.missed(this.lookup.name(this.service));
 		}

@@ -41,14 +41,14 @@ import org.springframework.http.HttpRequest;
 		afterName = { "org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration",
 				"org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration" })
 @ConditionalOnBean({ ServiceLookup.class, ReactiveLoadBalancer.Factory.class })
-@Import({ FailoverConfiguration.class, CallReportConfiguration.class })
+@Import({ FailoverConfiguration.class, CallReportConfiguration.class, OwnZone.class })
 @LoadBalancerClients(defaultConfiguration = RosterLoadBalancerClientConfiguration.class)
 public final class RosterLoadBalancerAutoConfiguration {
 
 	@Bean
-	ServiceBalancers rosterServiceBalancers(ReserveLookup lookup, Environment environment,
+	ServiceBalancers rosterServiceBalancers(ReserveLookup lookup, Environment environment, OwnZone own,
 			ObjectProvider<EjectionListener<ServiceInstance>> listeners, CalledServices called) {
-		return new ServiceBalancers(called, lookup::unwrap, new OwnZone(environment).zone(), new EjectionLog(listeners),
+		return new ServiceBalancers(called, lookup::unwrap, own.zone(), new EjectionLog(listeners),
 				Binder.get(environment).bind("roster.discovery.outlier-detection.enabled", Boolean.class).orElse(true));
 	}
 
@@ -56,11 +56,6 @@ public final class RosterLoadBalancerAutoConfiguration {
 	InFlightRequests rosterInFlightRequests(ServiceBalancers balancers,
 			ObjectProvider<ObservationRegistry> observations) {
 		return new InFlightRequests(balancers, observations.getIfUnique(() -> ObservationRegistry.NOOP));
-	}
-
-	@Bean
-	static OwnZone rosterOwnZone(Environment environment) {
-		return new OwnZone(environment);
 	}
 
 	@Configuration(proxyBeanMethods = false)

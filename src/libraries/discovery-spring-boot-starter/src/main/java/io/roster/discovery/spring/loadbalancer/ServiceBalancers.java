@@ -135,13 +135,13 @@ public final class ServiceBalancers {
 	 */
 	public Map<String, Ejection> ejections(ServiceList list) {
 		Map<String, Ejection> ejections = new HashMap<>();
-		list.instances()
-			.stream()
-			.filter(Instance::routable)
-			.forEach((instance) -> of(list.name()).ejection(new RosterServiceInstance(instance))
-				.or(() -> of(list.name() + GRPC).ejection(new RosterServiceInstance(instance))
+		for (Instance listed : list.instances().stream().filter(Instance::routable).toList()) {
+			ServiceInstance instance = new RosterServiceInstance(listed);
+			of(list.name()).ejection(instance)
+				.or(() -> of(list.name() + GRPC).ejection(instance)
 					.map((its) -> new Ejection(its.cause(), "gRPC: " + its.reason(), its.pauses(), its.remaining())))
-				.ifPresent((ejection) -> ejections.put(instance.path(), ejection)));
+				.ifPresent((ejection) -> ejections.put(listed.path(), ejection));
+		}
 		return ejections;
 	}
 

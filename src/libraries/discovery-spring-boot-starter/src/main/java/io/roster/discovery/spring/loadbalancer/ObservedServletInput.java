@@ -1,0 +1,62 @@
+package io.roster.discovery.spring.loadbalancer;
+
+import java.io.IOException;
+
+import jakarta.servlet.ReadListener;
+import jakarta.servlet.ServletInputStream;
+
+/**
+ * The body of a served request. After the first read, its attempt cannot be repeated. A
+ * failed read is no fault of the instance.
+ */
+final class ObservedServletInput extends ServletInputStream {
+
+	private final ServletInputStream input;
+
+	private final Attempt attempt;
+
+	ObservedServletInput(ServletInputStream input, Attempt attempt) {
+		this.input = input;
+		this.attempt = attempt;
+	}
+
+	@Override
+	public int read() throws IOException {
+		return observed(this.input::read);
+	}
+
+	@Override
+	public int read(byte[] bytes, int offset, int length) throws IOException {
+		return observed(() -> this.input.read(bytes, offset, length));
+	}
+
+	private int observed(Attempt.Sending<Integer> reading) throws IOException {
+		this.attempt.consumed = true;
+		this.attempt.awaitsBody = true;
+		try {
+			int result = reading.send();
+			this.attempt.awaitsBody = result >= 0 && !isFinished();
+			return result;
+		}
+		catch (IOException ex) {
+			this.attempt.endedElsewhere(ex);
+			throw ex;
+		}
+	}
+
+	@Override
+	public boolean isFinished() {
+		return this.input.isFinished();
+	}
+
+	@Override
+	public boolean isReady() {
+		return this.input.isReady();
+	}
+
+	@Override
+	public void setReadListener(ReadListener listener) {
+		this.input.setReadListener(listener);
+	}
+
+}
