@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.restart.PauseHandler;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -40,7 +41,7 @@ import org.springframework.context.event.EventListener;
  * that starts the first server to register. Until then, it is the first context with
  * discovery. All other contexts change nothing.
  */
-final class ApplicationRegistration implements RegisteredInstance {
+final class ApplicationRegistration implements RegisteredInstance, PauseHandler {
 
 	private static final Logger logger = LoggerFactory.getLogger(ApplicationRegistration.class);
 
@@ -97,11 +98,10 @@ final class ApplicationRegistration implements RegisteredInstance {
 	 * @throws IllegalArgumentException if the name or the data is not valid
 	 */
 	synchronized void put(ServiceInstance<ZookeeperInstance> instance) {
-		RegistrationOptions options = options(instance);
 		AddedInstance added = this.instances.getOrDefault(instance.getId(),
-				new AddedInstance(instance, options, this.localPort));
+				new AddedInstance(instance, this.localPort));
 		this.registrar.requireValid(Lanes.registeredName(instance.getName(), this.lane),
-				this.ownData.of(instance, added.localPort, this.localPort), options);
+				this.ownData.of(instance, added.localPort, this.localPort), options(instance));
 		if (this.instances.put(instance.getId(), added) == null && !HOST_NAME.matcher(instance.getName()).matches()) {
 			logger.warn(
 					"spring.application.name={} is no host name: clients that call http://{} fail with an invalid "
@@ -109,7 +109,7 @@ final class ApplicationRegistration implements RegisteredInstance {
 					instance.getName(), instance.getName(), instance.getName().replaceAll("[^A-Za-z0-9.]+", "-"));
 		}
 		added.instance = instance;
-		this.address.follow(instance.getAddress(), this::environmentChanged);
+		this.address.follow(instance.getAddress(), this::reconcileAll);
 		reconcile(added);
 	}
 
@@ -187,7 +187,7 @@ final class ApplicationRegistration implements RegisteredInstance {
 	}
 
 	/** The application has started again. */
-	synchronized void resume() {
+	synchronized void restarted() {
 		if (this.stopped) {
 			this.stopped = false;
 			reconcileAll();
@@ -210,10 +210,18 @@ final class ApplicationRegistration implements RegisteredInstance {
 	}
 
 	/**
-	 * A paused application is out of service, whatever its readiness and its health are.
+	 * From {@code /actuator/pause} on, the application is out of service, whatever its
+	 * readiness and its health are. It stays registered, so an operator's status stays.
 	 */
-	synchronized void pauseChanged(boolean paused) {
-		this.paused = paused;
+	@Override
+	public synchronized void pause() {
+		this.paused = true;
+		reconcileAll();
+	}
+
+	@Override
+	public synchronized void resume() {
+		this.paused = false;
 		reconcileAll();
 	}
 
@@ -240,12 +248,6 @@ final class ApplicationRegistration implements RegisteredInstance {
 				&& context.getBeanNamesForType(GracefulDeregistration.class, false, false).length > 0;
 	}
 
-	/** The metadata or the address may have changed. */
-	@EventListener(EnvironmentChangeEvent.class)
-	synchronized void environmentChanged() {
-		reconcileAll();
-	}
-
 	/**
 	 * From now on, nothing is registered before the health is known. If a server runs
 	 * already, it is a child context that asks, and its health does not count.
@@ -269,7 +271,9 @@ final class ApplicationRegistration implements RegisteredInstance {
 		}
 	}
 
-	private void reconcileAll() {
+	/** Also runs when the metadata or the address may have changed. */
+	@EventListener(EnvironmentChangeEvent.class)
+	synchronized void reconcileAll() {
 		this.instances.values().forEach(this::reconcile);
 	}
 
@@ -285,7 +289,7 @@ final class ApplicationRegistration implements RegisteredInstance {
 				: data;
 		if (added.registration == null) {
 			added.registration = this.registrar.register(Lanes.registeredName(added.instance.getName(), this.lane),
-					effective, added.options);
+					effective, options(added.instance));
 		}
 		else if (!effective.equals(added.registration.data())) {
 			// written again and again by the registrar until it stands
@@ -323,8 +327,6 @@ final class ApplicationRegistration implements RegisteredInstance {
 	/** An instance that Spring Cloud has added. */
 	private static final class AddedInstance {
 
-		private final RegistrationOptions options;
-
 		/** Of the web server when the instance was added. */
 		private final @Nullable Integer localPort;
 
@@ -332,10 +334,8 @@ final class ApplicationRegistration implements RegisteredInstance {
 
 		private @Nullable Registration registration;
 
-		AddedInstance(ServiceInstance<ZookeeperInstance> instance, RegistrationOptions options,
-				@Nullable Integer localPort) {
+		AddedInstance(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer localPort) {
 			this.instance = instance;
-			this.options = options;
 			this.localPort = localPort;
 		}
 

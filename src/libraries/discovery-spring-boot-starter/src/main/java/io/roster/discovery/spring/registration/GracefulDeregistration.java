@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.discovery.spring.RosterDiscoveryProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.cloud.client.serviceregistry.AbstractAutoServiceRegistration;
@@ -50,7 +50,9 @@ import org.springframework.core.annotation.Order;
  * In a hierarchy of application contexts each has one, because each may have the web
  * server. Only the stop of the application has these steps.
  */
-final class GracefulDeregistration implements SmartLifecycle, ApplicationListener<WebServerInitializedEvent>, Ordered {
+// Before Spring Cloud, which adds the instance at the same event.
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class GracefulDeregistration implements SmartLifecycle, ApplicationListener<WebServerInitializedEvent> {
 
 	private static final Logger logger = LoggerFactory.getLogger(GracefulDeregistration.class);
 
@@ -62,18 +64,15 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	private final Duration gracePeriod;
 
-	private final ObjectProvider<AutoServiceRegistration> autoRegistrations;
-
 	private CompletableFuture<Void> deregistered = CompletableFuture.completedFuture(null);
 
 	private volatile boolean running;
 
-	GracefulDeregistration(ApplicationContext context, ApplicationRegistration registration, Duration gracePeriod,
-			ObjectProvider<AutoServiceRegistration> autoRegistrations) {
+	GracefulDeregistration(ApplicationContext context, ApplicationRegistration registration,
+			RosterDiscoveryProperties properties) {
 		this.context = context;
 		this.registration = registration;
-		this.gracePeriod = gracePeriod;
-		this.autoRegistrations = autoRegistrations;
+		this.gracePeriod = properties.drainGrace();
 	}
 
 	@Override
@@ -91,18 +90,12 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		}
 	}
 
-	/** Before Spring Cloud, which hands the instance over at the same event. */
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
-	}
-
 	/** Also after a stop: the application is registered again. */
 	@Override
 	public void start() {
 		this.running = true;
 		if (this.registration.isServedBy(this.context)) {
-			this.registration.resume();
+			this.registration.restarted();
 		}
 	}
 
@@ -156,7 +149,8 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	/** Completes with whether another registry has removed the application. */
 	private CompletableFuture<Boolean> deregisterAtOthers() {
-		return this.autoRegistrations.stream()
+		return this.context.getBeanProvider(AutoServiceRegistration.class)
+			.stream()
 			.filter((each) -> !(each instanceof ZookeeperAutoServiceRegistration))
 			.map(GracefulDeregistration::deregister)
 			.reduce(CompletableFuture.completedFuture(false),

@@ -2,14 +2,9 @@ package io.roster.discovery.spring.registration;
 
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.roster.coordination.znode.TaskThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,9 +42,9 @@ public final class HealthFollower
 
 	private final Duration interval;
 
-	private @Nullable ScheduledExecutorService ticks;
+	private @Nullable TaskThread ticks;
 
-	private @Nullable ExecutorService checks;
+	private @Nullable TaskThread checks;
 
 	private boolean healthy = true;
 
@@ -68,14 +63,6 @@ public final class HealthFollower
 		registration.requireHealth();
 	}
 
-	private static ThreadFactory daemon(String name) {
-		return (task) -> {
-			Thread thread = new Thread(task, name);
-			thread.setDaemon(true);
-			return thread;
-		};
-	}
-
 	/**
 	 * What readiness says may stand in the health too, so ask at once. An application
 	 * that refuses traffic is out of service already, and needs no health for that.
@@ -91,40 +78,29 @@ public final class HealthFollower
 	}
 
 	private synchronized void tick() {
-		try {
-			if (this.checking && this.accepting && ++this.missed == PATIENCE) {
-				report("the health check has not answered for " + this.interval.multipliedBy(PATIENCE).toMillis()
-						+ " ms", null);
-			}
-			check();
+		if (this.checking && this.accepting && ++this.missed == PATIENCE) {
+			report("the health check has not answered for " + this.interval.multipliedBy(PATIENCE).toMillis() + " ms",
+					null);
 		}
-		catch (RuntimeException | Error ex) {
-			// One check that cannot begin must not be the last one.
-			this.checking = false;
-			logger.error("The health check could not begin", ex);
-		}
+		check();
 	}
 
 	private synchronized void check() {
 		if (this.checks != null && this.accepting && !this.checking) {
+			this.checks.execute(this::ask);
 			this.checking = true;
 			this.missed = 0;
-			this.checks.execute(this::ask);
 		}
 	}
 
 	private void ask() {
-		String illness;
-		Throwable failure = null;
 		try {
 			Status status = this.health.get();
-			illness = BAD.contains(status) ? "the health is " + status : null;
+			answered(BAD.contains(status) ? "the health is " + status : null, null);
 		}
 		catch (RuntimeException | Error ex) {
-			illness = "the health check failed";
-			failure = ex;
+			answered("the health check failed", ex);
 		}
-		answered(illness, failure);
 	}
 
 	private synchronized void answered(@Nullable String illness, @Nullable Throwable failure) {
@@ -157,20 +133,17 @@ public final class HealthFollower
 
 	@Override
 	public synchronized void start() {
-		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(daemon("roster-health"));
-		this.ticks = started;
-		this.checks = Executors.newSingleThreadExecutor(daemon("roster-health-check"));
 		this.checking = false;
-		// ends with its thread
-		ScheduledFuture<?> unused = started.scheduleWithFixedDelay(this::tick, this.interval.toNanos(),
-				this.interval.toNanos(), TimeUnit.NANOSECONDS);
+		this.checks = new TaskThread("roster-health-check");
+		this.ticks = new TaskThread("roster-health");
+		this.ticks.repeat(this::tick, this.interval);
 	}
 
 	@Override
 	public synchronized void stop() {
 		if (this.ticks != null && this.checks != null) {
-			this.ticks.shutdownNow();
-			this.checks.shutdownNow();
+			this.ticks.close();
+			this.checks.close();
 			this.ticks = null;
 			this.checks = null;
 		}

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
@@ -44,6 +45,10 @@ final class OwnInstanceData {
 
 	private final Duration warmUp;
 
+	/**
+	 * The keys that the configuration has changed since the start. The values of other
+	 * keys may come from the application's own code.
+	 */
 	private final Set<String> changed = new HashSet<>();
 
 	private volatile @Nullable Integer grpcPort;
@@ -98,24 +103,15 @@ final class OwnInstanceData {
 			metadata.putAll(payload.getMetadata());
 		}
 		Map<String, String> configured = configured();
-		changed(configured).forEach((key) -> metadata.compute(key, (same, before) -> configured.get(key)));
+		Stream.concat(this.configuredAtStart.keySet().stream(), configured.keySet().stream())
+			.filter((key) -> !Objects.equals(configured.get(key), this.configuredAtStart.get(key)))
+			.forEach(this.changed::add);
+		this.changed.forEach((key) -> metadata.compute(key, (same, before) -> configured.get(key)));
 		management().forEach(metadata::putIfAbsent);
 		if (!this.warmUp.isZero()) {
 			metadata.put(Instance.WARM_UP_KEY, this.warmUp.toString());
 		}
 		return metadata;
-	}
-
-	/**
-	 * The keys that the configuration has changed since the start. The values of others
-	 * may come from the application's own code.
-	 */
-	private Set<String> changed(Map<String, String> configured) {
-		Set<String> keys = new HashSet<>(this.configuredAtStart.keySet());
-		keys.addAll(configured.keySet());
-		keys.removeIf((key) -> Objects.equals(configured.get(key), this.configuredAtStart.get(key)));
-		this.changed.addAll(keys);
-		return this.changed;
 	}
 
 	private Map<String, String> configured() {

@@ -16,29 +16,25 @@ import io.roster.discovery.spring.lane.CurrentLane;
 import jakarta.servlet.ServletContext;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWarDeployment;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryAutoConfiguration;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClientConfiguration;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveDiscoveryClientConfiguration;
-import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
-import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistryAutoConfiguration;
 import org.springframework.cloud.zookeeper.support.CuratorServiceDiscoveryAutoConfiguration;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
@@ -52,6 +48,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 				ZookeeperDiscoveryAutoConfiguration.class, ZookeeperDiscoveryClientConfiguration.class,
 				ZookeeperReactiveDiscoveryClientConfiguration.class })
 @ConditionalOnBean(Directory.class)
+@Import({ GracefulDeregistration.class, ForeignServerRegistration.class, SpringCloudRegistrationBeans.class })
 public final class RosterRegistrationAutoConfiguration {
 
 	@Bean(destroyMethod = "close")
@@ -91,35 +88,6 @@ public final class RosterRegistrationAutoConfiguration {
 	}
 
 	@Bean
-	GracefulDeregistration rosterGracefulDeregistration(ApplicationContext context,
-			ApplicationRegistration registration, RosterDiscoveryProperties properties,
-			ObjectProvider<AutoServiceRegistration> registrations) {
-		return new GracefulDeregistration(context, registration, properties.drainGrace(), registrations);
-	}
-
-	@Bean
-	RegistrationPause rosterRegistrationPause(ApplicationRegistration registration) {
-		return new RegistrationPause(registration);
-	}
-
-	@Bean
-	ForeignServerRegistration rosterForeignServerRegistration(ApplicationRegistration application,
-			ObjectProvider<ZookeeperRegistration> instance,
-			ObjectProvider<ZookeeperAutoServiceRegistration> registration, ZookeeperDiscoveryProperties properties) {
-		return new ForeignServerRegistration(application, instance, registration, properties);
-	}
-
-	@Bean
-	static ZookeeperRegistrationFallback rosterRegistrationFallback() {
-		return new ZookeeperRegistrationFallback();
-	}
-
-	@Bean
-	static SecondRegistrationRemoval rosterSecondRegistrationRemoval() {
-		return new SecondRegistrationRemoval();
-	}
-
-	@Bean
 	static InstanceAddress rosterInstanceAddress(Environment environment) {
 		return new InstanceAddress(environment);
 	}
@@ -128,15 +96,9 @@ public final class RosterRegistrationAutoConfiguration {
 	@ConditionalOnClass(GrpcServerStartedEvent.class)
 	static class GrpcConfiguration {
 
-		private final ForeignServerRegistration registration;
-
-		GrpcConfiguration(ForeignServerRegistration registration) {
-			this.registration = registration;
-		}
-
-		@EventListener
-		void serverStarted(GrpcServerStartedEvent event) {
-			this.registration.grpcServerStarted(event.getPort());
+		@Bean
+		ApplicationListener<GrpcServerStartedEvent> rosterGrpcServerListener(ForeignServerRegistration registration) {
+			return (event) -> registration.grpcServerStarted(event.getPort());
 		}
 
 	}

@@ -1,0 +1,43 @@
+package io.roster.discovery.spring.registration;
+
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
+import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
+import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
+import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistry;
+
+/**
+ * Adapts the beans with which Spring Cloud ZooKeeper registers an application.
+ * <ul>
+ * <li>They become fallbacks, so that the application can register at another registry,
+ * too. Spring Cloud asks for one {@link AutoServiceRegistration}, and would fail with
+ * two.</li>
+ * <li>A child context loses its auto-registration if the application has a server
+ * already. It would register the same instance again, and deregister it when it
+ * closes.</li>
+ * </ul>
+ */
+final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		Stream.of(ZookeeperAutoServiceRegistration.class, ZookeeperServiceRegistry.class, ZookeeperRegistration.class)
+			.flatMap((type) -> Stream.of(beans.getBeanNamesForType(type, true, false)))
+			.filter(beans::containsBeanDefinition)
+			.forEach((name) -> beans.getBeanDefinition(name).setFallback(true));
+		BeanFactory parent = beans.getParentBeanFactory();
+		if (parent != null && parent.getBeanProvider(ApplicationRegistration.class)
+			.stream()
+			.anyMatch(ApplicationRegistration::hasServer)) {
+			for (String name : beans.getBeanNamesForType(ZookeeperAutoServiceRegistration.class, true, false)) {
+				((BeanDefinitionRegistry) beans).removeBeanDefinition(name);
+			}
+		}
+	}
+
+}
