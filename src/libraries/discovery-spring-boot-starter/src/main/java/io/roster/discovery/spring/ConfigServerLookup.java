@@ -22,6 +22,7 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClient;
 import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependencies;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -29,7 +30,8 @@ import org.springframework.util.ClassUtils;
  * there are beans. Spring Cloud ZooKeeper's own look-up reads Curator's layout alone, and
  * its client would take the place of {@link RosterDiscoveryClient}.
  */
-final class ConfigServerLookup implements BootstrapRegistryInitializer, Ordered {
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class ConfigServerLookup implements BootstrapRegistryInitializer {
 
 	private static final String PROVIDER = "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
 
@@ -38,11 +40,6 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer, Ordered 
 		if (ClassUtils.isPresent(PROVIDER, getClass().getClassLoader())) {
 			Lookup.register(registry);
 		}
-	}
-
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
 	}
 
 	/** Apart, for applications without the config client. */

@@ -53,11 +53,8 @@ final class DirectoryHeartbeat implements SmartLifecycle {
 
 	@Override
 	public void stop() {
-		if (this.subscription != null) {
+		if (this.thread != null && this.subscription != null) {
 			this.subscription.close();
-			this.subscription = null;
-		}
-		if (this.thread != null) {
 			// A listener may need beans that are closed next.
 			this.thread.finish(Duration.ofSeconds(1));
 			this.thread.close();

@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 
 import io.roster.coordination.Subscription;
+import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.listen.StandardListenerManager;
 import org.apache.curator.x.discovery.ServiceCache;
 import org.apache.curator.x.discovery.ServiceCacheBuilder;
@@ -98,18 +99,12 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 
 		private String name = "";
 
-		private ThreadFactory threads = Builder::daemon;
+		private ThreadFactory threads = new DaemonThreads("roster-service-cache");
 
 		private @Nullable ExecutorService executor;
 
 		public Builder(ServiceLookup lookup) {
 			this.lookup = lookup;
-		}
-
-		private static Thread daemon(Runnable work) {
-			Thread thread = new Thread(work, "roster-service-cache");
-			thread.setDaemon(true);
-			return thread;
 		}
 
 		@Override

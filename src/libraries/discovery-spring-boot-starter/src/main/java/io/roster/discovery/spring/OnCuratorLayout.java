@@ -1,46 +1,29 @@
 package io.roster.discovery.spring;
 
+import java.util.stream.Stream;
+
 import io.roster.discovery.spring.RosterDiscoveryProperties.InstanceLayout;
 
-import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Somebody needs Curator's layout: everybody's instances are read there, or the own one
- * is registered nowhere else.
+ * Matches if the application reads Curator's layout, or registers only there.
  */
-final class OnCuratorLayout extends AnyNestedCondition {
+final class OnCuratorLayout implements Condition {
 
-	OnCuratorLayout() {
-		super(ConfigurationPhase.REGISTER_BEAN);
-	}
-
-	@ConditionalOnProperty(name = { "roster.discovery.curator-layout", "roster.discovery.follow" },
-			matchIfMissing = true)
-	static class Read {
-
-	}
-
-	@Conditional(ByService.class)
-	static class Written {
-
-	}
-
-	/** Reads the property as it is bound: an enum has several spellings. */
-	static class ByService implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return Binder.get(context.getEnvironment())
-				.bind("roster.discovery.layout", InstanceLayout.class)
-				.orElse(InstanceLayout.SEQUENTIAL) == InstanceLayout.BY_SERVICE;
-		}
-
+	/** The layout is bound, because an enum has several spellings. */
+	@Override
+	public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		Environment environment = context.getEnvironment();
+		boolean read = Stream.of("roster.discovery.curator-layout", "roster.discovery.follow")
+			.map(environment::getProperty)
+			.noneMatch("false"::equalsIgnoreCase);
+		InstanceLayout own = Binder.get(environment).bind("roster.discovery.layout", InstanceLayout.class).orElse(null);
+		return read || own == InstanceLayout.BY_SERVICE;
 	}
 
 }

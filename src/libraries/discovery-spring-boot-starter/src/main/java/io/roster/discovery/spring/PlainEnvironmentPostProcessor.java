@@ -4,7 +4,7 @@ import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.env.DefaultPropertiesPropertySource;
-import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -14,7 +14,9 @@ import org.springframework.core.env.PropertySource;
  * in an application that has {@code roster.discovery.enabled=false}: plain Spring Cloud
  * ZooKeeper needs its cache.
  */
-final class PlainEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
+// A configuration file may turn discovery off, so the files come first.
+@Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
+final class PlainEnvironmentPostProcessor implements EnvironmentPostProcessor {
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
@@ -23,12 +25,6 @@ final class PlainEnvironmentPostProcessor implements EnvironmentPostProcessor, O
 		if (!enabled && defaults instanceof MapPropertySource source) {
 			DefaultsEnvironmentPostProcessor.OF_DISCOVERY.forEach(source.getSource()::remove);
 		}
-	}
-
-	/** After the configuration files, which may say that it is off. */
-	@Override
-	public int getOrder() {
-		return ConfigDataEnvironmentPostProcessor.ORDER + 1;
 	}
 
 }

@@ -39,7 +39,6 @@ import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveD
 import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveDiscoveryClientConfiguration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistryAutoConfiguration;
 import org.springframework.cloud.zookeeper.support.CuratorServiceDiscoveryAutoConfiguration;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -60,7 +59,7 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnProperty(name = "roster.discovery.enabled", matchIfMissing = true)
 @ConditionalOnBean(Coordination.class)
 @EnableConfigurationProperties(RosterDiscoveryProperties.class)
-@Import(LaneConfiguration.class)
+@Import({ LaneConfiguration.class, DirectoryHeartbeat.class, ServiceWatchRemoval.class })
 public final class RosterDiscoveryAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(RosterDiscoveryAutoConfiguration.class);
@@ -137,16 +136,6 @@ public final class RosterDiscoveryAutoConfiguration {
 	@ConditionalOnMissingBean
 	ReserveLookup rosterReserveLookup(Coordination coordination, Directory directory, ServiceLookup lookup) {
 		return new ReserveLookup(new Reserves(coordination), directory, lookup);
-	}
-
-	@Bean
-	DirectoryHeartbeat rosterDirectoryHeartbeat(Directory directory, ApplicationEventPublisher publisher) {
-		return new DirectoryHeartbeat(directory, publisher);
-	}
-
-	@Bean
-	static ServiceWatchRemoval rosterServiceWatchRemoval() {
-		return new ServiceWatchRemoval();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -135,14 +135,10 @@ public final class ServiceLookup {
 
 	private CompletableFuture<Void> startReading(String service) {
 		CompletableFuture<Void> read = this.directory.read(service);
-		return read.copy()
-			.orTimeout(FIRST_READ.toMillis(), TimeUnit.MILLISECONDS)
-			.exceptionally((failure) -> stopWaiting(read));
-	}
-
-	private @Nullable Void stopWaiting(CompletableFuture<Void> read) {
-		this.unanswered = read;
-		return null;
+		return read.copy().orTimeout(FIRST_READ.toMillis(), TimeUnit.MILLISECONDS).exceptionally((failure) -> {
+			this.unanswered = read;
+			return null;
+		});
 	}
 
 	private static void await(CompletableFuture<Void> wait) {

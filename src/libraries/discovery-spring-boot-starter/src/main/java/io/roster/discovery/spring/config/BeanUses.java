@@ -127,14 +127,13 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
 		List<PropertyReader> uses = new ArrayList<>(injections.uses(user, kind).toList());
 		Method factory = definition.getResolvedFactoryMethod();
-		ConfigurationProperties annotation = Stream.of(factory, type)
+		ConfigurationPropertyName prefix = Stream.of(factory, type)
 			.filter(Objects::nonNull)
-			.flatMap((place) -> Stream
-				.ofNullable(AnnotatedElementUtils.findMergedAnnotation(place, ConfigurationProperties.class)))
+			.map((place) -> AnnotatedElementUtils.findMergedAnnotation(place, ConfigurationProperties.class))
+			.filter(Objects::nonNull)
 			.findFirst()
+			.map((annotation) -> ConfigurationPropertyName.adapt(annotation.prefix(), '.'))
 			.orElse(null);
-		ConfigurationPropertyName prefix = (annotation != null)
-				? ConfigurationPropertyName.adapt(annotation.prefix(), '.') : null;
 		Predicate<ConfigurationPropertyName> below = name.equals(GatewayRoutes.WEBMVC_BEAN) ? this::isRoute
 				: (property) -> prefix != null && prefix.isAncestorOf(property);
 		if (isRefreshed(definition)) {
@@ -199,18 +198,15 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	private List<String> madeAnewOrChanged(List<Change> changes) {
-		Stream<String> refreshed = this.known.entrySet()
-			.stream()
-			.filter((bean) -> bean.getValue()
-				.uses()
-				.stream()
-				.anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED))
-			.map(Map.Entry::getKey);
-		Stream<String> changed = this.rebound.entrySet()
-			.stream()
-			.filter((bean) -> !below(bean.getValue(), changes).isEmpty())
-			.map(Map.Entry::getKey);
-		return Stream.concat(refreshed, changed).toList();
+		List<String> names = new ArrayList<>();
+		this.known.forEach((name, bean) -> {
+			ConfigurationPropertyName prefix = this.rebound.get(name);
+			if (bean.uses().stream().anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED)
+					|| (prefix != null && !below(prefix, changes).isEmpty())) {
+				names.add(name);
+			}
+		});
+		return names;
 	}
 
 	private static List<ValueAddress> below(ConfigurationPropertyName prefix, List<Change> changes) {

@@ -5,10 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.roster.discovery.spring.config.ImportedConfig.Choice;
+import io.roster.discovery.spring.config.ImportedConfig.Refusal;
 import io.roster.discovery.spring.config.Reasons.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -26,31 +27,24 @@ final class ChangeCheck {
 
 	private final ImportedValues values;
 
-	private final Map<ValueAddress, String> base;
+	private final Choice base;
 
 	private final List<Change> changes;
 
-	private final Predicate<Change> wasRefused;
-
-	/** With the reasons. */
-	private final Map<Change, Reason> refused = new LinkedHashMap<>();
+	private final Map<ValueAddress, Refusal> refused = new LinkedHashMap<>();
 
 	/**
-	 * Prepares a trial.
-	 * @param base the values without the changes
+	 * Prepares a check.
+	 * @param base the result of the last check
 	 * @param changes the newest first
-	 * @param wasRefused whether an earlier trial has refused a change
 	 */
-	ChangeCheck(ImportedValues values, Map<ValueAddress, String> base, List<Change> changes,
-			Predicate<Change> wasRefused) {
+	ChangeCheck(ImportedValues values, Choice base, List<Change> changes) {
 		this.values = values;
 		this.base = base;
 		this.changes = changes;
-		this.wasRefused = wasRefused;
 	}
 
-	/** Returns the refused changes, with the reasons. */
-	Map<Change, Reason> run(List<PropertyReader> uses) {
+	Choice run(List<PropertyReader> uses) {
 		int before;
 		do {
 			// What one use refuses, an earlier one may have needed.
@@ -58,7 +52,7 @@ final class ChangeCheck {
 			uses.forEach(this::check);
 		}
 		while (this.refused.size() > before && uses.size() > 1);
-		return this.refused;
+		return new Choice(ImportedValues.with(this.base.values(), without(Set.of())), this.refused);
 	}
 
 	private void check(PropertyReader use) {
@@ -100,7 +94,7 @@ final class ChangeCheck {
 	 * A use that also fails without all suspects refuses none: they are not the cause.
 	 */
 	private void blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
-		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.wasRefused).toList()));
+		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.base::refuses).toList()));
 		suspects.stream()
 			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()))
 			.values()
@@ -119,10 +113,11 @@ final class ChangeCheck {
 	private void refuse(List<Change> culprits, Reason reason) {
 		Set<Long> steps = steps(culprits);
 		String others = "it goes with " + culprits.get(0).key().property() + ", which is refused";
-		culprits.forEach((change) -> this.refused.put(change, reason));
+		Reason shared = new Reason(others, others);
+		culprits.forEach((change) -> this.refused.put(change.key(), new Refusal(change, reason)));
 		this.changes.stream()
 			.filter((change) -> steps.contains(change.step()))
-			.forEach((change) -> this.refused.putIfAbsent(change, new Reason(others, others)));
+			.forEach((change) -> this.refused.putIfAbsent(change.key(), new Refusal(change, shared)));
 	}
 
 	private static Set<Long> steps(List<Change> changes) {
@@ -131,12 +126,12 @@ final class ChangeCheck {
 
 	private List<Change> without(Set<Long> steps) {
 		return this.changes.stream()
-			.filter((change) -> !this.refused.containsKey(change) && !steps.contains(change.step()))
+			.filter((change) -> !this.refused.containsKey(change.key()) && !steps.contains(change.step()))
 			.toList();
 	}
 
 	private @Nullable RuntimeException attempt(PropertyReader use, List<Change> taken) {
-		return this.values.attempt(this.base, taken, use);
+		return this.values.attempt(this.base.values(), taken, use);
 	}
 
 }

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.config;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.config.ConfigDataResource;
 
 /**
@@ -10,13 +11,13 @@ import org.springframework.boot.context.config.ConfigDataResource;
  */
 final class ConfigImport extends ConfigDataResource {
 
-	private final String path;
+	final String path;
 
-	private final @Nullable String profile;
+	final @Nullable String profile;
 
-	private final @Nullable String address;
+	final @Nullable String address;
 
-	private final boolean optional;
+	final boolean optional;
 
 	/**
 	 * A znode to read.
@@ -31,22 +32,6 @@ final class ConfigImport extends ConfigDataResource {
 		this.profile = profile;
 		this.address = address;
 		this.optional = optional;
-	}
-
-	String path() {
-		return this.path;
-	}
-
-	@Nullable String profile() {
-		return this.profile;
-	}
-
-	@Nullable String address() {
-		return this.address;
-	}
-
-	boolean optional() {
-		return this.optional;
 	}
 
 	@Override

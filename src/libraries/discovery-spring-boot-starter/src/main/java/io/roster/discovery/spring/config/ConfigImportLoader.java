@@ -19,7 +19,7 @@ final class ConfigImportLoader implements ConfigDataLoader<ConfigImport> {
 	@Override
 	public ConfigData load(ConfigDataLoaderContext context, ConfigImport resource) {
 		List<Option> options = new ArrayList<>(List.of(Option.IGNORE_IMPORTS, Option.IGNORE_PROFILES));
-		if (resource.profile() != null) {
+		if (resource.profile != null) {
 			options.add(Option.PROFILE_SPECIFIC);
 		}
 		return new ConfigData(List.of(new Unread(resource)), options.toArray(Option[]::new));
@@ -28,15 +28,11 @@ final class ConfigImportLoader implements ConfigDataLoader<ConfigImport> {
 	/** Has no properties yet. */
 	static final class Unread extends MapPropertySource {
 
-		private final ConfigImport resource;
+		final ConfigImport resource;
 
 		Unread(ConfigImport resource) {
-			super(resource.path(), Map.of());
+			super(resource.path, Map.of());
 			this.resource = resource;
-		}
-
-		ConfigImport resource() {
-			return this.resource;
 		}
 
 	}

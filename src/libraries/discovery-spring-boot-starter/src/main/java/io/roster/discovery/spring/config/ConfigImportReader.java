@@ -32,7 +32,7 @@ import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.aot.AbstractAotProcessor;
-import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -48,7 +48,8 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
  * application with {@code optional:zookeeper:} starts without the imported values, and
  * reads them as soon as ZooKeeper answers. Without {@code optional:}, the start fails.
  */
-public final class ConfigImportReader implements EnvironmentPostProcessor, Ordered {
+@Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
+public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	private static final String CONNECT_STRING = "spring.cloud.zookeeper.connect-string";
 
@@ -88,12 +89,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		}
 	}
 
-	/** After the configuration files, and before whatever looks at their properties. */
-	@Override
-	public int getOrder() {
-		return ConfigDataEnvironmentPostProcessor.ORDER + 1;
-	}
-
 	/**
 	 * The build that processes an application ahead of time has no ensemble. It needs the
 	 * bean of the client, because other beans depend on it.
@@ -107,7 +102,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		ZookeeperProperties properties = Binder.get(environment)
 			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
 		imports.stream()
-			.map((unread) -> unread.resource().address())
+			.map((unread) -> unread.resource.address)
 			.filter(Objects::nonNull)
 			.findFirst()
 			.ifPresent(properties::setConnectString);
@@ -125,7 +120,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 			.withAccess(
 					Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null), ZnodeAccess::open))
 			.withTls(this.bootstrap.getOrElse(ClientTls.class, null))), config.values.contexts());
-		config.start(read(mirrors, imports, client, properties));
+		config.start(read(mirrors, imports, properties));
 		StartCheck check = new StartCheck(config, new ValueHistory(client));
 		config.withoutBeans().forEach(check::check);
 		keep(client, imports);
@@ -142,10 +137,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
 	}
 
-	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, CuratorFramework client,
-			ZookeeperProperties properties) {
+	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, ZookeeperProperties properties) {
+		CuratorFramework client = mirrors.coordination().client();
 		List<String> needed = imports.stream()
-			.filter((unread) -> !unread.resource().optional())
+			.filter((unread) -> !unread.resource.optional)
 			.map((unread) -> ImportedValues.context(unread.getName()))
 			.toList();
 		try {
@@ -157,10 +152,12 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 					this.log.warn("The configuration in znode " + context + " was not read. " + denial);
 				});
 			}
-			String problem = problem(properties.getConnectString());
+			String address = properties.getConnectString();
+			String problem = Objects.requireNonNullElse(ConnectionProblem.find(address, mirrors.coordination().tls()),
+					"No ZooKeeper ensemble answers at " + address);
 			this.log.warn("The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")");
 			if (!needed.isEmpty()) {
-				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, properties.getConnectString(),
+				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, address,
 						problem + ", and spring.config.import=zookeeper: needs one. "
 								+ "Write optional:zookeeper: for an application that may start without it.");
 			}
@@ -176,19 +173,12 @@ public final class ConfigImportReader implements EnvironmentPostProcessor, Order
 		return StoredValues.NONE;
 	}
 
-	private String problem(String address) {
-		String problem = ConnectionProblem.find(address, this.bootstrap.getOrElse(ClientTls.class, null));
-		return (problem != null) ? problem : "No ZooKeeper ensemble answers at " + address;
-	}
-
 	private CuratorFramework newClient(ZookeeperProperties properties) {
 		ConnectString.requireValid(properties.getConnectString());
-		CuratorFrameworkCustomizer customizer = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class,
-				(builder) -> {
-				});
+		CuratorFrameworkCustomizer own = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class, null);
 		try {
 			return CuratorFactory.curatorFramework(properties, CuratorFactory.retryPolicy(properties),
-					() -> Stream.of((builder) -> builder.ensembleTracker(false), customizer),
+					() -> Stream.of((builder) -> builder.ensembleTracker(false), own).filter(Objects::nonNull),
 					() -> this.bootstrap.getOrElse(EnsembleProvider.class, null), () -> null);
 		}
 		catch (Exception ex) {

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.config;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataLocationResolver;
 import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
@@ -12,6 +13,7 @@ import org.springframework.cloud.zookeeper.config.ZookeeperConfigDataLocationRes
 import org.springframework.cloud.zookeeper.config.ZookeeperConfigProperties;
 import org.springframework.cloud.zookeeper.config.ZookeeperPropertySources;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
@@ -21,7 +23,8 @@ import org.springframework.web.util.UriComponents;
  * Finds out which znodes {@code spring.config.import=zookeeper:} means, by the rules of
  * Spring Cloud ZooKeeper, whose own resolver it precedes.
  */
-final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImport>, Ordered {
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImport> {
 
 	private static final boolean AVAILABLE = ClassUtils.isPresent(
 			"org.springframework.cloud.zookeeper.config.ZookeeperConfigDataLocationResolver",
@@ -47,11 +50,6 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 	public List<ConfigImport> resolveProfileSpecific(ConfigDataLocationResolverContext context,
 			ConfigDataLocation location, Profiles profiles) {
 		return new Rules(this.logs).imports(context, location, profiles);
-	}
-
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
 	}
 
 	/** Apart, for applications without spring-cloud-zookeeper-config. */

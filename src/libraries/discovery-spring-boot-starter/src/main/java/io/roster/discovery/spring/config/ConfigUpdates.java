@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.roster.coordination.thread.DaemonThreads;
 import io.roster.discovery.ReportNode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,11 +52,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/** One task runs, one waits, and all others are dropped. */
 	private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
-			new ArrayBlockingQueue<>(1), (task) -> {
-				Thread thread = new Thread(task, "roster-config-refresh");
-				thread.setDaemon(true);
-				return thread;
-			}, new ThreadPoolExecutor.DiscardPolicy());
+			new ArrayBlockingQueue<>(1), new DaemonThreads("roster-config-refresh"),
+			new ThreadPoolExecutor.DiscardPolicy());
 
 	/** The newest event of the watcher that the application has not got yet. */
 	private final AtomicReference<@Nullable Object> pushed = new AtomicReference<>();

@@ -2,7 +2,6 @@ package io.roster.discovery.spring.config;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +41,7 @@ public final class ImportedConfig {
 
 	private final UnaryOperator<String> decryptor;
 
-	private volatile Map<ValueAddress, Refusal> refusals = Map.of();
+	private volatile Choice last = Choice.NONE;
 
 	private volatile StoredValues stored = StoredValues.NONE;
 
@@ -119,11 +118,11 @@ public final class ImportedConfig {
 		this.stored = read;
 		Map<ValueAddress, Version> versions = read.versions();
 		for (ValueAddress key : this.values.used().keySet()) {
-			Refusal earlier = this.refusals.get(key);
+			Refusal earlier = refusals().get(key);
 			versions.putIfAbsent(key, new Version(null, (earlier != null && earlier.change().after() == null)
 					? earlier.change().step() : deletion.applyAsLong(key)));
 		}
-		Choice choice = choose(new Choice(this.values.used(), this.refusals), versions, readers);
+		Choice choice = choose(new Choice(this.values.used(), refusals()), versions, readers);
 		// While the application stops, any bean may fail, whatever the values are.
 		return stops.getAsBoolean() ? List.of() : use(choice);
 	}
@@ -131,12 +130,7 @@ public final class ImportedConfig {
 	/** What an instance makes of stored values. Changes nothing. */
 	Choice choose(Choice before, Map<ValueAddress, Version> versions, List<PropertyReader> readers) {
 		List<Change> changes = changes(before.values(), texts(versions), versions);
-		Map<ValueAddress, Refusal> refused = new LinkedHashMap<>();
-		new ChangeCheck(this.values, before.values(), changes, (change) -> isAmong(before.refusals(), change))
-			.run(readers)
-			.forEach((change, reason) -> refused.put(change.key(), new Refusal(change, reason)));
-		return new Choice(ImportedValues.with(before.values(),
-				changes.stream().filter((change) -> !refused.containsKey(change.key())).toList()), refused);
+		return new ChangeCheck(this.values, before, changes).run(readers);
 	}
 
 	/** Returns how the values in use have changed. */
@@ -146,9 +140,9 @@ public final class ImportedConfig {
 		choice.refusals()
 			.values()
 			.stream()
-			.filter((refusal) -> this.logs && !isAmong(this.refusals, refusal.change()))
+			.filter((refusal) -> this.logs && !this.last.refuses(refusal.change()))
 			.forEach(Refusal::log);
-		this.refusals = choice.refusals();
+		this.last = choice;
 		return taken;
 	}
 
@@ -174,22 +168,15 @@ public final class ImportedConfig {
 		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 
-	private static boolean isAmong(Map<ValueAddress, Refusal> refusals, Change change) {
-		Refusal earlier = refusals.get(change.key());
-		return earlier != null && Objects.equals(earlier.change().after(), change.after());
-	}
-
 	/** Spring Boot drops what is logged before its logging is set up. */
 	void beginToLog() {
 		this.logs = true;
-		this.refusals.values().forEach(Refusal::log);
+		refusals().values().forEach(Refusal::log);
 	}
 
-	/** What is stored and not in use, with the reasons. */
-	Map<ValueAddress, String> refused() {
-		Map<ValueAddress, String> reasons = new LinkedHashMap<>();
-		this.refusals.forEach((key, refusal) -> reasons.put(key, refusal.reason().reported()));
-		return reasons;
+	/** What is stored and not in use. */
+	Map<ValueAddress, Refusal> refusals() {
+		return this.last.refusals();
 	}
 
 	/**
@@ -199,7 +186,7 @@ public final class ImportedConfig {
 	 * @return the reason; empty if the value is not refused
 	 */
 	public Optional<String> loggedReason(String context, String property) {
-		return Optional.ofNullable(this.refusals.get(ValueAddress.of(context, property)))
+		return Optional.ofNullable(refusals().get(ValueAddress.of(context, property)))
 			.map((refusal) -> refusal.reason().logged());
 	}
 
@@ -207,6 +194,11 @@ public final class ImportedConfig {
 	record Choice(Map<ValueAddress, String> values, Map<ValueAddress, Refusal> refusals) {
 
 		static final Choice NONE = new Choice(Map.of(), Map.of());
+
+		boolean refuses(Change change) {
+			Refusal refusal = this.refusals.get(change.key());
+			return refusal != null && Objects.equals(refusal.change().after(), change.after());
+		}
 
 	}
 

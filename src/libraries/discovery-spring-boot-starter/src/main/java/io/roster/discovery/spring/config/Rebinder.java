@@ -26,7 +26,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.Lifecycle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -43,14 +42,11 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private final DefaultListableBeanFactory beans;
 
-	private final Set<ConfigurationPropertyName> asked;
-
-	private final Environment environment;
+	private final ImportedConfig config;
 
 	Rebinder(DefaultListableBeanFactory beans, ImportedConfig config) {
-		this.asked = config.asked;
-		this.environment = config.environment;
 		this.beans = beans;
+		this.config = config;
 	}
 
 	/**
@@ -83,7 +79,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			Object copy = BeanCopies.make(this.beans, name, List.of());
 			Set<ConfigurationPropertyName> toBind = new HashSet<>();
 			changes.forEach((change) -> change.names().stream().filter(prefix::isAncestorOf).forEach((property) -> {
-				boolean gone = change.after() == null && !this.environment.containsProperty(property.toString());
+				boolean gone = change.after() == null && !this.config.environment.containsProperty(property.toString());
 				Optional.ofNullable(CopiedProperties.take(bean, copy, property, prefix.getNumberOfElements(), gone))
 					.ifPresent(toBind::add);
 			}));
@@ -115,7 +111,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			@Override
 			public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 					BindContext context) {
-				Rebinder.this.asked.add(name);
+				Rebinder.this.config.asked.add(name);
 				boolean binds = names == null || names.stream()
 					.anyMatch((each) -> each.equals(name) || each.isAncestorOf(name) || name.isAncestorOf(each));
 				return binds ? super.onStart(name, target, context) : null;

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -98,10 +97,7 @@ final class StartCheck {
 			String used = this.config.values.used().get(key);
 			if (used != null && known.values()
 				.stream()
-				.map(Version::text)
-				.filter(Objects::nonNull)
-				.map(this.config::decrypted)
-				.noneMatch(used::equals)) {
+				.noneMatch((each) -> each.text() != null && used.equals(this.config.decrypted(each.text())))) {
 				// A lazy bean must not take away a last good value that has no record.
 				known.put(known.lastKey() - 1, new Version(used, known.lastKey() - 1));
 			}

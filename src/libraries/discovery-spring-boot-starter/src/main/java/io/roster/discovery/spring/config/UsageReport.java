@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.config;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.NearestName;
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.config.ImportedConfig.Refusal;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -36,7 +38,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		.compile("(logging|info|spring\\.(main|profiles|config|output|cloud\\.zookeeper))\\..*");
 
 	String toJson() {
-		Map<ValueAddress, String> refused = this.config.refused();
+		Collection<Refusal> refused = this.config.refusals().values();
 		Map<ValueAddress, Verdict> verdicts = verdicts();
 		List<Map.Entry<ValueAddress, Verdict>> unused = verdicts.entrySet()
 			.stream()
@@ -59,7 +61,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		report.put("revision", Long.toString(this.config.stored().revision()));
 		report.put("contexts", this.config.values.contexts());
 		report.put("refused",
-				refused.entrySet().stream().limit(MOST).map((each) -> entry(each.getKey(), each.getValue())).toList());
+				refused.stream()
+					.limit(MOST)
+					.map((each) -> entry(each.change().key(), each.reason().reported()))
+					.toList());
 		report.put("notes", notes);
 		report.put("evidence", true);
 		report.put("publicReasons", true);

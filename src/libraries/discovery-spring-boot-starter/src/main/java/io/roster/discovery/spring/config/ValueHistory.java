@@ -68,12 +68,8 @@ final class ValueHistory {
 			.flatMap((name) -> Stream.ofNullable(this.records.computeIfAbsent(folder + "/" + name, this::record)))
 			.toList();
 		StoredValues.Stored value = stored.values().get(key);
-		long deleted = recorded.stream()
-			.limit(1)
-			.filter((last) -> last.text() == null)
-			.mapToLong(Version::zxid)
-			.findAny()
-			.orElse(Long.MAX_VALUE);
+		boolean endsWithDeletion = !recorded.isEmpty() && recorded.get(0).text() == null;
+		long deleted = endsWithDeletion ? recorded.get(0).zxid() : Long.MAX_VALUE;
 		Version now = (value != null) ? new Version(value.text(), value.zxid()) : new Version(null, deleted);
 		versions.put(now.zxid(), now);
 		for (Version version : recorded.subList(recorded.indexOf(now) + 1, recorded.size())) {

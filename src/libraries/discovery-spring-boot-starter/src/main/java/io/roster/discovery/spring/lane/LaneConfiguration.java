@@ -6,7 +6,6 @@ import java.util.Objects;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.grpc.ServerInterceptor;
 import io.roster.coordination.Coordination;
-import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +24,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.grpc.server.GlobalServerInterceptor;
@@ -37,6 +37,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LaneProperties.class)
+@Import({ OtherLanes.class, AsyncLanes.class, BreakerLanes.class })
 public final class LaneConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(LaneConfiguration.class);
@@ -53,11 +54,6 @@ public final class LaneConfiguration {
 			logger.info("This instance is in a lane. It gets only requests with the header 'baggage: lane={}'", own);
 		}
 		return new CurrentLane(own);
-	}
-
-	@Bean
-	OtherLanes rosterOtherLanes(Directory directory, CurrentLane lane) {
-		return new OtherLanes(directory, lane.own());
 	}
 
 	@Bean
@@ -79,16 +75,6 @@ public final class LaneConfiguration {
 			.filter((type) -> ClassUtils.isPresent(type, context.getClassLoader()))
 			.map((type) -> ClassUtils.resolveClassName(type, context.getClassLoader()))
 			.anyMatch((type) -> context.getBeanNamesForType(type, true, false).length > 0);
-	}
-
-	@Bean
-	static AsyncLanes rosterAsyncLanes() {
-		return new AsyncLanes();
-	}
-
-	@Bean
-	static BreakerLanes rosterBreakerLanes() {
-		return new BreakerLanes();
 	}
 
 	@Configuration(proxyBeanMethods = false)

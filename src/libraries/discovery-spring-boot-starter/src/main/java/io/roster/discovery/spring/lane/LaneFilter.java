@@ -16,6 +16,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.async.CallableProcessingInterceptor;
 import org.springframework.web.context.request.async.WebAsyncUtils;
@@ -23,7 +24,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.WebUtils;
 
 /** Serves a servlet request in its lane. */
-final class LaneFilter extends OncePerRequestFilter implements Ordered {
+// Before the filter that begins a trace.
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class LaneFilter extends OncePerRequestFilter {
 
 	private static final String DECISION = LaneEntry.Decision.class.getName();
 
@@ -31,12 +34,6 @@ final class LaneFilter extends OncePerRequestFilter implements Ordered {
 
 	LaneFilter(LaneEntry entry) {
 		this.entry = entry;
-	}
-
-	/** Before the filter that begins a trace. */
-	@Override
-	public int getOrder() {
-		return Ordered.HIGHEST_PRECEDENCE;
 	}
 
 	@Override

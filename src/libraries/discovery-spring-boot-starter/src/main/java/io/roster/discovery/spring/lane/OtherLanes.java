@@ -27,9 +27,9 @@ final class OtherLanes {
 
 	private List<String> withoutRoute = List.of();
 
-	OtherLanes(Directory directory, @Nullable String own) {
+	OtherLanes(Directory directory, CurrentLane lane) {
 		this.directory = directory;
-		this.own = own;
+		this.own = lane.own();
 	}
 
 	Set<String> running() {
