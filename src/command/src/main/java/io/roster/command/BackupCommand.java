@@ -18,7 +18,6 @@ import java.util.concurrent.Callable;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Failure;
-import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,14 +41,27 @@ final class BackupCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Path target = this.file.equals(STREAM) ? null : target();
-		Path part = create(target);
+		try {
+			print(backUp(this.file.equals(STREAM) ? null : target()));
+			return 0;
+		}
+		catch (IOException ex) {
+			throw unwritable(ex);
+		}
+	}
+
+	/**
+	 * Writes beside the target, so that an older backup stays until the new one is whole.
+	 */
+	private JsonObject backUp(@Nullable Path target) throws IOException {
+		// Only its owner may read a temporary file.
+		Path part = (target != null) ? Files.createTempFile(target.getParent(), target.getFileName() + "-", ".part")
+				: Files.createTempFile("roster-", ".part");
 		try {
 			part.toFile().deleteOnExit();
 			JsonObject saved = receive(part, false);
 			move(part, target);
-			print(saved);
-			return 0;
+			return saved;
 		}
 		finally {
 			part.toFile().delete();
@@ -71,7 +83,7 @@ final class BackupCommand extends Subcommand implements Callable<Integer> {
 		JsonObject saved = api().transfer("GET", "/ensemble/backup" + (isPartial ? "?partial=true" : ""),
 				(connection) -> receive(connection, part));
 		if (saved.has("missing") && !isPartial) {
-			terminal().err.println("roster: " + Terminal.shown(saved.getString("missing")));
+			terminal().printError(saved.getString("missing"));
 			return receive(part, true);
 		}
 		// A server of an earlier release refuses nothing.
@@ -134,44 +146,22 @@ final class BackupCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/** Not a link to it, which would be replaced. */
-	private Path target() {
+	private Path target() throws IOException {
 		Path target = Path.of(this.file).toAbsolutePath();
 		if (this.file.endsWith("/")
 				|| (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(target))) {
 			throw new Failure(Failure.USAGE, this.file + " is no file");
 		}
-		try {
-			return Files.exists(target) ? target.toRealPath() : target;
-		}
-		catch (IOException ex) {
-			throw unwritable(ex);
-		}
+		return Files.exists(target) ? target.toRealPath() : target;
 	}
 
-	/** Beside the target, so that an older backup stays until the new one is whole. */
-	private Path create(@Nullable Path target) {
-		try {
-			// Only its owner may read a temporary file.
-			return (target != null) ? Files.createTempFile(target.getParent(), target.getFileName() + "-", ".part")
-					: Files.createTempFile("roster-", ".part");
+	private static void move(Path part, @Nullable Path target) throws IOException {
+		if (target != null) {
+			Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+			return;
 		}
-		catch (IOException ex) {
-			throw unwritable(ex);
-		}
-	}
-
-	private void move(Path part, @Nullable Path target) {
-		try {
-			if (target != null) {
-				Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-				return;
-			}
-			try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-				Files.copy(part, out);
-			}
-		}
-		catch (IOException ex) {
-			throw unwritable(ex);
+		try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
+			Files.copy(part, out);
 		}
 	}
 
@@ -187,7 +177,8 @@ final class BackupCommand extends Subcommand implements Callable<Integer> {
 			terminal().err.println(text);
 		}
 		else {
-			show(saved, () -> terminal().print(text));
+			terminal().printJson(saved);
+			terminal().print(text);
 		}
 	}
 

@@ -14,7 +14,7 @@ final class CompletionCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		terminal().print(AutoComplete.bash("roster", this.roster.commandLine()));
+		terminal().out.println(AutoComplete.bash("roster", this.roster.commandLine()));
 		return 0;
 	}
 

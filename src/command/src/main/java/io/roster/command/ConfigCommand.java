@@ -2,7 +2,6 @@ package io.roster.command;
 
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +45,7 @@ final class ConfigCommand extends Subcommand {
 		if (application != null && key != null) {
 			return get(answer, application, key);
 		}
-		if (this.roster.json) {
+		if (terminal().isJson) {
 			terminal().printJson(found);
 		}
 		else if (application == null) {
@@ -59,7 +58,7 @@ final class ConfigCommand extends Subcommand {
 			ConfigTables.printProperties(found, terminal());
 			hintAtName(found);
 		}
-		return this.roster.exitCodeAfter(found, this.roster.json);
+		return exitCodeAfter(found, terminal().isJson);
 	}
 
 	/** The standard output has only the value, for scripts. */
@@ -74,12 +73,13 @@ final class ConfigCommand extends Subcommand {
 			}
 			throw new Failure(Failure.REFUSED, "%s has no property %s in Roster".formatted(application, key));
 		}
-		show(property, () -> terminal().printValue(property.getString("value")));
+		terminal().printJson(property);
+		terminal().printValue(property.getString("value"));
 		ValueUsage usage = new ValueUsage(property.getObject("usage", new JsonObject()));
-		if (!this.roster.json && (terminal().isTerminal || usage.has(ValueUsage.REFUSED))) {
+		if (!terminal().isJson && (terminal().isTerminal || usage.has(ValueUsage.REFUSED))) {
 			usage.details(true).forEach(terminal()::printError);
 		}
-		return this.roster.exitCodeAfter(found, false);
+		return exitCodeAfter(found, false);
 	}
 
 	static Failure noProperties(String application, JsonObject found) {
@@ -116,17 +116,14 @@ final class ConfigCommand extends Subcommand {
 	int history(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key) {
 		JsonObject found = versions(api(), application, key).require();
-		if (this.roster.json) {
-			terminal().printJson(found);
-			return this.roster.exitCodeAfter(found, true);
-		}
+		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("VERSION", "VALUE", "SINCE", "BY", "WHY")));
 		Api.entries(found, "versions")
 			.forEach((one) -> rows
 				.add(List.of(one.getString("version"), Objects.requireNonNullElse(one.getString("value"), "(deleted)"),
 						Terminal.time(one.getString("at")), one.getString("by", ""), one.getString("reason", ""))));
 		terminal().printTable(rows);
-		return this.roster.exitCodeAfter(found, false);
+		return exitCodeAfter(found, terminal().isJson);
 	}
 
 	@Command(description = "Write an old value of a property again.")
@@ -167,10 +164,10 @@ final class ConfigCommand extends Subcommand {
 		boolean isChange = !Objects.equals(edit.before(), value);
 		JsonObject result = new JsonObject();
 		if (!isChange) {
-			say("%s of %s %s already.".formatted(key, application,
+			terminal().printValue("%s of %s %s already.".formatted(key, application,
 					(value != null) ? "has this value" : "does not exist"));
 		}
-		else if (!this.roster.json) {
+		else {
 			edit.printDiff(terminal());
 		}
 		if (options.dryRun) {
@@ -179,22 +176,19 @@ final class ConfigCommand extends Subcommand {
 				result.put("before", edit.before());
 				result.put("after", value);
 			}
-			showIfJson(result);
+			terminal().printJson(result);
 			return 0;
 		}
 		if (isChange) {
 			result.putAll(send(api, edit, now, options.why));
-			say("Written.");
+			terminal().printValue("Written.");
 		}
-		return awaitUse(new UsageWait(terminal(), api, options),
-				UsageWait.isSupported(found) ? List.of(edit) : List.of(), result);
-	}
-
-	private int awaitUse(UsageWait wait, List<ConfigEdit> edits, JsonObject result) {
+		List<ConfigEdit> edits = UsageWait.isSupported(found) ? List.of(edit) : List.of();
+		UsageWait wait = new UsageWait(terminal(), api, options);
 		wait.await(edits);
-		edits.forEach((edit) -> result.put("usage", wait.json(edit)));
-		show(result, wait::print);
-		return wait.end(edits);
+		edits.forEach((each) -> result.put("usage", wait.json(each)));
+		terminal().printJson(result);
+		return wait.report(edits);
 	}
 
 	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject now, @Nullable String why) {
@@ -202,22 +196,11 @@ final class ConfigCommand extends Subcommand {
 		String path = Api.path("/config/%s/%s", edit.application(), edit.key());
 		Map<String, String> onlyIf = (now != null) ? Map.of("If-Match", "\"" + now.getString("version") + "\"")
 				: Map.of("If-None-Match", "*");
-		Map<String, String> body = new HashMap<>();
-		if (value != null) {
-			body.put("value", value);
+		if (value == null) {
+			return api.call("DELETE", Api.withReason(path, why), null, onlyIf).require();
 		}
-		if (why != null) {
-			body.put("reason", why);
-		}
-		Api.Answer answer = (value != null) ? api.call("PUT", path, body, onlyIf)
-				: api.call("DELETE", path + ((why != null) ? Api.path("?reason=%s", why) : ""), null, onlyIf);
-		return answer.require();
-	}
-
-	private void say(String text) {
-		if (!this.roster.json) {
-			terminal().printValue(text);
-		}
+		Map<String, String> body = (why != null) ? Map.of("value", value, "reason", why) : Map.of("value", value);
+		return api.call("PUT", path, body, onlyIf).require();
 	}
 
 }

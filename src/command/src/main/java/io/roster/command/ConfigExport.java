@@ -46,7 +46,8 @@ final class ConfigExport implements Callable<Integer> {
 		if (found.isEmpty()) {
 			throw ConfigCommand.noProperties(this.application, api.get(Api.path("/config/%s", this.application)));
 		}
-		this.parent.show(found, () -> lines(found).forEach(this.parent.terminal()::print));
+		this.parent.terminal().printJson(found);
+		lines(found).forEach(this.parent.terminal()::print);
 		return 0;
 	}
 

@@ -65,28 +65,24 @@ final class ConfigImport implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Roster roster = this.parent.roster;
-		Api api = roster.server.api();
-		JsonObject diff = diff(api, text(roster.terminal));
+		Terminal terminal = this.parent.terminal();
+		Api api = this.parent.api();
+		JsonObject diff = diff(api, text(terminal));
 		List<JsonObject> changes = ValueUsage.objects(diff, "changes");
 		if (changes.isEmpty() && ValueUsage.objects(diff, "unchanged").isEmpty()) {
 			throw new Failure(Failure.REFUSED, this.file + " has no properties");
 		}
-		if (!roster.json) {
-			printDiff(changes, roster.terminal);
-		}
+		printDiff(changes, terminal);
 		if (this.options.dryRun) {
 			this.parent.hintAtName(api.get(Api.path("/config/%s", this.application)));
-			this.parent.showIfJson(diff);
+			terminal.printJson(diff);
 			return 0;
 		}
 		if (!changes.isEmpty()) {
 			diff.putAll(write(api, changes));
-			if (!roster.json) {
-				roster.terminal.print("Written.");
-			}
+			terminal.print("Written.");
 		}
-		return awaitUse(roster, api, diff);
+		return awaitUse(terminal, api, diff);
 	}
 
 	private String text(Terminal terminal) {
@@ -164,18 +160,18 @@ final class ConfigImport implements Callable<Integer> {
 		return api.change("POST", Api.path("/config/%s", this.application), body);
 	}
 
-	private int awaitUse(Roster roster, Api api, JsonObject diff) {
+	private int awaitUse(Terminal terminal, Api api, JsonObject diff) {
 		List<JsonObject> lines = new ArrayList<>(ValueUsage.objects(diff, "changes"));
 		if (this.options.requireUse || lines.isEmpty()) {
 			// A script that runs again must not succeed because the values are stored.
 			lines.addAll(ValueUsage.objects(diff, "unchanged"));
 		}
 		List<ConfigEdit> edits = lines.stream().map(this::edit).toList();
-		UsageWait wait = new UsageWait(roster.terminal, api, this.options);
+		UsageWait wait = new UsageWait(terminal, api, this.options);
 		wait.await(edits);
 		lines.forEach((line) -> line.put("usage", wait.json(edit(line))));
-		this.parent.show(diff, wait::print);
-		return wait.end(edits);
+		terminal.printJson(diff);
+		return wait.report(edits);
 	}
 
 	private ConfigEdit edit(JsonObject line) {

@@ -42,7 +42,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 				server(url);
 			}
 		}
-		showIfJson(this.checks);
+		terminal().printJson(this.checks);
 		return this.isWell ? 0 : Failure.REFUSED;
 	}
 
@@ -61,11 +61,9 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		check.put("text", text);
 		check.put("advice", advice);
 		this.checks.add(check);
-		if (!this.roster.json) {
-			terminal().print(label + Terminal.shown(text));
-			if (advice != null) {
-				terminal().print("    " + Terminal.shown(advice));
-			}
+		terminal().print(label + Terminal.shown(text));
+		if (advice != null) {
+			terminal().print("    " + Terminal.shown(advice));
 		}
 		return check;
 	}
@@ -178,9 +176,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	/** An open installation works, so scripts get the same exit code. */
 	private void access(Api api) {
 		Api.Answer answer = api.read("/access");
-		if (!this.roster.json) {
-			terminal().print("Access");
-		}
+		terminal().print("Access");
 		if (answer.status() != HttpURLConnection.HTTP_OK) {
 			report(true, "note ", "Access was not checked.", switch (answer.status()) {
 				case HttpURLConnection.HTTP_FORBIDDEN -> "Use the key of an operator.";

@@ -1,6 +1,5 @@
 package io.roster.command;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -45,25 +44,21 @@ final class DrainCommand extends Subcommand implements Callable<Integer> {
 		Api api = command.api();
 		List<JsonObject> all = Instances.read(api, service);
 		JsonObject found = Instances.find(all, service, instance);
-		Map<String, String> change = new HashMap<>(Map.of("status", status));
-		if (why != null) {
-			change.put("reason", why);
-		}
+		Map<String, String> change = (why != null) ? Map.of("status", status, "reason", why) : Map.of("status", status);
 		JsonObject changed = api.change("PATCH", Api.path("/services/%s/instances/%s", service, found.getString("id")),
 				change);
 		String text = "%s %s is %s.".formatted(service, Instances.address(found), changed.getString("status"));
-		command.showIfJson(changed);
+		Terminal terminal = command.terminal();
+		terminal.printJson(changed);
 		if (!status.equals(changed.getString("status"))) {
 			throw new Failure(Failure.REFUSED,
 					text + " Its own status or its health check keeps it from being " + status);
 		}
-		if (!command.roster.json) {
-			Terminal terminal = command.terminal();
-			terminal.print(Terminal.shown(text));
-			if (!status.equals("UP") && all.stream().filter(Instances::isUp).toList().equals(List.of(found))) {
-				String callers = CallReport.read(api, service).calledBy(service);
-				terminal.print(terminal.warn("It was the last instance that was up. " + Terminal.shown(callers)));
-			}
+		terminal.print(Terminal.shown(text));
+		boolean wasLast = all.stream().filter(Instances::isUp).toList().equals(List.of(found));
+		if (wasLast && !status.equals("UP") && !terminal.isJson) {
+			String callers = CallReport.read(api, service).calledBy(service);
+			terminal.print(terminal.warn("It was the last instance that was up. " + Terminal.shown(callers)));
 		}
 		return 0;
 	}

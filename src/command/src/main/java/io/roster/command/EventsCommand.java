@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
-import io.roster.command.api.AuditTrail;
 import io.roster.command.api.InstanceEvent;
 import io.roster.command.terminal.DurationConverter;
 import io.roster.command.terminal.Failure;
@@ -55,19 +54,17 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			.filter((event) -> Duration.between(event.at(), config.now()).compareTo(this.since) <= 0)
 			.sorted(Comparator.comparing(Event::at))
 			.toList();
-		if (this.roster.json) {
-			terminal().printJson(Map.of("events", events.stream().map(Event::json).toList()));
-		}
-		else if (!events.isEmpty()) {
+		terminal().printJson(Map.of("events", events.stream().map(Event::json).toList()));
+		if (!events.isEmpty()) {
 			print(events);
 		}
-		else if (!config.isStale()) {
+		else if (!config.isStale() && !terminal().isJson) {
 			if (all.isEmpty() && this.name != null) {
 				requireKnown(api, applications, this.name);
 			}
 			terminal().print("Nothing happened in the last %s.".formatted(Terminal.span(this.since)));
 		}
-		return this.roster.exitCodeAfter(applications, false);
+		return exitCodeAfter(applications, false);
 	}
 
 	/**
@@ -94,11 +91,11 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		Api.entries(api.get("/changes?limit=1000"), "changes").forEach((one) -> all.add(change(one)));
 		Api.entries(api.get("/ensemble/elections"), "elections").forEach((one) -> all.add(election(one)));
 		try {
-			AuditTrail.read(api)
-				.stream()
-				.filter((entry) -> List.of("REVOKED", "FORCED").contains(entry.getString("change")))
-				.map(EventsCommand::revocation)
-				.forEach(all::add);
+			api.readPages(Api.AUDIT_TRAIL, "records", (entry) -> {
+				if (List.of("REVOKED", "FORCED").contains(entry.getString("change"))) {
+					all.add(revocation(entry));
+				}
+			});
 		}
 		catch (Failure ex) {
 			// The other events need neither an operator nor a lock service.

@@ -48,7 +48,7 @@ final class InspectCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void take(String path, int bytes) {
-		if (this.list && this.roster.json) {
+		if (this.list && terminal().isJson) {
 			this.paths.add(path);
 		}
 		else if (this.list) {
@@ -57,20 +57,16 @@ final class InspectCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void print(SnapshotFile backup) {
-		if (this.roster.json) {
-			JsonObject all = new JsonObject();
-			all.put("znodes", backup.znodes());
-			all.put("lastChange", backup.lastChange().toString());
-			if (this.list) {
-				all.put("paths", this.paths);
-			}
-			terminal().printJson(all);
+		JsonObject all = new JsonObject();
+		all.put("znodes", backup.znodes());
+		all.put("lastChange", backup.lastChange().toString());
+		if (this.list) {
+			all.put("paths", this.paths);
 		}
-		else {
-			terminal().print(String.format(Locale.ROOT,
-					"The checksum is right. The backup has %,d znodes. The newest was written at %s.", backup.znodes(),
-					Terminal.time(backup.lastChange())));
-		}
+		terminal().printJson(all);
+		terminal().print(String.format(Locale.ROOT,
+				"The checksum is right. The backup has %,d znodes. The newest was written at %s.", backup.znodes(),
+				Terminal.time(backup.lastChange())));
 	}
 
 }

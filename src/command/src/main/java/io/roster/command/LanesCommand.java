@@ -72,16 +72,11 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		JsonObject found = api().read("/lanes").require();
-		if (this.roster.json) {
-			terminal().printJson(found);
-		}
-		else {
-			List<List<String>> rows = new ArrayList<>(
-					List.of(List.of("LANE", "SHARE", "SERVICE", "ADDRESS", "STATUS")));
-			ValueUsage.objects(found, "lanes").forEach((lane) -> rows.addAll(rows(lane)));
-			terminal().printTable(rows);
-		}
-		return this.roster.exitCodeAfter(found, this.roster.json);
+		terminal().printJson(found);
+		List<List<String>> rows = new ArrayList<>(List.of(List.of("LANE", "SHARE", "SERVICE", "ADDRESS", "STATUS")));
+		ValueUsage.objects(found, "lanes").forEach((lane) -> rows.addAll(rows(lane)));
+		terminal().printTable(rows);
+		return exitCodeAfter(found, terminal().isJson);
 	}
 
 	private static List<List<String>> rows(JsonObject lane) {
@@ -107,10 +102,9 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		body.put("percent", Double.valueOf(number.group(1).replace(',', '.')));
 		body.put("reason", why);
 		JsonObject lane = api().change("PUT", Api.path("/lanes/%s/share", name), body);
-		show(lane,
-				() -> terminal()
-					.print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"),
-							hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : "")));
+		terminal().printJson(lane);
+		terminal().print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"),
+				hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : ""));
 		return 0;
 	}
 

@@ -161,7 +161,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		long giveUpAt = System.nanoTime() + PATIENCE.toNanos();
 		while (true) {
 			try {
-				return api.call("GET", "/locks?limit=1", null, Map.of());
+				return api.read("/locks?limit=1");
 			}
 			catch (Failure ex) {
 				if (ex.exitCode() != Failure.UNAVAILABLE || System.nanoTime() - giveUpAt >= 0) {
@@ -183,7 +183,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		}
 		catch (CompletionException ex) {
 			if (!acquired.isDone() && !maxWait.isZero()) {
-				report("waits for the lock " + this.lock);
+				terminal().printError("waits for the lock " + this.lock);
 			}
 		}
 		try {
@@ -215,17 +215,13 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 			throw new Failure(Failure.LOST, "the lock %s was lost before the command began".formatted(this.lock));
 		}
 		try {
-			this.process = new GuardedProcess(this.command, held, this::report);
+			this.process = new GuardedProcess(this.command, held, terminal()::printError);
 			return this.process;
 		}
 		catch (IOException ex) {
 			throw new Failure(Failure.REFUSED,
 					"the command cannot be started, which needs Linux with util-linux: " + ex.getMessage());
 		}
-	}
-
-	private void report(String message) {
-		terminal().err.println("roster: " + message);
 	}
 
 	/**

@@ -25,10 +25,7 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	public Integer call() {
 		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
 		JsonObject found = api().read(path).require();
-		if (this.roster.json) {
-			terminal().printJson(found);
-			return this.roster.exitCodeAfter(found, true);
-		}
+		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>();
 		if (this.lock != null) {
 			rows.add(List.of("", "OWNER", "SINCE", "LEASE"));
@@ -54,7 +51,7 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 			terminal().print("%d of %d locks, those with the longest waits. For another one: roster locks NAME"
 				.formatted(rows.size() - 1, all.getInt("locks")));
 		}
-		return this.roster.exitCodeAfter(found, false);
+		return exitCodeAfter(found, terminal().isJson);
 	}
 
 	private static void places(JsonObject lock, String field, String word, List<List<String>> rows) {

@@ -1,5 +1,6 @@
 package io.roster.command;
 
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -19,14 +20,15 @@ final class ManualCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
+		PrintStream out = terminal().out;
 		CommandLine root = this.roster.commandLine();
-		terminal().print(".TH ROSTER 1\n.SH NAME\nroster \\- service discovery and distributed locks");
-		terminal().print(".SH SYNOPSIS\n" + text(root.getHelp().synopsis(0).strip()));
-		terminal().print(".SH DESCRIPTION");
+		out.println(".TH ROSTER 1\n.SH NAME\nroster \\- service discovery and distributed locks");
+		out.println(".SH SYNOPSIS\n" + text(root.getHelp().synopsis(0).strip()));
+		out.println(".SH DESCRIPTION");
 		print(root);
 		root.getSubcommands().forEach((name, command) -> {
 			if (!command.getCommandSpec().usageMessage().hidden()) {
-				terminal().print(".SH " + name.toUpperCase(Locale.ROOT));
+				out.println(".SH " + name.toUpperCase(Locale.ROOT));
 				print(command);
 				command.getSubcommands().values().forEach(this::print);
 			}
@@ -36,10 +38,11 @@ final class ManualCommand extends Subcommand implements Callable<Integer> {
 
 	/** The help, as it is: people know it. */
 	private void print(CommandLine command) {
+		PrintStream out = terminal().out;
 		List<String> lines = command.getUsageMessage(Help.Ansi.OFF).lines().toList();
-		terminal().print(".nf");
-		lines.forEach((line) -> terminal().print(HEADING.matcher(line).matches() ? ".B " + text(line) : text(line)));
-		terminal().print(".fi\n.PP");
+		out.println(".nf");
+		lines.forEach((line) -> out.println(HEADING.matcher(line).matches() ? ".B " + text(line) : text(line)));
+		out.println(".fi\n.PP");
 	}
 
 	/** Lines that begin with a dot or an apostrophe would be requests. */

@@ -21,9 +21,9 @@ final class RaiseTokensCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		api().change("POST", "/ensemble/raise-tokens" + ((this.why != null) ? Api.path("?reason=%s", this.why) : ""),
-				Map.of());
-		show(Map.of("tokensRaised", true), () -> terminal().print("The fencing tokens were raised."));
+		api().change("POST", Api.withReason("/ensemble/raise-tokens", this.why), Map.of());
+		terminal().printJson(Map.of("tokensRaised", true));
+		terminal().print("The fencing tokens were raised.");
 		return 0;
 	}
 

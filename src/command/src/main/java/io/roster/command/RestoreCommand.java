@@ -117,9 +117,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	private JsonObject send(Api api, Path backup, boolean isDryRun) {
 		String call = "/ensemble/restore?dryRun=" + isDryRun + (this.dryRun ? "&all=true" : "")
-				+ (this.partial ? "&partial=true" : "") + ((this.path != null) ? Api.path("&path=%s", this.path) : "")
-				+ ((this.why != null) ? Api.path("&reason=%s", this.why) : "");
-		return api.transfer("POST", call, (connection) -> send(connection, backup));
+				+ (this.partial ? "&partial=true" : "") + ((this.path != null) ? Api.path("&path=%s", this.path) : "");
+		return api.transfer("POST", Api.withReason(call, this.why), (connection) -> send(connection, backup));
 	}
 
 	private static JsonObject send(HttpURLConnection connection, Path backup) throws IOException {
@@ -147,15 +146,12 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	private void ask(JsonObject plan) {
 		print(plan, "will be");
-		terminal().print("Restore them? Type yes:");
+		terminal().out.println("Restore them? Type yes:");
 		Terminal.requireYes(System.in);
 	}
 
 	private void print(JsonObject result, String tense) {
-		if (this.roster.json) {
-			terminal().printJson(result);
-			return;
-		}
+		terminal().printJson(result);
 		terminal().print(String.format(Locale.ROOT, "The backup has %,d znodes. The newest was written at %s.",
 				result.getInt("znodes"), Terminal.time(result.getString("lastChange"))));
 		if (raisesTokens(result)) {

@@ -1,6 +1,7 @@
 package io.roster.command;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -8,7 +9,6 @@ import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
-import io.roster.command.api.AuditTrail;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -52,20 +52,21 @@ final class RevokeCommand extends Subcommand implements Callable<Integer> {
 		}
 		String path = (lease != null) ? Api.path("/lock-service/locks/%s/leases/%s", this.lock, lease)
 				: Api.path("/lock-service/locks/%s/places/%s", this.lock, place.getString("node", ""));
-		JsonObject answer = this.force ? api.change("DELETE", path + Api.path("?reason=%s", this.why), null)
+		JsonObject answer = this.force ? api.change("DELETE", Api.withReason(path, this.why), null)
 				: api.change("POST", path + "/revoke", Map.of("reason", this.why));
 		if (place.has(UNLISTED) && answer.getString("state", "").equals("GONE")) {
 			requireInAuditTrail(api, place.getString("lease"));
 		}
-		show(answer, () -> terminal().print(Terminal.shown(text(place, answer.getString("state", "")))));
+		terminal().printJson(answer);
+		terminal().print(Terminal.shown(text(place, answer.getString("state", ""))));
 		return 0;
 	}
 
 	/** The server answers the same for a lease that has ended and for a mistyped name. */
 	private void requireInAuditTrail(Api api, String lease) {
-		if (AuditTrail.read(api)
-			.stream()
-			.noneMatch((one) -> this.lock.equals(one.getString("lock")) && isNamed(one, lease))) {
+		List<JsonObject> trail = new ArrayList<>();
+		api.readPages(Api.AUDIT_TRAIL, "records", trail::add);
+		if (trail.stream().noneMatch((one) -> this.lock.equals(one.getString("lock")) && isNamed(one, lease))) {
 			throw new Failure(Failure.REFUSED,
 					"the lock %s has no holder or waiter %s. See: roster locks".formatted(this.lock, lease));
 		}

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Server;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
@@ -61,16 +60,14 @@ public final class Roster {
 	@Mixin
 	final Server server = new Server();
 
-	@Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON, for programs.")
-	boolean json;
+	@Mixin
+	final Terminal terminal;
 
 	@Option(names = { "-h", "--help" }, usageHelp = true, scope = ScopeType.INHERIT, description = "Show this help.")
 	boolean help;
 
 	@Option(names = "--version", versionHelp = true, description = "Show the version.")
 	boolean version;
-
-	final Terminal terminal;
 
 	Roster(Terminal terminal) {
 		this.terminal = terminal;
@@ -126,19 +123,6 @@ public final class Roster {
 		int code = line.execute(args);
 		// A full disk, or a reader that has gone.
 		return (code == 0 && roster.terminal.out.checkError()) ? Failure.REFUSED : code;
-	}
-
-	/**
-	 * Ends a command that has shown an answer. Stale data gets a warning.
-	 * @param isMarked whether the output has the field {@code stale}. Otherwise a script
-	 * needs the exit code to recognize stale data
-	 */
-	int exitCodeAfter(JsonObject shown, boolean isMarked) {
-		if (!shown.getBoolean("stale")) {
-			return 0;
-		}
-		this.terminal.warnOfStaleData();
-		return isMarked ? 0 : Failure.UNAVAILABLE;
 	}
 
 	/** With all commands. */

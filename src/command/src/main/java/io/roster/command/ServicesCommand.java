@@ -34,7 +34,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	public Integer call() throws InterruptedException {
 		Api api = api();
 		Listing shown = list(api, "");
-		if (this.service != null && !this.watch && !this.roster.json && shown.json().getArray("instances").isEmpty()) {
+		if (this.service != null && !this.watch && !terminal().isJson && shown.json().getArray("instances").isEmpty()) {
 			requireKnown(api, this.service);
 		}
 		print(shown);
@@ -46,7 +46,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 				Listing next = list(api, "?wait=3s&revision=" + revision);
 				if (!next.json().getString("revision").equals(revision) || next.isStale() != shown.isStale()
 						|| !next.rows().equals(shown.rows()) || !next.notes().equals(shown.notes())) {
-					terminal().print("");
+					terminal().out.println();
 					print(next);
 				}
 				shown = next;
@@ -57,14 +57,14 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 			}
 		}
 		// JSON has a field for it.
-		return (shown.isStale() && !this.roster.json) ? Failure.UNAVAILABLE : 0;
+		return (shown.isStale() && !terminal().isJson) ? Failure.UNAVAILABLE : 0;
 	}
 
 	private Listing list(Api api, String query) {
 		JsonObject list = api
 			.read((this.service != null) ? Api.path("/services/%s", this.service) + query : "/services")
 			.require();
-		if (this.roster.json && this.watch) {
+		if (terminal().isJson && this.watch) {
 			// A program follows the instances, and is not woken for anything else.
 			return new Listing(list, List.of(), List.of());
 		}
@@ -119,7 +119,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void print(Listing listing) {
-		if (this.roster.json) {
+		if (terminal().isJson) {
 			terminal().printJson(listing.json());
 		}
 		else {

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.api.InstanceEvent;
@@ -49,14 +48,16 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private static final int MOST = 5;
 
+	/** One line for each topic. */
+	private final Map<String, String> summary = new LinkedHashMap<>();
+
 	private final List<Finding> findings = new ArrayList<>();
 
 	@Override
 	public Integer call() {
 		Api api = api();
-		List<List<String>> lines;
 		try {
-			lines = read(api);
+			read(api);
 		}
 		catch (Failure ex) {
 			// Nothing is known, so anything may be broken.
@@ -64,48 +65,41 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			return CRITICAL;
 		}
 		this.findings.sort(Comparator.comparingInt(Finding::level).reversed());
-		if (this.roster.json) {
-			printJson(lines);
-		}
-		else {
-			lines.forEach(
-					(line) -> terminal().print(String.format("%-11s%s", line.get(0), Terminal.shown(line.get(1)))));
-			this.findings.forEach(this::print);
-			if (this.findings.isEmpty()) {
-				terminal().print(terminal().good("All is well."));
-			}
+		printJson();
+		this.summary.forEach((topic, text) -> terminal().print("%-11s%s".formatted(topic, Terminal.shown(text))));
+		this.findings.forEach(this::print);
+		if (this.findings.isEmpty()) {
+			terminal().print(terminal().good("All is well."));
 		}
 		return this.findings.stream().mapToInt(Finding::level).max().orElse(0);
 	}
 
-	private List<List<String>> read(Api api) {
+	private void read(Api api) {
 		Api.Answer answer = api.read("/services");
 		JsonObject services = answer.require();
 		if (!answer.isStale()) {
 			api.impaired().forEach((url) -> found(WARNING, url + " has no current data. See: roster doctor"));
 		}
-		List<List<String>> lines = new ArrayList<>();
-		lines.add(List.of("ZooKeeper", ofEnsemble(api.get("/ensemble"), services)));
-		lines.add(List.of("Services", ofServices(api, Api.entries(services, "services"))));
+		this.summary.put("ZooKeeper", ofEnsemble(api.get("/ensemble"), services));
+		this.summary.put("Services", ofServices(api, Api.entries(services, "services")));
 		Set<String> troubled = findLosses(api, Api.entries(services, "services"), answer.now());
 		ReserveReport reserves = ReserveReport.read(api);
 		if (!reserves.centres().isEmpty()) {
-			lines.add(List.of("Reserve", reserves.summary()));
+			this.summary.put("Reserve", reserves.summary());
 		}
 		foundSome(WARNING, reserves.warnings(troubled), "warnings of imports");
 		CallReport calls = CallReport.read(api, null);
-		lines.add(List.of("Calls", calls.summary()));
+		this.summary.put("Calls", calls.summary());
 		foundSome(WARNING, calls.sick(), "instances are ejected by most callers. See the console");
 		foundSome(NOTICE, calls.notices(), "notices of callers. See the console");
-		lines.add(List.of("Locks", ofLocks(api)));
+		this.summary.put("Locks", ofLocks(api));
 		LimitReport limits = LimitReport.read(api);
 		if (!limits.unknown().isEmpty()) {
-			lines.add(List.of("Limits", "unknown: " + String.join(", ", limits.unknown())));
+			this.summary.put("Limits", "unknown: " + String.join(", ", limits.unknown()));
 		}
 		foundSome(WARNING, limits.warnings(), "limits are near.");
 		findRefusals(api);
 		findIdleShares(api);
-		return lines;
 	}
 
 	private void print(Finding finding) {
@@ -113,23 +107,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		terminal().print((finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text));
 	}
 
-	private void printJson(List<List<String>> lines) {
+	private void printJson() {
 		JsonObject all = new JsonObject();
-		lines.forEach((line) -> all.put(line.get(0).toLowerCase(Locale.ROOT), line.get(1)));
-		JsonArray found = new JsonArray();
-		JsonArray notices = new JsonArray();
-		this.findings.forEach((finding) -> {
-			if (finding.level() == NOTICE) {
-				notices.add(finding.text());
-				return;
-			}
-			JsonObject one = new JsonObject();
-			one.put("level", (finding.level() == CRITICAL) ? "CRITICAL" : "WARNING");
-			one.put("text", finding.text());
-			found.add(one);
-		});
-		all.put("findings", found);
-		all.put("notices", notices);
+		this.summary.forEach((topic, text) -> all.put(topic.toLowerCase(Locale.ROOT), text));
+		all.put("findings", this.findings.stream().filter((one) -> one.level() != NOTICE).map(Finding::json).toList());
+		all.put("notices", this.findings.stream().filter((one) -> one.level() == NOTICE).map(Finding::text).toList());
 		terminal().printJson(all);
 	}
 
@@ -328,6 +310,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private record Finding(int level, String text) {
+
+		JsonObject json() {
+			String name = (this.level == CRITICAL) ? "CRITICAL" : "WARNING";
+			return JsonObject.builder().value("level", name).value("text", this.text).done();
+		}
 	}
 
 }

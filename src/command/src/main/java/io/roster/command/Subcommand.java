@@ -1,11 +1,13 @@
 package io.roster.command;
 
+import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.ParentCommand;
 
 /**
- * What all subcommands of {@link Roster} use: the server, and the two forms of output.
+ * What all subcommands of {@link Roster} use: the server, and the terminal.
  */
 abstract class Subcommand {
 
@@ -22,21 +24,17 @@ abstract class Subcommand {
 		return this.roster.terminal;
 	}
 
-	/** Prints a result if {@code --json} is set. Otherwise runs the output for people. */
-	void show(Object json, Runnable forPeople) {
-		if (this.roster.json) {
-			terminal().printJson(json);
+	/**
+	 * Ends a command that has shown an answer. Stale data gets a warning.
+	 * @param isMarked whether the output has the field {@code stale}. Otherwise a script
+	 * needs the exit code to recognize stale data
+	 */
+	int exitCodeAfter(JsonObject shown, boolean isMarked) {
+		if (!shown.getBoolean("stale")) {
+			return 0;
 		}
-		else {
-			forPeople.run();
-		}
-	}
-
-	/** Prints a result only if {@code --json} is set. */
-	void showIfJson(Object json) {
-		if (this.roster.json) {
-			terminal().printJson(json);
-		}
+		terminal().warnOfStaleData();
+		return isMarked ? 0 : Failure.UNAVAILABLE;
 	}
 
 }

@@ -36,10 +36,7 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		JsonObject found = api().get("/teams");
-		if (this.roster.json) {
-			terminal().printJson(found);
-			return 0;
-		}
+		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(
 				List.of(List.of("TEAM", "ZNODES", "MAX ZNODES", "DATA", "MAX DATA", "STATE")));
 		Api.entries(found, "teams")
@@ -64,14 +61,13 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 		body.put("maxBytes", (maxData != null) ? bytes(maxData) : null);
 		body.put("reason", why);
 		JsonObject team = api().change("POST", "/teams", body);
-		if (this.roster.json) {
+		if (terminal().isJson) {
 			terminal().printJson(team);
+			return 0;
 		}
-		else {
-			terminal().print("Added the team %s, with a quota of %s znodes and %s.".formatted(name,
-					count(team, "maxZnodes"), size(team, "maxBytes")));
-			new TeamSettings(team).text().lines().map(Terminal::shown).forEach(terminal()::print);
-		}
+		terminal().print("Added the team %s, with a quota of %s znodes and %s.".formatted(name,
+				count(team, "maxZnodes"), size(team, "maxBytes")));
+		new TeamSettings(team).text().lines().map(Terminal::shown).forEach(terminal()::print);
 		return 0;
 	}
 
@@ -134,12 +130,13 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 
 	/** Many znodes take their time. */
 	private JsonObject send(String method, String call, @Nullable String why) {
-		String reason = (why != null) ? (call.contains("?") ? "&" : "?") + Api.path("reason=%s", why) : "";
-		return api().transfer(method, call + reason, (connection) -> Api.exchange(connection, null)).require();
+		String path = Api.withReason(call, why);
+		return api().transfer(method, path, (connection) -> Api.exchange(connection, null)).require();
 	}
 
 	private void report(Map<String, ?> json, String text) {
-		show(json, () -> text.lines().map(Terminal::shown).forEach(terminal()::print));
+		terminal().printJson(json);
+		text.lines().map(Terminal::shown).forEach(terminal()::print);
 	}
 
 	/** Not on the standard output, which may be JSON. */

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 
+import java.util.function.Consumer;
 import javax.net.ssl.SSLHandshakeException;
 
 import com.grack.nanojson.JsonObject;
@@ -50,6 +51,9 @@ public final class Api {
 	/** Is short, and says {@code stale} unless the server has just reached ZooKeeper. */
 	public static final String PROBE = "/config";
 
+	/** The pages with what has happened to leases. Only operators may read them. */
+	public static final String AUDIT_TRAIL = "/lock-service/audit?after=%s";
+
 	/** The server that has answered last comes first. */
 	private final List<URI> urls;
 
@@ -74,6 +78,11 @@ public final class Api {
 		return String.format(template, encoded);
 	}
 
+	/** Adds the reason of a change to the query, if there is a reason. */
+	public static String withReason(String call, @Nullable String reason) {
+		return (reason != null) ? call + (call.contains("?") ? "&" : "?") + path("reason=%s", reason) : call;
+	}
+
 	/** The objects of a list that the answer must have. */
 	public static List<JsonObject> entries(JsonObject answer, String list) {
 		return answer.getArray(list).stream().map(JsonObject.class::cast).toList();
@@ -90,6 +99,23 @@ public final class Api {
 	 */
 	public JsonObject get(String path) {
 		return first((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
+	}
+
+	/**
+	 * Reads a list page by page, the oldest entry first. Fails as {@link #get} does.
+	 * @param template the path, with {@code %s} for the last revision that was read
+	 */
+	public void readPages(String template, String list, Consumer<JsonObject> reader) {
+		String after = "0";
+		JsonObject page;
+		do {
+			page = get(path(template, after));
+			for (JsonObject entry : entries(page, list)) {
+				after = entry.getString("revision");
+				reader.accept(entry);
+			}
+		}
+		while (page.getBoolean("more"));
 	}
 
 	/**
@@ -136,11 +162,8 @@ public final class Api {
 		return call(method, path, body, Map.of()).require();
 	}
 
-	/** For {@code GET}, the same as {@link #read}. */
+	/** Sends a change, and returns the answer with any status. */
 	public Answer call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
-		if (method.equals("GET")) {
-			return read(path);
-		}
 		return once((url) -> method.equals("PATCH") ? patch(address(url, path), body, headers)
 				: exchange(open(url, method, path, headers), body));
 	}

@@ -25,19 +25,12 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	 */
 	public static List<InstanceEvent> read(Api api, Instant since) {
 		List<InstanceEvent> events = new ArrayList<>();
-		String after = "0";
-		JsonObject page;
-		do {
-			page = api.get("/events?limit=1000&after=" + after);
-			for (JsonObject event : Api.entries(page, "events")) {
-				after = event.getString("revision");
-				Instant at = Instant.parse(event.getString("at"));
-				if (!at.isBefore(since)) {
-					events.add(of(at, event));
-				}
+		api.readPages("/events?limit=1000&after=%s", "events", (event) -> {
+			Instant at = Instant.parse(event.getString("at"));
+			if (!at.isBefore(since)) {
+				events.add(of(at, event));
 			}
-		}
-		while (page.getBoolean("more"));
+		});
 		return events;
 	}
 

@@ -106,7 +106,7 @@ public final class UsageWait {
 	}
 
 	/** Prints the answers, in one line if all properties have the same good one. */
-	public void print() {
+	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
 		if (this.doubts.isEmpty() && summaries.size() == 1
 				&& this.usages.values().stream().allMatch((usage) -> usage.details(false).isEmpty())) {
@@ -136,10 +136,11 @@ public final class UsageWait {
 	}
 
 	/**
-	 * Prints the hints to the standard error.
+	 * Prints the answers, and then hints to the standard error.
 	 * @return the exit code
 	 */
-	public int end(List<ConfigEdit> edits) {
+	public int report(List<ConfigEdit> edits) {
+		print();
 		this.applications.values()
 			.stream()
 			.filter((application) -> application.getInt("instances", -1) == 0)

@@ -19,11 +19,19 @@ import java.util.regex.Pattern;
 
 import com.grack.nanojson.JsonWriter;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /**
  * Writes for people and for programs, always in UTF-8. Has colours only on a terminal.
+ * <p>
+ * A command prints its result in both forms. {@code --json} decides which form reaches
+ * the standard output.
  */
 public final class Terminal {
+
+	@Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON, for programs.")
+	public boolean isJson;
 
 	public final PrintStream out;
 
@@ -44,8 +52,11 @@ public final class Terminal {
 		this.err = new PrintStream(err, true, StandardCharsets.UTF_8);
 	}
 
+	/** Prints a line for people, unless {@code --json} is set. */
 	public void print(String line) {
-		this.out.println(line);
+		if (!this.isJson) {
+			this.out.println(line);
+		}
 	}
 
 	/**
@@ -67,8 +78,11 @@ public final class Terminal {
 		printError("ZooKeeper does not answer the server. This is the last known state.");
 	}
 
+	/** Prints a result for programs, if {@code --json} is set. */
 	public void printJson(Object value) {
-		this.out.println(JsonWriter.indent("  ").string().value(value).done());
+		if (this.isJson) {
+			this.out.println(JsonWriter.indent("  ").string().value(value).done());
+		}
 	}
 
 	/**
