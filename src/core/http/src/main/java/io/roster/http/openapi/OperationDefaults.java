@@ -101,16 +101,12 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		}
 		ApiResponses responses = operation.getResponses();
 		succeed(responses, method);
+		responses.putIfAbsent("default", new ApiResponse().description("An error, as RFC 9457 describes it."));
 		responses.forEach((status, response) -> {
 			if (!status.startsWith("2")) {
 				refuse(response);
 			}
 		});
-		if (!responses.containsKey("default")) {
-			ApiResponse any = new ApiResponse().description("An error, as RFC 9457 describes it.");
-			refuse(any);
-			responses.put("default", any);
-		}
 		return operation;
 	}
 

@@ -8,6 +8,7 @@ import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link AutoConfiguration Auto-configuration} of the errors of an application that has a
@@ -15,27 +16,13 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
 @ConditionalOnBean(ProblemCatalog.class)
+@Import({ ProblemAdvice.class, ProblemErrorController.class, StrictJson.class })
 public final class ProblemAutoConfiguration {
-
-	@Bean
-	ProblemAdvice problemAdvice(ProblemCatalog catalog) {
-		return new ProblemAdvice(catalog);
-	}
-
-	@Bean
-	ProblemErrorController problemErrorController(ProblemCatalog catalog) {
-		return new ProblemErrorController(catalog);
-	}
 
 	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> problemValve(ProblemCatalog catalog, JsonMapper json) {
 		return (factory) -> factory.addContextCustomizers(
 				(context) -> context.getParent().getPipeline().addValve(new ProblemValve(catalog, json)));
-	}
-
-	@Bean
-	StrictJson strictJson() {
-		return new StrictJson();
 	}
 
 }

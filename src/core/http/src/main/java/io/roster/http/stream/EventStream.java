@@ -31,8 +31,6 @@ final class EventStream {
 
 	private final CompletableFuture<Void> ended;
 
-	private final Object lock = new Object();
-
 	private final Queue<StreamEvent> waiting = new ArrayDeque<>();
 
 	/** Also before it begins, when nothing may be written yet. */
@@ -64,7 +62,7 @@ final class EventStream {
 	 * @param to writes to the reader
 	 */
 	void begin(StreamOutput to) {
-		synchronized (this.lock) {
+		synchronized (this) {
 			this.output = to;
 			this.beginning = this.waiting.size();
 			this.writing = false;
@@ -81,7 +79,7 @@ final class EventStream {
 	 * @param event the event
 	 */
 	void send(StreamEvent event) {
-		synchronized (this.lock) {
+		synchronized (this) {
 			if (this.ending) {
 				return;
 			}
@@ -102,7 +100,7 @@ final class EventStream {
 	 * @param event the event
 	 */
 	void sendIfIdle(StreamEvent event) {
-		synchronized (this.lock) {
+		synchronized (this) {
 			if (this.ending || this.writing || !this.waiting.isEmpty()) {
 				return;
 			}
@@ -115,7 +113,7 @@ final class EventStream {
 	 * Ends the stream after the events that wait. The reader may connect again.
 	 */
 	void end() {
-		synchronized (this.lock) {
+		synchronized (this) {
 			if (this.ending) {
 				return;
 			}
@@ -127,11 +125,9 @@ final class EventStream {
 	/**
 	 * Forgets what waits, because nobody reads it any more.
 	 */
-	void abandon() {
-		synchronized (this.lock) {
-			this.ending = true;
-			this.waiting.clear();
-		}
+	synchronized void abandon() {
+		this.ending = true;
+		this.waiting.clear();
 	}
 
 	private ProblemDetail overflow() {
@@ -147,7 +143,7 @@ final class EventStream {
 	}
 
 	private void write() {
-		synchronized (this.lock) {
+		synchronized (this) {
 			if (this.writing) {
 				return;
 			}
@@ -181,14 +177,12 @@ final class EventStream {
 		}
 	}
 
-	private StreamOutput output() {
-		synchronized (this.lock) {
-			return Objects.requireNonNull(this.output);
-		}
+	private synchronized StreamOutput output() {
+		return Objects.requireNonNull(this.output);
 	}
 
 	private @Nullable StreamEvent next() {
-		synchronized (this.lock) {
+		synchronized (this) {
 			StreamEvent event = this.waiting.poll();
 			if (event != null) {
 				return event;

@@ -33,7 +33,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  * The streams that are open. One that is idle holds no thread. When the application stops
  * they end, before the web server's graceful shutdown would wait for them. Thread-safe.
  */
-public final class EventStreams extends GracefulLifecycle {
+public final class EventStreams extends GracefulLifecycle implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(EventStreams.class);
 
@@ -77,7 +77,7 @@ public final class EventStreams extends GracefulLifecycle {
 
 	private final Map<EventStream, Reader> streams = new ConcurrentHashMap<>();
 
-	private volatile @Nullable TaskThread heart;
+	private final TaskThread heartbeats = new TaskThread("stream-heartbeat");
 
 	EventStreams(StreamProperties properties, OpenRequestLimit limit, HttpServletRequest request,
 			HttpServletResponse response, WriterThreads threads, JsonMapper json, MeterRegistry meters) {
@@ -89,6 +89,7 @@ public final class EventStreams extends GracefulLifecycle {
 		this.writers = new StreamWriters(threads::execute, Runtime.getRuntime().availableProcessors());
 		this.json = json;
 		meters.gaugeMapSize("roster.streams.open", List.of(), this.streams);
+		this.heartbeats.repeat(this::beat, properties.heartbeat());
 	}
 
 	/**
@@ -209,16 +210,12 @@ public final class EventStreams extends GracefulLifecycle {
 	}
 
 	@Override
-	public void start() {
-		super.start();
-		TaskThread started = new TaskThread("stream-heartbeat");
-		this.heart = started;
-		started.repeat(this::beat, this.properties.heartbeat());
+	public void close() {
+		this.heartbeats.close();
 	}
 
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
-		Optional.ofNullable(this.heart).ifPresent(TaskThread::close);
 		List<EventStream> open = List.copyOf(this.streams.keySet());
 		open.forEach(EventStream::end);
 		return open.stream().map(EventStream::ended);

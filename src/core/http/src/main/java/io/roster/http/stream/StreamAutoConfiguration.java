@@ -1,10 +1,6 @@
 package io.roster.http.stream;
 
-import io.micrometer.core.instrument.MeterRegistry;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import tools.jackson.core.util.JsonRecyclerPools;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -12,12 +8,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jackson.autoconfigure.JsonFactoryBuilderCustomizer;
-import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 
 /**
@@ -28,6 +23,7 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 @ConditionalOnClass(HttpSecurity.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @EnableConfigurationProperties(StreamProperties.class)
+@Import({ WebServerLimits.class, WriterThreads.class, WaitingConnections.class, EventStreams.class })
 public final class StreamAutoConfiguration {
 
 	private static final int JSON_BUFFERS = 32;
@@ -38,11 +34,6 @@ public final class StreamAutoConfiguration {
 		return properties.toLimit(server);
 	}
 
-	@Bean
-	WebServerLimits webServerLimits(OpenRequestLimit limit, TomcatServerProperties tomcat, Environment environment) {
-		return new WebServerLimits(limit, tomcat, environment);
-	}
-
 	/**
 	 * Jackson keeps the buffers of each reader for the next one, up to 300 KB. By default
 	 * it keeps those of as many readers as ever worked at the same time.
@@ -50,22 +41,6 @@ public final class StreamAutoConfiguration {
 	@Bean
 	JsonFactoryBuilderCustomizer jsonBufferLimit() {
 		return (json) -> json.recyclerPool(JsonRecyclerPools.newBoundedPool(JSON_BUFFERS));
-	}
-
-	@Bean
-	WriterThreads writerThreads(Environment environment) {
-		return new WriterThreads(environment);
-	}
-
-	@Bean
-	WaitingConnections waitingConnections() {
-		return new WaitingConnections();
-	}
-
-	@Bean
-	EventStreams eventStreams(StreamProperties properties, OpenRequestLimit limit, HttpServletRequest http,
-			HttpServletResponse response, WriterThreads threads, JsonMapper json, MeterRegistry meters) {
-		return new EventStreams(properties, limit, http, response, threads, json, meters);
 	}
 
 	@Bean

@@ -40,7 +40,7 @@ final class StreamWriters implements Executor {
 	/** Runs a task of a stream when it is its turn. */
 	@Override
 	public void execute(Runnable task) {
-		synchronized (this.waiting) {
+		synchronized (this) {
 			this.waiting.add(task);
 		}
 		startThread();
@@ -51,22 +51,18 @@ final class StreamWriters implements Executor {
 	 * @param write blocks until the reader has read
 	 */
 	void await(BlockingWrite write) throws IOException {
-		synchronized (this.waiting) {
-			this.working--;
-		}
+		addWorking(-1);
 		try {
 			startThread();
 			write.run();
 		}
 		finally {
-			synchronized (this.waiting) {
-				this.working++;
-			}
+			addWorking(1);
 		}
 	}
 
 	private void startThread() {
-		synchronized (this.waiting) {
+		synchronized (this) {
 			if (this.waiting.isEmpty() || this.working >= this.max) {
 				return;
 			}
@@ -79,9 +75,7 @@ final class StreamWriters implements Executor {
 		}
 		finally {
 			if (!started) {
-				synchronized (this.waiting) {
-					this.working--;
-				}
+				addWorking(-1);
 			}
 		}
 	}
@@ -105,15 +99,17 @@ final class StreamWriters implements Executor {
 		}
 	}
 
-	private @Nullable Runnable next() {
-		synchronized (this.waiting) {
-			// More than allowed work after a reader that was waited for has read.
-			Runnable task = (this.working <= this.max) ? this.waiting.poll() : null;
-			if (task == null) {
-				this.working--;
-			}
-			return task;
+	private synchronized void addWorking(int count) {
+		this.working += count;
+	}
+
+	private synchronized @Nullable Runnable next() {
+		// More than allowed work after a reader that was waited for has read.
+		Runnable task = (this.working <= this.max) ? this.waiting.poll() : null;
+		if (task == null) {
+			this.working--;
 		}
+		return task;
 	}
 
 	/** A write that may block. */

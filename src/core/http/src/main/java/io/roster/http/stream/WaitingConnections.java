@@ -11,13 +11,11 @@ import java.util.stream.Stream;
 import io.roster.coordination.znode.TaskThread;
 import jakarta.servlet.ServletRequest;
 import org.apache.catalina.connector.Connector;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Notices clients that close their connection while a call of theirs waits. Tomcat does
@@ -26,7 +24,7 @@ import org.springframework.context.SmartLifecycle;
  * nothing: its call waits to its end. Thread-safe.
  */
 public final class WaitingConnections
-		implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, SmartLifecycle {
+		implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(WaitingConnections.class);
 
@@ -38,9 +36,13 @@ public final class WaitingConnections
 	/** One for each port. */
 	private final List<ProbedHttpProtocol> protocols = new CopyOnWriteArrayList<>();
 
-	private volatile @Nullable TaskThread timer;
+	private final TaskThread timer = new TaskThread("waiting-connections");
 
 	private final AtomicLong rounds = new AtomicLong();
+
+	WaitingConnections() {
+		this.timer.repeat(this::look, INTERVAL);
+	}
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
@@ -93,24 +95,8 @@ public final class WaitingConnections
 	}
 
 	@Override
-	public void start() {
-		TaskThread started = new TaskThread("waiting-connections");
-		this.timer = started;
-		started.repeat(this::look, INTERVAL);
-	}
-
-	@Override
-	public void stop() {
-		TaskThread stopped = this.timer;
-		this.timer = null;
-		if (stopped != null) {
-			stopped.close();
-		}
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.timer != null;
+	public void close() {
+		this.timer.close();
 	}
 
 }
