@@ -108,34 +108,25 @@ final class EventLog {
 	 * @param service whose events; {@code null} for all services
 	 * @return the oldest of them
 	 */
-	synchronized Page after(long after, int limit, @Nullable String service) {
+	synchronized EventsView after(long after, int limit, @Nullable String service) {
 		List<HistoryEvent> events = new ArrayList<>();
+		boolean hasGap = after > 0 && this.forgotten > after;
 		long last = after;
 		for (EventRecord eventRecord : this.ordered) {
 			if (eventRecord.zxid() <= after || (service != null && !service.equals(eventRecord.service()))) {
 				continue;
 			}
 			if (events.size() >= limit && eventRecord.zxid() != last) {
-				return new Page(events, true, this.forgotten > after);
+				return new EventsView(events, true, hasGap);
 			}
 			events.add(eventRecord.event());
 			last = eventRecord.zxid();
 		}
-		return new Page(events, false, this.forgotten > after);
+		return new EventsView(events, false, hasGap);
 	}
 
 	synchronized List<HistoryEvent> recent(int limit) {
 		return this.ordered.descendingSet().stream().limit(limit).map(EventRecord::event).toList();
-	}
-
-	/**
-	 * A part of the events.
-	 *
-	 * @param events the events, in their order
-	 * @param more whether there are more behind them
-	 * @param gap whether some before them are no longer kept
-	 */
-	record Page(List<HistoryEvent> events, boolean more, boolean gap) {
 	}
 
 }

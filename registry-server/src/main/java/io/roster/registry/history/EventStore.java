@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,7 +23,6 @@ import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
-import io.roster.coordination.Subscription;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Journal;
 import io.roster.coordination.znode.Outcome;
@@ -89,14 +89,7 @@ final class EventStore {
 	/** By path, how many events and when the newest was. */
 	private final Map<String, Batch> batches = new HashMap<>();
 
-	private final List<Subscription> subscriptions = new ArrayList<>();
-
-	private Executor thread = Runnable::run;
-
-	/** What belongs to an earlier start counts no more. */
-	private int starts;
-
-	private boolean loaded;
+	private final Executor thread;
 
 	private boolean busy;
 
@@ -105,7 +98,8 @@ final class EventStore {
 	/** More instances did not fit into a znode, so they are not compressed again. */
 	private long mostStanding = Long.MAX_VALUE;
 
-	EventStore(Coordination coordination, HistoryProperties properties) {
+	EventStore(Coordination coordination, HistoryProperties properties, Executor thread) {
+		this.thread = thread;
 		this.most = properties.maxEvents();
 		this.journal = new Journal(coordination, ROOT);
 		this.written = this.journal.mirror();
@@ -113,35 +107,13 @@ final class EventStore {
 	}
 
 	/**
-	 * Reads what is written.
-	 * @param thread runs something on the history's thread
-	 * @param reader takes what is read, on that thread
-	 * @param memory takes what was written of the instances that stood, and what became
-	 * of them
+	 * Takes the next event of the {@link #mirror}.
+	 * @param reader gets the events of each new batch
 	 */
-	void start(Executor thread, Reader reader, InstanceEvents memory) {
-		this.thread = thread;
-		int start = ++this.starts;
-		this.subscriptions.add(this.written.subscribe((event) -> thread.execute(() -> {
-			if (start == this.starts) {
-				take(event, reader, memory);
-			}
-		})));
-	}
-
-	private void take(MirrorEvent event, Reader reader, InstanceEvents memory) {
-		if (event instanceof MirrorEvent.Synced synced && synced.rebuilt()) {
-			reader.rebuilt();
-		}
-		else if (event instanceof MirrorEvent.Synced synced) {
-			reader.deleted(deleted(synced.snapshot()));
+	void take(MirrorEvent event, Consumer<EventRecord> reader) {
+		if (event instanceof MirrorEvent.Synced synced) {
 			synced.snapshot().children(ROOT).forEach((node) -> batch(node, reader));
 			this.batches.keySet().removeIf((path) -> synced.snapshot().node(path).isEmpty());
-			if (!this.loaded) {
-				this.loaded = true;
-				remember(synced, memory);
-				reader.loaded();
-			}
 		}
 		else if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Created made) {
 			batch(made.node(), reader);
@@ -151,7 +123,7 @@ final class EventStore {
 		}
 	}
 
-	private void batch(Node node, Reader reader) {
+	private void batch(Node node, Consumer<EventRecord> reader) {
 		if (!node.name().startsWith(BATCH) || this.batches.containsKey(node.path())) {
 			return;
 		}
@@ -160,7 +132,7 @@ final class EventStore {
 		this.batches.put(node.path(), new Batch(events.size(), newest));
 		events.forEach((eventRecord) -> {
 			this.pending.remove(eventRecord.key());
-			reader.stored(eventRecord);
+			reader.accept(eventRecord);
 		});
 	}
 
@@ -168,7 +140,7 @@ final class EventStore {
 	 * The newest transaction of which an event was deleted. Roster 0.1.0 writes down what
 	 * stands when it deletes events, but not which: these may be all before the oldest.
 	 */
-	private static long deleted(Snapshot snapshot) {
+	static long deleted(Snapshot snapshot) {
 		long trimmed = writtenIn(snapshot, STATE);
 		if (writtenIn(snapshot, DELETED) >= trimmed) {
 			return events(snapshot.node(DELETED).stream()).mapToLong(EventRecord::zxid).max().orElse(0);
@@ -188,9 +160,10 @@ final class EventStore {
 		return nodes.flatMap((node) -> EventFormat.events(node).stream());
 	}
 
-	private static void remember(MirrorEvent.Synced synced, InstanceEvents memory) {
-		synced.snapshot().node(STATE).ifPresent((node) -> EventFormat.standing(node).forEach(memory::remember));
-		events(batches(synced.snapshot())).sorted(EventRecord.ORDER).forEachOrdered(memory::replay);
+	/** Restores which instances were registered at the last stored event. */
+	static void remember(Snapshot snapshot, InstanceEvents memory) {
+		snapshot.node(STATE).ifPresent((node) -> EventFormat.standing(node).forEach(memory::remember));
+		events(batches(snapshot)).sorted(EventRecord.ORDER).forEachOrdered(memory::replay);
 	}
 
 	/** Writes an event down soon, unless another replica does. */
@@ -338,40 +311,14 @@ final class EventStore {
 		return this.written;
 	}
 
-	/** Whether there is a connection to write on. */
-	boolean isConnected() {
-		return this.written.handle() != null;
-	}
-
 	/** Forgets everything, to be started again. */
 	void reset() {
-		this.subscriptions.forEach(Subscription::close);
-		this.subscriptions.clear();
 		this.batches.clear();
 		this.pending.clear();
-		this.loaded = false;
 	}
 
 	void close() {
-		this.subscriptions.forEach(Subscription::close);
 		this.journal.close();
-	}
-
-	/** Who follows what is written. */
-	interface Reader {
-
-		/** Takes an event that is written down. */
-		void stored(EventRecord eventRecord);
-
-		/** Events were deleted, the newest of them of this transaction. */
-		void deleted(long zxid);
-
-		/** All that was written when it was read first has been taken. */
-		void loaded();
-
-		/** The ensemble has lost its data: nothing that was written counts any more. */
-		void rebuilt();
-
 	}
 
 	/**

@@ -41,8 +41,7 @@ class EventsController {
 		long revision = revision(after);
 		int most = limit(limit);
 		Problem.requireLoaded(this.history.loaded(), () -> null);
-		EventLog.Page page = this.history.after(revision, most, service);
-		return new EventsView(page.events(), page.more(), revision > 0 && page.gap());
+		return this.history.after(revision, most, service);
 	}
 
 	private static long revision(@Nullable String after) {

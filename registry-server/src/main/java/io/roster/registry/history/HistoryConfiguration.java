@@ -20,17 +20,13 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class HistoryConfiguration {
 
-	@Bean(destroyMethod = "close")
+	@Bean
 	InstanceHistory history(HistoryProperties properties, Coordination coordination, ZnodeRoots roots,
 			ClientStates states, @Qualifier("rosterDiscoveryMirror") Mirror servers,
 			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
 		List<Mirror> mirrors = Stream.concat(Stream.of(servers), services.stream()).toList();
-		InstanceParser instanceParser = new InstanceParser(roots.instances(),
-				(mirrors.size() > 1) ? roots.services() : null);
-		InstanceHistory history = new InstanceHistory(properties,
-				new InstanceEvents(instanceParser, states::isRecorded), new EventStore(coordination, properties));
-		history.start(mirrors);
-		return history;
+		InstanceParser parser = new InstanceParser(roots.instances(), (mirrors.size() > 1) ? roots.services() : null);
+		return new InstanceHistory(properties, coordination, new InstanceEvents(parser, states::isRecorded), mirrors);
 	}
 
 }

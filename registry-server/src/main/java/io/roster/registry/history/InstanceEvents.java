@@ -122,12 +122,10 @@ final class InstanceEvents {
 		}
 		put(after);
 		if (before == null) {
-			seen.add(new Observation(after.entry(after.czxid(), after.created(), Change.JOINED, Cause.REGISTERED),
-					null));
+			seen.add(after.observed(after.czxid(), after.ctime(), Change.JOINED, Cause.REGISTERED));
 		}
 		else if (before.mzxid() < after.mzxid()) {
-			seen.add(
-					new Observation(after.entry(after.mzxid(), after.modified(), Change.UPDATED, Cause.CHANGED), null));
+			seen.add(after.observed(after.mzxid(), after.mtime(), Change.UPDATED, Cause.CHANGED));
 		}
 	}
 
@@ -220,12 +218,8 @@ final class InstanceEvents {
 			Objects.requireNonNull(registrationId);
 		}
 
-		Instant created() {
-			return Instant.ofEpochMilli(this.ctime);
-		}
-
-		Instant modified() {
-			return Instant.ofEpochMilli(this.mtime);
+		Observation observed(long zxid, long millis, Change change, Cause cause) {
+			return new Observation(entry(zxid, Instant.ofEpochMilli(millis), change, cause), null);
 		}
 
 		EventRecord entry(long zxid, Instant at, Change change, Cause cause) {

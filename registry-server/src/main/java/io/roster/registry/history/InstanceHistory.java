@@ -2,7 +2,6 @@ package io.roster.registry.history;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
@@ -55,38 +55,39 @@ public final class InstanceHistory implements AutoCloseable {
 	private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(
 			Comparator.comparing((Waiting each) -> each.seen().eventRecord(), EventRecord.ORDER));
 
-	private final List<Subscription> subscriptions = new ArrayList<>();
+	private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
 	private final Set<Mirror> unread = ConcurrentHashMap.newKeySet();
 
 	private final TaskThread thread = new TaskThread("roster-history");
 
-	private List<Mirror> sources = List.of();
+	private final List<Mirror> sources;
+
+	/** Whether the stored history has been read since the last start. */
+	private boolean isRestored;
 
 	/** What belongs to an earlier start counts no more. */
 	private int starts;
 
 	private volatile boolean loaded;
 
-	InstanceHistory(HistoryProperties properties, InstanceEvents watch, EventStore store) {
+	/** Reads the stored history, and then follows the mirrors of the instances. */
+	InstanceHistory(HistoryProperties properties, Coordination coordination, InstanceEvents watch,
+			List<Mirror> mirrors) {
 		this.events = new EventLog(properties.maxEvents());
 		this.retention = properties.retention();
 		this.watch = watch;
-		this.store = store;
-	}
-
-	/** Begins with what was written down, and then looks at what stands. */
-	void start(List<Mirror> mirrors) {
+		this.store = new EventStore(coordination, properties, this.thread);
 		this.sources = List.copyOf(mirrors);
 		this.thread.execute(this::begin);
 		this.thread.repeat(this::tick, TICK);
 	}
 
 	private void begin() {
-		this.unread.clear();
 		this.unread.addAll(this.sources);
 		this.starts++;
-		this.store.start(this.thread, new WrittenHistory(), this.watch);
+		this.isRestored = false;
+		follow(this.store.mirror(), this::takeStored);
 	}
 
 	/**
@@ -109,9 +110,9 @@ public final class InstanceHistory implements AutoCloseable {
 		return this.loaded;
 	}
 
-	EventLog.Page after(long revision, int limit, @Nullable String service) {
-		EventLog.Page page = this.events.after(revision, limit, service);
-		return isAhead(revision) ? new EventLog.Page(page.events(), page.more(), true) : page;
+	EventsView after(long revision, int limit, @Nullable String service) {
+		EventsView page = this.events.after(revision, limit, service);
+		return isAhead(revision) ? new EventsView(page.events(), page.more(), true) : page;
 	}
 
 	/**
@@ -119,9 +120,12 @@ public final class InstanceHistory implements AutoCloseable {
 	 * since it told that revision.
 	 */
 	private boolean isAhead(long revision) {
-		return Stream.concat(this.sources.stream(), Stream.of(this.store.mirror()))
-			.allMatch((mirror) -> !mirror.stale() && mirror.snapshot().revision() >= 0
-					&& mirror.snapshot().revision() < revision);
+		return mirrors().allMatch((mirror) -> !mirror.stale() && mirror.snapshot().revision() >= 0
+				&& mirror.snapshot().revision() < revision);
+	}
+
+	private Stream<Mirror> mirrors() {
+		return Stream.concat(this.sources.stream(), Stream.of(this.store.mirror()));
 	}
 
 	/**
@@ -142,25 +146,49 @@ public final class InstanceHistory implements AutoCloseable {
 	 */
 	public Subscription subscribe(Consumer<HistoryEvent> listener) {
 		// Another object for each subscription, whatever the listener is.
-		Consumer<HistoryEvent> eventRecord = (event) -> listener.accept(event);
-		this.listeners.add(eventRecord);
-		return () -> this.listeners.remove(eventRecord);
+		Consumer<HistoryEvent> subscriber = (event) -> listener.accept(event);
+		this.listeners.add(subscriber);
+		return () -> this.listeners.remove(subscriber);
 	}
 
-	private void follow(Mirror mirror) {
+	private void follow(Mirror mirror, Consumer<MirrorEvent> listener) {
 		int start = this.starts;
 		this.subscriptions.add(mirror.subscribe((event) -> this.thread.execute(() -> {
-			if (start == this.starts) {
-				take(mirror, event);
+			if (start != this.starts) {
+				return;
+			}
+			if (event instanceof MirrorEvent.Synced synced && synced.rebuilt()) {
+				beginAnew();
+			}
+			else {
+				listener.accept(event);
 			}
 		})));
 	}
 
-	private void take(Mirror mirror, MirrorEvent event) {
-		if (event instanceof MirrorEvent.Synced synced && synced.rebuilt()) {
-			beginAnew();
-			return;
+	private void takeStored(MirrorEvent event) {
+		if (event instanceof MirrorEvent.Synced) {
+			this.events.forgotten(EventStore.deleted(event.snapshot()));
 		}
+		this.store.take(event, this::stored);
+		if (event instanceof MirrorEvent.Synced && !this.isRestored) {
+			this.isRestored = true;
+			EventStore.remember(event.snapshot(), this.watch);
+			this.sources.forEach((mirror) -> follow(mirror, (change) -> take(mirror, change)));
+		}
+	}
+
+	/** Takes an event that this or another replica has written. */
+	private void stored(EventRecord eventRecord) {
+		if (isTooOld(eventRecord)) {
+			this.events.forgotten(eventRecord.zxid());
+		}
+		else if (this.events.replace(eventRecord)) {
+			tell(eventRecord);
+		}
+	}
+
+	private void take(Mirror mirror, MirrorEvent event) {
 		long now = System.nanoTime();
 		for (Observation seen : this.watch.take(mirror.root(), event, Instant.now())) {
 			if (!this.events.contains(seen.eventRecord().key()) && !isTooOld(seen.eventRecord())) {
@@ -177,7 +205,7 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	private void tick() {
-		if (!this.store.isConnected() || this.sources.stream().anyMatch((mirror) -> mirror.handle() == null)) {
+		if (mirrors().anyMatch((mirror) -> mirror.handle() == null)) {
 			// Nothing is explained by what may be behind.
 			return;
 		}
@@ -222,36 +250,6 @@ public final class InstanceHistory implements AutoCloseable {
 		this.subscriptions.forEach(Subscription::close);
 		this.thread.close();
 		this.store.close();
-	}
-
-	/** What this or another replica has written down. */
-	private final class WrittenHistory implements EventStore.Reader {
-
-		@Override
-		public void stored(EventRecord eventRecord) {
-			if (isTooOld(eventRecord)) {
-				deleted(eventRecord.zxid());
-			}
-			else if (InstanceHistory.this.events.replace(eventRecord)) {
-				tell(eventRecord);
-			}
-		}
-
-		@Override
-		public void deleted(long zxid) {
-			InstanceHistory.this.events.forgotten(zxid);
-		}
-
-		@Override
-		public void loaded() {
-			InstanceHistory.this.sources.forEach(InstanceHistory.this::follow);
-		}
-
-		@Override
-		public void rebuilt() {
-			beginAnew();
-		}
-
 	}
 
 	/**

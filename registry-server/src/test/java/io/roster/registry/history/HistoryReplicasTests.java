@@ -247,10 +247,8 @@ class HistoryReplicasTests {
 		Replica(int most) {
 			HistoryProperties properties = new HistoryProperties(most, Duration.ofHours(1));
 			Mirror instances = this.coordination.mirror("/servers", MirrorOptions.withData());
-			this.history = new InstanceHistory(properties,
-					new InstanceEvents(new InstanceParser("/servers", null), (id, czxid) -> false),
-					new EventStore(this.coordination, properties));
-			this.history.start(List.of(instances));
+			this.history = new InstanceHistory(properties, this.coordination,
+					new InstanceEvents(new InstanceParser("/servers", null), (id, czxid) -> false), List.of(instances));
 		}
 
 		List<HistoryEvent> events() {
