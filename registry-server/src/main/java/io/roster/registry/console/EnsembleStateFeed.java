@@ -25,15 +25,12 @@ class EnsembleStateFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		Subscription changes = this.ensemble.onChange((view) -> events.accept(ensemble(view)));
+		Consumer<EnsembleView> sendEnsemble = (view) -> events.accept(new StreamEvent("ensemble", null, () -> view));
+		Subscription changes = this.ensemble.onChange(sendEnsemble);
 		Subscription elections = this.ensemble.onElection((election) -> events.accept(elections()));
-		this.ensemble.ensemble().ifPresent((view) -> events.accept(ensemble(view)));
+		this.ensemble.ensemble().ifPresent(sendEnsemble);
 		events.accept(elections());
 		return () -> List.of(elections, changes).forEach(Subscription::close);
-	}
-
-	private static StreamEvent ensemble(EnsembleView view) {
-		return new StreamEvent("ensemble", null, () -> view);
 	}
 
 	private StreamEvent elections() {

@@ -5,14 +5,12 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.BoundedBody;
@@ -94,12 +92,11 @@ class LockServiceClient {
 	 * @param authorization the reader's {@code Authorization}, if he has one
 	 * @return ends it when it is cancelled
 	 */
-	CompletableFuture<HttpResponse<Void>> stream(Flow.Subscriber<List<ByteBuffer>> parts,
-			@Nullable String authorization) {
+	CompletableFuture<HttpResponse<Void>> stream(Consumer<byte[]> parts, @Nullable String authorization) {
 		// The parameter is for a process that has both services.
 		HttpRequest request = request("/stream?locks", authorization).header(HttpHeaders.ACCEPT, "text/event-stream")
 			.build();
-		return this.http.get().sendAsync(request, BodyHandlers.fromSubscriber(parts));
+		return this.http.get().sendAsync(request, BodyHandlers.ofByteArrayConsumer((part) -> part.ifPresent(parts)));
 	}
 
 	private HttpRequest.Builder request(String path, @Nullable String authorization) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -88,11 +87,10 @@ class LockServiceController {
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> onNoAnswer(LockServiceException ex) {
-		ProblemDetail problem = ((ex.trouble() == LocksView.Trouble.NONE) ? Problem.NO_LOCK_SERVICE
-				: Problem.LOCK_SERVICE_UNREACHABLE)
-			.because(String.valueOf(ex.getMessage()));
-		return ResponseEntity.status(problem.getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
+	ResponseEntity<Object> onNoAnswer(LockServiceException ex) {
+		Problem kind = (ex.trouble() == LocksView.Trouble.NONE) ? Problem.NO_LOCK_SERVICE
+				: Problem.LOCK_SERVICE_UNREACHABLE;
+		return kind.exception(String.valueOf(ex.getMessage())).toResponse();
 	}
 
 	private ResponseEntity<byte[]> pass(String method, String path, byte @Nullable [] body,

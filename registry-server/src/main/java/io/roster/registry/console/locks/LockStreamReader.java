@@ -1,17 +1,14 @@
 package io.roster.registry.console.locks;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import lombok.RequiredArgsConstructor;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,14 +20,15 @@ import tools.jackson.databind.json.JsonMapper;
 @RequiredArgsConstructor
 final class LockStreamReader {
 
+	/** More than the name of a lock takes, with which a place begins. */
+	private static final int MOST_BYTES = 64 * 1024;
+
 	/** Begins to read the stream; the future ends with it, and ends it. */
-	private final Function<Flow.Subscriber<List<ByteBuffer>>, ? extends CompletableFuture<?>> open;
+	private final Function<Consumer<byte[]>, CompletableFuture<?>> open;
 
 	private final Set<String> changed = new HashSet<>();
 
-	private @Nullable Lines lines;
-
-	private @Nullable CompletableFuture<?> stream;
+	private volatile CompletableFuture<?> stream = CompletableFuture.completedFuture(null);
 
 	private boolean closed;
 
@@ -39,11 +37,11 @@ final class LockStreamReader {
 	 * @return whether it is a new one, so that anything may have changed
 	 */
 	synchronized boolean follow() {
-		if (this.closed || (this.stream != null && !this.stream.isDone())) {
+		if (this.closed || !this.stream.isDone()) {
 			return false;
 		}
-		this.lines = new Lines();
-		this.stream = this.open.apply(this.lines);
+		ByteArrayOutputStream line = new ByteArrayOutputStream();
+		this.stream = this.open.apply((part) -> split(part, line));
 		return true;
 	}
 
@@ -75,102 +73,49 @@ final class LockStreamReader {
 	}
 
 	void close() {
-		CompletableFuture<?> ended;
-		Lines last;
 		synchronized (this) {
 			this.closed = true;
-			ended = this.stream;
-			last = this.lines;
 			notifyAll();
 		}
-		if (last != null) {
-			last.cancel();
-		}
-		if (ended != null) {
-			ended.cancel(true);
-		}
+		this.stream.cancel(true);
 	}
 
 	/**
-	 * Reads one stream. The name of an event is of no interest, only whose it is. The
-	 * snapshot of all locks is one line of many megabytes, and is left out.
+	 * Keeps only the beginning of a line: the snapshot of all locks is one line of many
+	 * megabytes.
 	 */
-	private final class Lines implements Flow.Subscriber<List<ByteBuffer>> {
-
-		/** More than the name of a lock takes, with which a place begins. */
-		private static final int MOST_BYTES = 64 * 1024;
-
-		private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-
-		private volatile Flow.@Nullable Subscription subscription;
-
-		@Override
-		public void onSubscribe(Flow.Subscription subscription) {
-			this.subscription = subscription;
-			subscription.request(Long.MAX_VALUE);
-			if (closed()) {
-				cancel();
+	private void split(byte[] part, ByteArrayOutputStream line) {
+		for (byte next : part) {
+			if (next == '\n') {
+				read(line.toString(StandardCharsets.UTF_8));
+				line.reset();
+			}
+			else if (line.size() < MOST_BYTES) {
+				line.write(next);
 			}
 		}
+	}
 
-		void cancel() {
-			Flow.Subscription reading = this.subscription;
-			if (reading != null) {
-				reading.cancel();
-			}
+	/** Reads only the name of the lock, because the rest of the line may be cut off. */
+	private void read(String line) {
+		String data = line.startsWith("data:") ? line.substring("data:".length()).strip() : "";
+		if (!data.startsWith("{\"lock\"")) {
+			return;
 		}
-
-		@Override
-		public void onNext(List<ByteBuffer> parts) {
-			for (ByteBuffer part : parts) {
-				while (part.hasRemaining()) {
-					take(part.get());
-				}
-			}
+		try (JsonParser parser = JsonMapper.shared().createParser(data)) {
+			parser.nextToken();
+			parser.nextValue();
+			add(parser.getString());
 		}
-
-		private void take(byte next) {
-			if (next != '\n') {
-				if (this.line.size() < MOST_BYTES) {
-					this.line.write(next);
-				}
-				return;
-			}
-			String whole = this.line.toString(StandardCharsets.UTF_8);
-			this.line.reset();
-			String data = whole.startsWith("data:") ? whole.substring("data:".length()).strip() : "";
-			if (data.startsWith("{\"lock\"")) {
-				note(data);
-			}
+		catch (JacksonException ex) {
+			// What sends this is no lock service, and reading the queues says so.
+			this.stream.cancel(true);
 		}
+	}
 
-		/** The owner of a place may be longer than what is kept of the line. */
-		private void note(String place) {
-			try (JsonParser parser = JsonMapper.shared().createParser(place)) {
-				parser.nextToken();
-				parser.nextValue();
-				String name = parser.getString();
-				synchronized (LockStreamReader.this) {
-					LockStreamReader.this.changed.add(name);
-					LockStreamReader.this.notifyAll();
-				}
-			}
-			catch (JacksonException ex) {
-				// What sends this is no lock service, and reading the queues says so.
-				cancel();
-			}
-		}
-
-		@Override
-		public void onError(Throwable throwable) {
-			// The future ends with it, and the stream is opened again.
-		}
-
-		@Override
-		public void onComplete() {
-			// As above.
-		}
-
+	private synchronized void add(String lock) {
+		this.changed.add(lock);
+		notifyAll();
 	}
 
 }

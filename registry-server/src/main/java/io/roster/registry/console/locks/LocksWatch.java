@@ -144,37 +144,32 @@ final class LocksWatch {
 		this.deadlocks = null;
 	}
 
-	private void tell(JsonNode list, boolean all, Set<String> changed) {
+	private synchronized void tell(JsonNode list, boolean all, Set<String> changed) {
 		Map<String, LocksView.Queue> now = new HashMap<>();
 		list.path("locks").forEach((lock) -> {
 			LocksView.Queue queue = queue(lock);
 			if (queue.holders() + queue.waiters() > 0) {
-				now.put(queue.name(), queue);
+				LocksView.Queue known = this.told.getOrDefault(queue.name(), queue);
+				now.put(queue.name(), known.isSame(queue) ? known : queue);
 			}
 		});
-		synchronized (this) {
-			now.replaceAll((name, queue) -> {
-				LocksView.Queue before = this.told.get(name);
-				return (before != null && before.isSame(queue)) ? before : queue;
-			});
-			// Only the locks that readers see, or saw: thousands of others may change.
-			Set<String> news = new HashSet<>(this.told.keySet());
-			news.addAll(now.keySet());
-			news.removeIf((name) -> !changed.contains(name) && Objects.equals(now.get(name), this.told.get(name)));
-			this.told.clear();
-			this.told.putAll(now);
-			LocksView.Counts before = this.counts;
-			this.counts = counts(list.path("all"), now.values());
-			if (all) {
-				this.state = LocksView.of(List.of(), this.counts);
-				say("locks", all());
-				return;
-			}
-			news.forEach((name) -> say("lock",
-					now.getOrDefault(name, new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null))));
-			if (!this.counts.equals(before)) {
-				say("lock-counts", this.counts);
-			}
+		// Only the locks that readers see, or saw: thousands of others may change.
+		Set<String> news = new HashSet<>(this.told.keySet());
+		news.addAll(now.keySet());
+		news.removeIf((name) -> !changed.contains(name) && Objects.equals(now.get(name), this.told.get(name)));
+		this.told.clear();
+		this.told.putAll(now);
+		LocksView.Counts before = this.counts;
+		this.counts = counts(list.path("all"), now.values());
+		if (all) {
+			this.state = LocksView.of(List.of(), this.counts);
+			say("locks", all());
+			return;
+		}
+		news.forEach((name) -> say("lock",
+				now.getOrDefault(name, new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null))));
+		if (!this.counts.equals(before)) {
+			say("lock-counts", this.counts);
 		}
 	}
 
