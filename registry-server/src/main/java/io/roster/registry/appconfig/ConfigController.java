@@ -66,8 +66,7 @@ class ConfigController {
 	@Operation(summary = "Get the configuration of an application",
 			description = "The field usage says which instances use a value, and why others do not.")
 	@GetMapping("/{application}")
-	CompletableFuture<ResponseEntity<ApplicationView>> application(
-			@Parameter(example = "bikesvc") @PathVariable String application) {
+	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
 		String valid = PropertyKey.validApplication(application);
 		return caughtUp((isBehind) -> this.views.application(valid, isBehind));
 	}
@@ -77,9 +76,8 @@ class ConfigController {
 					+ "deletion. To roll back, write an old value again.")
 	@ApiResponse(responseCode = "404", description = "The property has no versions.")
 	@GetMapping("/{application}/{key}/versions")
-	CompletableFuture<ResponseEntity<VersionsView>> versions(
-			@Parameter(example = "bikesvc") @PathVariable String application,
-			@Parameter(example = "ride.price") @PathVariable String key) {
+	CompletableFuture<ResponseEntity<VersionsView>> versions(@PathVariable String application,
+			@PathVariable String key) {
 		PropertyKey valid = PropertyKey.valid(application, key);
 		return caughtUp((isBehind) -> this.tree.versions(valid, isBehind));
 	}
@@ -89,9 +87,8 @@ class ConfigController {
 					+ "that refer to the property itself.")
 	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
 	@PutMapping("/{application}/{key}")
-	CompletableFuture<ResponseEntity<PropertyView>> write(
-			@Parameter(example = "bikesvc") @PathVariable String application,
-			@Parameter(example = "ride.price") @PathVariable String key, @RequestBody ValueBody body,
+	CompletableFuture<ResponseEntity<PropertyView>> write(@PathVariable String application, @PathVariable String key,
+			@RequestBody ValueBody body,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
 			HttpServletRequest request) {
@@ -113,9 +110,7 @@ class ConfigController {
 	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{application}/{key}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> delete(
-			@Parameter(example = "bikesvc") @PathVariable String application,
-			@Parameter(example = "ride.price") @PathVariable String key,
+	CompletableFuture<ResponseEntity<@Nullable Void>> delete(@PathVariable String application, @PathVariable String key,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
 		Edit deletion = new Edit(PropertyKey.valid(application, key), null, Precondition.of(ifMatch, null));

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.roster.coordination.Snapshot;
 import io.roster.registry.appconfig.usage.ContextUsage;
 import io.roster.registry.appconfig.usage.RefusedValue;
+import io.roster.registry.appconfig.usage.Reports;
 import io.roster.registry.appconfig.usage.Usage;
 import io.roster.registry.appconfig.usage.UsageView;
 import lombok.RequiredArgsConstructor;
@@ -32,6 +33,8 @@ public class ConfigViews {
 	private final ConfigTree tree;
 
 	private final Usage usage;
+
+	private final Reports reports;
 
 	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
 		Snapshot snapshot = this.tree.loaded();
@@ -82,7 +85,7 @@ public class ConfigViews {
 	 */
 	public RefusalsView refusals() {
 		Snapshot snapshot = this.tree.values();
-		List<RefusedValue> all = snapshot.loaded() ? this.usage.refused() : List.of();
+		List<RefusedValue> all = snapshot.loaded() ? this.reports.refused() : List.of();
 		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
 		return new RefusalsView(all.size(), all.stream().limit(MOST_REFUSED).map((value) -> {
 			boolean isStored = stored

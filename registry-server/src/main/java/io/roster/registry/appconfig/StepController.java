@@ -8,7 +8,6 @@ import io.roster.http.stream.WriterThreads;
 import io.roster.registry.appconfig.file.ConfigFile;
 import io.roster.registry.changes.Author;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
@@ -38,8 +37,8 @@ class StepController {
 
 	@Operation(summary = "Change several properties", description = "All or none, in one transaction of up to 1 MB.")
 	@PostMapping
-	CompletableFuture<StepView> changeProperties(@Parameter(example = "bikesvc") @PathVariable String application,
-			@RequestBody StepBody body, HttpServletRequest request) {
+	CompletableFuture<StepView> changeProperties(@PathVariable String application, @RequestBody StepBody body,
+			HttpServletRequest request) {
 		List<Edit> edits = body.edits(PropertyKey.validApplication(application));
 		Author author = Author.of(request, body.reason());
 		this.rules.require(edits);
@@ -48,8 +47,8 @@ class StepController {
 
 	@Operation(summary = "List what a file would change")
 	@PostMapping("/file/diff")
-	CompletableFuture<DiffView> compareFile(@Parameter(example = "bikesvc") @PathVariable String application,
-			@RequestBody FileBody body, HttpServletRequest request) {
+	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body,
+			HttpServletRequest request) {
 		String valid = PropertyKey.validApplication(application);
 		ConfigFile file = body.read();
 		Author author = Author.of(request, null);

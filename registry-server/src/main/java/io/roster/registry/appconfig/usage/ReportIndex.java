@@ -24,8 +24,6 @@ final class ReportIndex {
 
 	private final Map<String, List<Report>> applications = new HashMap<>();
 
-	private final List<RefusedValue> refused = new ArrayList<>();
-
 	/**
 	 * Sorts the reports.
 	 * @param root the root of the configuration. Contexts elsewhere are ignored
@@ -33,12 +31,6 @@ final class ReportIndex {
 	ReportIndex(String root, Collection<Report> reports) {
 		this.prefix = root + "/";
 		reports.stream().sorted(Comparator.comparingLong(Report::revision)).forEach(this::add);
-		this.contexts.forEach((name, context) -> context.mentions().forEach((key, mentions) -> {
-			List<Mention> refusals = mentions.stream().filter(Mention::isRefusal).toList();
-			if (!refusals.isEmpty()) {
-				this.refused.add(new RefusedValue(name, key, refusals.size(), refusals.get(0).entry().reason()));
-			}
-		}));
 	}
 
 	private void add(Report report) {
@@ -76,7 +68,14 @@ final class ReportIndex {
 	}
 
 	List<RefusedValue> refused() {
-		return this.refused;
+		List<RefusedValue> refused = new ArrayList<>();
+		this.contexts.forEach((name, context) -> context.mentions().forEach((key, mentions) -> {
+			List<Mention> refusals = mentions.stream().filter(Mention::isRefusal).toList();
+			if (!refusals.isEmpty()) {
+				refused.add(new RefusedValue(name, key, refusals.size(), refusals.get(0).entry().reason()));
+			}
+		}));
+		return refused;
 	}
 
 }

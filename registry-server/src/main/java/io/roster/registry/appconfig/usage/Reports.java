@@ -90,7 +90,11 @@ public class Reports {
 		return this.index;
 	}
 
-	synchronized List<RefusedValue> refused() {
+	/**
+	 * All that running instances refuse, by application and property. Do not call it on
+	 * ZooKeeper's event thread.
+	 */
+	public synchronized List<RefusedValue> refused() {
 		this.changes.take(this::update);
 		return new ReportIndex(this.root, this.refusing.values()).refused();
 	}

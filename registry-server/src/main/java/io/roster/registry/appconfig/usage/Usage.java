@@ -1,6 +1,5 @@
 package io.roster.registry.appconfig.usage;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,14 +52,6 @@ public class Usage {
 			.filter(Objects::nonNull)
 			.forEach(services::add);
 		return new ContextUsage(about, SilentInstances.of(services, this.directory, index), isForAll);
-	}
-
-	/**
-	 * All that running instances refuse.
-	 * @return by application and property
-	 */
-	public List<RefusedValue> refused() {
-		return this.reports.refused();
 	}
 
 	/**
