@@ -11,6 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import org.apache.zookeeper.KeeperException;
+
 /**
  * Calls another server, and waits no longer than it may, whatever the server does. The
  * timeout of a request ends when the headers of the answer are there.
@@ -46,6 +48,26 @@ public final class BoundedCall {
 		}
 		finally {
 			answer.cancel(true);
+		}
+	}
+
+	/**
+	 * Waits for an answer of ZooKeeper.
+	 * @throws KeeperException what ZooKeeper answers instead, or
+	 * {@link KeeperException.OperationTimeoutException} after the bound
+	 */
+	public static <T> T await(CompletableFuture<T> asked, Duration bound) throws KeeperException, InterruptedException {
+		try {
+			return asked.get(bound.toNanos(), TimeUnit.NANOSECONDS);
+		}
+		catch (TimeoutException ex) {
+			throw new KeeperException.OperationTimeoutException();
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof KeeperException refusal) {
+				throw refusal;
+			}
+			throw new IllegalStateException(ex);
 		}
 	}
 

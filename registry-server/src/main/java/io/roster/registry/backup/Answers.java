@@ -2,12 +2,10 @@ package io.roster.registry.backup;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.registry.BoundedCall;
 import org.apache.zookeeper.KeeperException;
 
 /** Waits for the answers of the ensemble, on the thread of a call. */
@@ -25,21 +23,12 @@ final class Answers {
 	}
 
 	/** The answer, or what the ensemble says instead. */
-	static <T> T await(CompletableFuture<T> asked) throws KeeperException, TimeoutException, InterruptedException {
-		try {
-			return asked.get(BOUND.toMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (ExecutionException ex) {
-			if (ex.getCause() instanceof KeeperException refusal) {
-				throw refusal;
-			}
-			throw new IllegalStateException(ex);
-		}
+	static <T> T await(CompletableFuture<T> asked) throws KeeperException, InterruptedException {
+		return BoundedCall.await(asked, BOUND);
 	}
 
 	/** The reply to a request, unless the connection was lost. */
-	static Reply decided(CompletableFuture<Reply> asked)
-			throws KeeperException, TimeoutException, InterruptedException {
+	static Reply decided(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
 		return decided(await(asked));
 	}
 
@@ -51,12 +40,8 @@ final class Answers {
 	}
 
 	/** The reply to a request that must have been done. */
-	static Reply done(CompletableFuture<Reply> asked) throws KeeperException, TimeoutException, InterruptedException {
-		Reply reply = await(asked);
-		if (reply.failure() != null) {
-			throw reply.failure();
-		}
-		return reply;
+	static Reply done(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
+		return await(asked.thenApply(Reply::required));
 	}
 
 }

@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.Coordination;
 import io.roster.http.problem.InvalidRequestException;
@@ -68,7 +67,7 @@ class BackupController {
 	void backUp(
 			@Parameter(description = "Leave out the znodes that cannot be read.") @RequestParam(
 					defaultValue = "false") boolean partial,
-			HttpServletResponse response) throws IOException, KeeperException, TimeoutException, InterruptedException {
+			HttpServletResponse response) throws IOException, KeeperException, InterruptedException {
 		try (SnapshotWriter snapshot = new SnapshotWriter()) {
 			int leftOut = this.backups.backUp(snapshot, partial);
 			response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
@@ -97,7 +96,7 @@ class BackupController {
 					defaultValue = "false") boolean partial,
 			@Parameter(description = "List all paths, and not the first 100.") @RequestParam(
 					defaultValue = "false") boolean all,
-			HttpServletRequest request) throws IOException, KeeperException, TimeoutException, InterruptedException {
+			HttpServletRequest request) throws IOException, KeeperException, InterruptedException {
 		Author author = Author.of(request, reason);
 		String chosen = (path != null) ? InvalidRequestException.checked("path", () -> validated(path)) : "/";
 		Path backup = Files.createTempFile("roster-restore-", ".snapshot");
@@ -123,7 +122,7 @@ class BackupController {
 	void raiseTokens(
 			@Parameter(description = "The reason, for the console and the change log.") @RequestParam(
 					required = false) @Nullable String reason,
-			HttpServletRequest request) throws KeeperException, TimeoutException, InterruptedException {
+			HttpServletRequest request) throws KeeperException, InterruptedException {
 		this.backups.raiseTokens(record(this.locks, Author.of(request, reason)));
 	}
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.ZnodeRoots;
@@ -55,14 +54,14 @@ final class BackupSurvey {
 	 * @param top the path of a team, to see its part as the team does; empty for all
 	 */
 	static BackupSurvey of(Path backup, String top, ZnodeRoots roots, @Nullable String chosen)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		BackupSurvey survey = new BackupSurvey(backup, top, roots, chosen);
 		survey.isOfServer = survey.read(survey::learn);
 		return survey;
 	}
 
 	/** Returns whether a ZooKeeper server has written the file. */
-	boolean read(SnapshotReader.Visitor visitor) throws KeeperException, TimeoutException, InterruptedException {
+	boolean read(SnapshotReader.Visitor visitor) throws KeeperException, InterruptedException {
 		return SnapshotReader.read(this.backup, (znode) -> {
 			if ((znode.path() + "/").startsWith(this.top + "/")) {
 				String path = znode.path().substring(this.top.length());

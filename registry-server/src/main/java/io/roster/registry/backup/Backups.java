@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 import io.roster.coordination.Coordination;
@@ -57,10 +56,9 @@ final class Backups {
 	 * @param isPartial whether znodes may be missing
 	 * @return how many znodes are missing, without those below them
 	 */
-	int backUp(SnapshotWriter target, boolean isPartial)
-			throws KeeperException, IOException, TimeoutException, InterruptedException {
+	int backUp(SnapshotWriter target, boolean isPartial) throws KeeperException, IOException, InterruptedException {
 		try (SeparateSession session = open()) {
-			PathList missing = new EnsembleReader(session, this.roots, this.configured, target).readAll();
+			PathList missing = new EnsembleReader(session, this.roots, target).readAll(this.configured);
 			if (missing.count() > 0 && !isPartial) {
 				throw Problem.BACKUP_PARTIAL.exception(
 						"Roster's ZooKeeper user cannot read these znodes, and all below them: " + missing + ".");
@@ -75,7 +73,7 @@ final class Backups {
 	 * @param record creates the record for the change log; {@code null} for a dry run
 	 */
 	RestoreView restore(Path backup, Request request, @Nullable Op record)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		BackupSurvey survey = BackupSurvey.of(backup, "", this.roots, request.path());
 		if (survey.isOfServer && !request.isPartial()) {
 			throw Problem.BACKUP_PARTIAL.exception("This snapshot of a ZooKeeper server lacks the changes in the "
@@ -108,13 +106,14 @@ final class Backups {
 				isRaised = (path == null) ? (ofTeams.raiseAll() && isRaised) : ofTeams.restore(survey, path);
 				return restore.view(isOther, isRaised);
 			}
-			catch (KeeperException | TimeoutException ex) {
+			catch (KeeperException ex) {
 				if (record == null) {
 					throw ex;
 				}
 				throw Problem.RESTORE_INTERRUPTED.exception("The restore broke off after %d znodes: %s.".formatted(
 						writes.created.count() + writes.changed.count(),
-						(ex instanceof KeeperException) ? ex.getMessage() : "ZooKeeper does not answer"));
+						(ex.code() != KeeperException.Code.OPERATIONTIMEOUT) ? ex.getMessage()
+								: "ZooKeeper does not answer"));
 			}
 		}
 	}
@@ -123,7 +122,7 @@ final class Backups {
 	 * Raises the tokens without a backup.
 	 * @param record creates the record for the change log
 	 */
-	void raiseTokens(Op record) throws KeeperException, TimeoutException, InterruptedException {
+	void raiseTokens(Op record) throws KeeperException, InterruptedException {
 		try (SeparateSession session = open()) {
 			RestoreWrites writes = new RestoreWrites(session.znodes(), false, SOME_PATHS);
 			Stat recorded = record(session.znodes(), record);
@@ -143,8 +142,7 @@ final class Backups {
 	}
 
 	/** Returns the transaction, and the time of ZooKeeper's leader. */
-	private static Stat record(Znodes znodes, Op record)
-			throws KeeperException, TimeoutException, InterruptedException {
+	private static Stat record(Znodes znodes, Op record) throws KeeperException, InterruptedException {
 		String parent = record.getPath().substring(0, record.getPath().lastIndexOf('/'));
 		Answers.decided(znodes.ensure(parent, ZnodeGrant.PRIVATE));
 		return Objects.requireNonNull(Answers.done(znodes.commit(List.of(record))).node().stat());

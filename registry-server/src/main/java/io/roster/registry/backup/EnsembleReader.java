@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
@@ -20,6 +20,7 @@ import io.roster.discovery.ReportNode;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.acl.AclProperties.Team;
 import io.roster.registry.problem.Problem;
+import lombok.RequiredArgsConstructor;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.ACL;
@@ -30,6 +31,7 @@ import org.apache.zookeeper.data.Stat;
  * is as it was at some moment in between. The stats come first, so that the answers on
  * their way fit into the memory.
  */
+@RequiredArgsConstructor
 final class EnsembleReader {
 
 	/** What ZooKeeper shows for a password to those who may not change the ACL. */
@@ -43,8 +45,6 @@ final class EnsembleReader {
 
 	private final SeparateSession session;
 
-	private final Znodes znodes;
-
 	private final ZnodeRoots roots;
 
 	private final SnapshotWriter target;
@@ -55,22 +55,16 @@ final class EnsembleReader {
 
 	private final Set<String> teams = new HashSet<>();
 
-	EnsembleReader(SeparateSession session, ZnodeRoots roots, List<Team> configured, SnapshotWriter target) {
-		configured.forEach((team) -> this.teams.add(team.strippedPath()));
-		this.session = session;
-		this.znodes = session.znodes();
-		this.roots = roots;
-		this.target = target;
-	}
-
 	/**
 	 * Reads. Blocks until all is read.
+	 * @param configured the teams in the properties
 	 * @return the znodes that this process may not read, or that are too large. They are
 	 * left out, with all below them
 	 */
-	PathList readAll() throws KeeperException, IOException, TimeoutException, InterruptedException {
-		Answers.done(this.znodes.sync());
-		Answers.decided(this.znodes.list(ZnodeRoots.TEAMS))
+	PathList readAll(List<Team> configured) throws KeeperException, IOException, InterruptedException {
+		configured.forEach((team) -> this.teams.add(team.strippedPath()));
+		Answers.done(this.session.znodes().sync());
+		Answers.decided(this.session.znodes().list(ZnodeRoots.TEAMS))
 			.nodes()
 			.forEach((team) -> this.teams.add("/" + team.name()));
 		while (!this.unread.isEmpty()) {
@@ -85,7 +79,7 @@ final class EnsembleReader {
 		return this.missing;
 	}
 
-	private void read(List<Asked> stats) throws KeeperException, IOException, TimeoutException, InterruptedException {
+	private void read(List<Asked> stats) throws KeeperException, IOException, InterruptedException {
 		List<Reading> readings = new ArrayList<>();
 		long bytes = 0;
 		for (Asked asked : stats) {
@@ -116,20 +110,20 @@ final class EnsembleReader {
 	private Reading read(String path, Stat before) {
 		int children = before.getNumChildren();
 		List<ACL> acl = new ArrayList<>();
-		return new Reading(path, before, acl, this.znodes.readAcl(path, acl::addAll),
-				(children > 0) ? this.znodes.list(path) : CompletableFuture.completedFuture(Reply.done(List.of())),
-				this.znodes.read(path));
+		Znodes znodes = this.session.znodes();
+		return new Reading(path, before, acl, znodes.readAcl(path, acl::addAll),
+				(children > 0) ? znodes.list(path) : CompletableFuture.completedFuture(Reply.done(List.of())),
+				znodes.read(path));
 	}
 
-	private void takeAll(List<Reading> readings)
-			throws KeeperException, IOException, TimeoutException, InterruptedException {
+	private void takeAll(List<Reading> readings) throws KeeperException, IOException, InterruptedException {
 		for (Reading reading : readings) {
 			take(reading);
 		}
 		readings.clear();
 	}
 
-	private void take(Reading reading) throws KeeperException, IOException, TimeoutException, InterruptedException {
+	private void take(Reading reading) throws KeeperException, IOException, InterruptedException {
 		String path = reading.path();
 		if (reading.before().getNumChildren() >= WIDE && Answers.await(reading.list()).outcome() == Outcome.LOST) {
 			throw Problem.BACKUP_IMPOSSIBLE
@@ -177,11 +171,10 @@ final class EnsembleReader {
 	/** Teams back up their own znodes, and no restore writes what applications hold. */
 	private void hide(String path) {
 		if (path.equals("/") || path.equals(ZnodeRoots.ROSTER)) {
-			throw Problem.BACKUP_IMPOSSIBLE.exception(this.znodes.access().refusalOf(path) + ".");
+			throw Problem.BACKUP_IMPOSSIBLE.exception(this.session.znodes().access().refusalOf(path) + ".");
 		}
-		boolean isLive = List
+		boolean isLive = Stream
 			.of(this.roots.instances(), this.roots.services(), this.roots.locks(), ZnodeRoots.REFUSALS, ReportNode.ROOT)
-			.stream()
 			.anyMatch((root) -> path.startsWith(root + "/"));
 		if (!isLive && this.teams.stream().noneMatch((team) -> path.startsWith(team + "/"))) {
 			this.missing.add(path);

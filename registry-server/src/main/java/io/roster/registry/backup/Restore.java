@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 import io.roster.coordination.Node;
@@ -62,7 +61,7 @@ final class Restore {
 	/**
 	 * New ensembles make the same znodes in the same transactions, and at other times.
 	 */
-	boolean isOfAnotherEnsemble() throws KeeperException, TimeoutException, InterruptedException {
+	boolean isOfAnotherEnsemble() throws KeeperException, InterruptedException {
 		for (StoredZnode top : this.survey.tops) {
 			Reply reply = Answers.decided(this.session.stat(top.path()));
 			Stat now = reply.isDone() ? reply.node().stat() : null;
@@ -73,7 +72,7 @@ final class Restore {
 		return !this.survey.tops.isEmpty();
 	}
 
-	void run() throws KeeperException, TimeoutException, InterruptedException {
+	void run() throws KeeperException, InterruptedException {
 		ZnodeRestore restore = new ZnodeRestore(this.session, this.scope, this.writes);
 		this.survey.read((znode) -> {
 			if (this.scope.includes(znode)) {
@@ -96,7 +95,7 @@ final class Restore {
 	 * ZooKeeper numbers a sequential znode with the number of creates below its parent.
 	 * After a loss, this would give the numbers of the backup again.
 	 */
-	private void continueNumbers(StoredZnode parent) throws KeeperException, TimeoutException, InterruptedException {
+	private void continueNumbers(StoredZnode parent) throws KeeperException, InterruptedException {
 		String path = parent.path();
 		Reply now = Answers.decided(this.session.stat(path));
 		if (!now.isDone() && !(this.writes.isDryRun() && now.outcome() == Outcome.NO_NODE)) {
@@ -125,7 +124,7 @@ final class Restore {
 	}
 
 	/** Nobody registers them again. Those that stand at their address now stay. */
-	private void restoreInstances() throws KeeperException, TimeoutException, InterruptedException {
+	private void restoreInstances() throws KeeperException, InterruptedException {
 		List<CheckedInstances.Saved> saved = this.survey.instances.all()
 			.stream()
 			.filter((each) -> this.scope.isChosen(each.instance().path()))
@@ -149,7 +148,7 @@ final class Restore {
 		}
 	}
 
-	private Set<String> endpoints(Set<String> services) throws KeeperException, TimeoutException, InterruptedException {
+	private Set<String> endpoints(Set<String> services) throws KeeperException, InterruptedException {
 		InstanceParser parser = new InstanceParser(this.roots.instances(), null);
 		Set<String> endpoints = new HashSet<>();
 		for (Node node : Answers.decided(this.znodes.list(this.roots.instances())).nodes()) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Outcome;
@@ -57,8 +56,7 @@ final class RestoreWrites {
 	 * The writes of a team's session, in the same lists. The team may have users that
 	 * this server does not know, so new znodes get the ACLs of the team's roots.
 	 */
-	RestoreWrites below(String team, Znodes session, ZnodeRoots roots)
-			throws KeeperException, TimeoutException, InterruptedException {
+	RestoreWrites below(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
 		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, team, session,
 				this.isDryRun);
 		Answers.decided(session.readAcl(roots.locks(), (acl) -> writes.inherit(ZnodeGrant.SHARED, acl)));

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -46,7 +45,7 @@ final class SnapshotReader {
 	 * a digest behind the checksum
 	 * @throws InvalidRequestException if the file is damaged, or no snapshot
 	 */
-	static boolean read(Path file, Visitor visitor) throws KeeperException, TimeoutException, InterruptedException {
+	static boolean read(Path file, Visitor visitor) throws KeeperException, InterruptedException {
 		try (InputStream content = open(file)) {
 			CheckedInputStream checked = new CheckedInputStream(content, new Adler32());
 			InputArchive archive = BinaryInputArchive.getArchive(checked);
@@ -126,7 +125,7 @@ final class SnapshotReader {
 	@FunctionalInterface
 	interface Visitor {
 
-		void visit(StoredZnode znode) throws KeeperException, TimeoutException, InterruptedException;
+		void visit(StoredZnode znode) throws KeeperException, InterruptedException;
 
 	}
 

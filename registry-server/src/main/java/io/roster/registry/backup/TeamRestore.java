@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
@@ -40,7 +39,7 @@ final class TeamRestore {
 	 * alone. The session then logs in as the team too, and corrects the ACLs of that
 	 * znode and its parents. A dry run only logs in.
 	 */
-	void takeBack(SeparateSession session, String team) throws KeeperException, TimeoutException, InterruptedException {
+	void takeBack(SeparateSession session, String team) throws KeeperException, InterruptedException {
 		ZnodeAccess users = Objects.requireNonNull(this.teams.get(team));
 		List<String> closed = new ArrayList<>();
 		for (String path = team; isRefused(session, path); path = path.substring(0, path.lastIndexOf('/'))) {
@@ -64,12 +63,12 @@ final class TeamRestore {
 	}
 
 	private static boolean isRefused(SeparateSession session, String path)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		return !path.isEmpty() && Answers.decided(session.znodes().read(path)).outcome() == Outcome.REFUSED;
 	}
 
 	/** Returns whether the tokens of all teams are raised. */
-	boolean raiseAll() throws KeeperException, TimeoutException, InterruptedException {
+	boolean raiseAll() throws KeeperException, InterruptedException {
 		boolean areRaised = true;
 		for (String team : this.teams.keySet()) {
 			areRaised &= as(team,
@@ -82,7 +81,7 @@ final class TeamRestore {
 	 * Restores a path, if it belongs to a team.
 	 * @return whether tokens are raised, as they are for a whole team
 	 */
-	boolean restore(BackupSurvey whole, String path) throws KeeperException, TimeoutException, InterruptedException {
+	boolean restore(BackupSurvey whole, String path) throws KeeperException, InterruptedException {
 		String team = this.teams.keySet().stream().filter(whole.scope::isChosenTeam).findFirst().orElse("");
 		return !team.isEmpty() && as(team, (session, roots, writes) -> {
 			boolean isWhole = path.equals(team);
@@ -98,7 +97,7 @@ final class TeamRestore {
 		});
 	}
 
-	private boolean as(String team, Task task) throws KeeperException, TimeoutException, InterruptedException {
+	private boolean as(String team, Task task) throws KeeperException, InterruptedException {
 		ZnodeAccess access = Objects.requireNonNull(this.teams.get(team));
 		if (!access.closed()) {
 			return refuse(team, "this server's ZooKeeper password does not decrypt the team's passwords");
@@ -129,7 +128,7 @@ final class TeamRestore {
 	private interface Task {
 
 		boolean run(SeparateSession session, ZnodeRoots roots, RestoreWrites writes)
-				throws KeeperException, TimeoutException, InterruptedException;
+				throws KeeperException, InterruptedException;
 
 	}
 

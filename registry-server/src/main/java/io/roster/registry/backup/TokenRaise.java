@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
@@ -38,7 +37,7 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 	 * @return whether the floor is raised
 	 */
 	boolean run(Znodes znodes, RestoreWrites writes, String top, String locks)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		FencingFloor stored = FencingFloor.NONE;
 		for (String parent : List.of(locks, locks + "/" + FencingFloor.EPOCHS)) {
 			for (Node node : Answers.decided(znodes.list(parent)).nodes()) {
@@ -75,7 +74,7 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 
 	/** Also creates missing parents. */
 	private static Reply create(RestoreWrites writes, String path, byte[] data)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		List<Op> creation = List.of(Op.create(path, data, writes.acl(ZnodeGrant.SHARED), CreateMode.PERSISTENT));
 		Reply reply = Answers.decided(writes.commitBelowRestored(creation));
 		if (reply.outcome() == Outcome.NO_NODE && path.lastIndexOf('/') > 0) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
@@ -51,7 +50,7 @@ final class ZnodeRestore {
 	private long pendingBytes;
 
 	/** Begins to restore a znode. Blocks if too much is on its way. */
-	void restore(StoredZnode znode) throws KeeperException, TimeoutException, InterruptedException {
+	void restore(StoredZnode znode) throws KeeperException, InterruptedException {
 		this.pending.add(this.session.stat(znode.path()).thenCompose((now) -> compare(znode, now)));
 		this.pendingBytes += znode.size();
 		if (this.pending.size() >= Answers.MOST_AT_ONCE || this.pendingBytes >= Answers.MOST_BYTES) {
@@ -59,7 +58,7 @@ final class ZnodeRestore {
 		}
 	}
 
-	void awaitAll() throws KeeperException, TimeoutException, InterruptedException {
+	void awaitAll() throws KeeperException, InterruptedException {
 		for (CompletableFuture<Ended> each : this.pending) {
 			Ended ended = Answers.await(each);
 			Reply reply = Answers.decided(ended.reply());
@@ -173,7 +172,7 @@ final class ZnodeRestore {
 	}
 
 	/** Gives a parent its own ACL, also one that an interrupted restore has created. */
-	void close(StoredZnode parent) throws KeeperException, TimeoutException, InterruptedException {
+	void close(StoredZnode parent) throws KeeperException, InterruptedException {
 		List<ACL> wider = withRoomForChildren(parent);
 		if (this.writes.isDryRun() || wider.equals(acl(parent))) {
 			return;

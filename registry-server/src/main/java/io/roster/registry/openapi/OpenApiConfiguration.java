@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.roster.http.access.AccessRules;
 import io.roster.http.openapi.OperationDefaults;
 import io.roster.http.openapi.RequiredRoles;
 import io.roster.registry.problem.Problem;
@@ -15,12 +14,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.ProblemDetail;
 
 /**
  * The examples of this API.
  */
 @Configuration(proxyBeanMethods = false)
+@Import(RequiredRoles.class)
 class OpenApiConfiguration {
 
 	private static final List<Parameter> PARAMETERS = List.of(parameter("name", "bikesvc", "The name of the service."),
@@ -29,6 +30,7 @@ class OpenApiConfiguration {
 					"The name of the application, or application for all applications. "
 							+ "A profile follows a comma: bikesvc,dev."),
 			parameter("key", "ride.price", "The name of the property."),
+			parameter("team", "team-a", "The name of the team."),
 			parameter("path", "/teams/billing", "The path of the znode."),
 			parameter("revision", "12379813738877118345", "The revision of the list that you have."),
 			parameter("wait", "30s", "The maximum time to wait for a change, from 0s to 5m. Needs revision."),
@@ -51,11 +53,6 @@ class OpenApiConfiguration {
 
 	private static Parameter parameter(String name, @Nullable String example, String description) {
 		return new Parameter().name(name).example(example).description(description);
-	}
-
-	@Bean
-	RequiredRoles requiredRoles(AccessRules rules) {
-		return new RequiredRoles(rules);
 	}
 
 	@Bean

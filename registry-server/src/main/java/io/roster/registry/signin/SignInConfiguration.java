@@ -30,7 +30,7 @@ class SignInConfiguration {
 			IssuerConnection issuer) {
 		if (properties.getRegistration().size() > 1) {
 			throw new IllegalStateException(
-					"The console has one sign-in, and spring.security.oauth2.client.registration " + "has "
+					"The console has one sign-in, and spring.security.oauth2.client.registration has "
 							+ properties.getRegistration().keySet());
 		}
 		return new SupplierClientRegistrationRepository(

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
@@ -24,7 +23,7 @@ record AclWalk(Znodes znodes) {
 	private static final int AT_ONCE = 200;
 
 	/** Blocks. The visitor runs on the calling thread. */
-	void visit(String root, Visitor visitor) throws KeeperException, TimeoutException, InterruptedException {
+	void visit(String root, Visitor visitor) throws KeeperException, InterruptedException {
 		List<String> paths = new ArrayList<>(List.of(root));
 		int done = 0;
 		while (done < paths.size()) {
@@ -40,7 +39,7 @@ record AclWalk(Znodes znodes) {
 	}
 
 	/** The ACLs of those of the znodes that exist. Blocks. */
-	Map<String, List<ACL>> acls(List<String> paths) throws KeeperException, TimeoutException, InterruptedException {
+	Map<String, List<ACL>> acls(List<String> paths) throws KeeperException, InterruptedException {
 		Map<String, List<ACL>> acls = new ConcurrentHashMap<>();
 		List<CompletableFuture<Reply>> reads = paths.stream()
 			.map((path) -> this.znodes.readAcl(path, (acl) -> acls.put(path, acl)))
@@ -53,7 +52,7 @@ record AclWalk(Znodes znodes) {
 
 	interface Visitor {
 
-		void visit(String path, List<ACL> acl) throws KeeperException, TimeoutException, InterruptedException;
+		void visit(String path, List<ACL> acl) throws KeeperException, InterruptedException;
 
 	}
 

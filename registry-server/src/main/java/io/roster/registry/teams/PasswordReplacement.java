@@ -3,7 +3,6 @@ package io.roster.registry.teams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -42,7 +41,7 @@ final class PasswordReplacement {
 	/**
 	 * Returns the same users until {@link #finish}, so that a lost answer does no harm.
 	 */
-	TeamUsers begin() throws KeeperException, TimeoutException, InterruptedException {
+	TeamUsers begin() throws KeeperException, InterruptedException {
 		try (SeparateSession session = open()) {
 			TeamStore store = lock(session);
 			TeamRecord record = this.team.record();
@@ -61,7 +60,7 @@ final class PasswordReplacement {
 	 * Puts the new users in the place of the old ones, in all ACLs of the team.
 	 * @param force whether to do so while processes use an old password
 	 */
-	void finish(boolean force) throws KeeperException, TimeoutException, InterruptedException {
+	void finish(boolean force) throws KeeperException, InterruptedException {
 		TeamUsers users = newUsers().orElseThrow(() -> Problem.TEAM_REFUSED
 			.exception("The team '%s' has no new passwords. Make them first.".formatted(this.team.name().text())));
 		try (SeparateSession session = open()) {
@@ -77,7 +76,7 @@ final class PasswordReplacement {
 				LARGEST_LIST);
 	}
 
-	private TeamStore lock(SeparateSession session) throws KeeperException, TimeoutException, InterruptedException {
+	private TeamStore lock(SeparateSession session) throws KeeperException, InterruptedException {
 		TeamStore store = TeamLock.acquire(session.znodes(), this.team);
 		List<ACL> acl = new AclWalk(session.znodes()).acls(List.of(path())).getOrDefault(path(), List.of());
 		if (!this.team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList())) {
@@ -90,7 +89,7 @@ final class PasswordReplacement {
 
 	/** Refuses before anything is changed. */
 	private void check(SeparateSession session, TeamUsers users, boolean force)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		try {
 			new AclWalk(session.znodes()).visit(path(), (path, acl) -> {
 				// ZooKeeper shows this hash to a user who may not change the ACL.
@@ -112,7 +111,7 @@ final class PasswordReplacement {
 	}
 
 	private static boolean isEphemeral(SeparateSession session, String path)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		List<Node> found = TeamStore.decided(session.stat(path)).nodes();
 		return found.stream().map(Node::stat).anyMatch((stat) -> stat != null && stat.getEphemeralOwner() != 0);
 	}

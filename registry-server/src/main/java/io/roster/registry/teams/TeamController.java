@@ -38,7 +38,7 @@ class TeamController {
 
 	@Operation(summary = "List the teams", description = "Returns each team with its use and its quota.")
 	@GetMapping
-	TeamView.All list() throws KeeperException, TimeoutException, InterruptedException {
+	TeamView.All list() throws KeeperException, InterruptedException {
 		return new TeamView.All(this.teams.list());
 	}
 
@@ -50,7 +50,7 @@ class TeamController {
 			description = "The name is in use, or this server cannot add teams. Nothing was changed.")
 	@PostMapping
 	ResponseEntity<AddedTeam> add(@RequestBody TeamBody body, HttpServletRequest request)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		AddedTeam added = this.teams.add(TeamName.of("name", body.name()), body.quota(),
 				Author.of(request, body.reason()));
 		return ResponseEntity.status(HttpStatus.CREATED).cacheControl(CacheControl.noStore()).body(added);
@@ -61,10 +61,9 @@ class TeamController {
 	@ApiResponse(responseCode = "200", description = "Old and new passwords are valid.")
 	@ApiResponse(responseCode = "409", description = "The team is being removed, or its znode is another program's.")
 	@PostMapping("/{team}/passwords")
-	ResponseEntity<NewPasswords> addPasswords(
-			@Parameter(description = "The name of the team.", example = "team-a") @PathVariable String team,
+	ResponseEntity<NewPasswords> addPasswords(@PathVariable String team,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		NewPasswords passwords = this.teams.addPasswords(TeamName.of("team", team), Author.of(request, reason));
 		return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(passwords);
 	}
@@ -74,12 +73,11 @@ class TeamController {
 	@ApiResponse(responseCode = "409", description = "Processes use an old password, or there are no new ones.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{team}/passwords/old")
-	void removeOldPasswords(
-			@Parameter(description = "The name of the team.", example = "team-a") @PathVariable String team,
+	void removeOldPasswords(@PathVariable String team,
 			@Parameter(description = "Remove them also while processes use them.") @RequestParam(
 					defaultValue = "false") boolean force,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		this.teams.removeOldPasswords(TeamName.of("team", team), force, Author.of(request, reason));
 	}
 
@@ -90,7 +88,7 @@ class TeamController {
 			description = "Processes of the team still run, or a znode belongs to somebody else.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{team}")
-	void remove(@Parameter(description = "The name of the team.", example = "team-a") @PathVariable String team,
+	void remove(@PathVariable String team,
 			@Parameter(description = "Remove the team only if it has this id.",
 					example = "1000002a") @RequestParam(required = false) @Nullable String id,
 			@Parameter(description = "Remove the team also while its processes run.") @RequestParam(

@@ -2,7 +2,6 @@ package io.roster.registry.teams;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Outcome;
@@ -36,8 +35,7 @@ final class TeamLock {
 	 * @param team the record, which must still be as it was read
 	 * @return the records, in that session
 	 */
-	static TeamStore acquire(Znodes session, Stored team)
-			throws KeeperException, TimeoutException, InterruptedException {
+	static TeamStore acquire(Znodes session, Stored team) throws KeeperException, InterruptedException {
 		Outcome outcome = create(session, team);
 		if (outcome == Outcome.EXISTS) {
 			session.awaitChange(path(team)).completeOnTimeout(null, WAIT.toSeconds(), TimeUnit.SECONDS).join();
@@ -61,8 +59,7 @@ final class TeamLock {
 		return Op.delete(path(team), Znodes.ANY);
 	}
 
-	private static Outcome create(Znodes session, Stored team)
-			throws KeeperException, TimeoutException, InterruptedException {
+	private static Outcome create(Znodes session, Stored team) throws KeeperException, InterruptedException {
 		return TeamStore.decided(session.create(path(team), new byte[0], ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL))
 			.outcome();
 	}

@@ -88,8 +88,7 @@ final class TeamRemoval {
 		}
 	}
 
-	private Stored mark(TeamStore store, long czxid, Op change)
-			throws KeeperException, TimeoutException, InterruptedException {
+	private Stored mark(TeamStore store, long czxid, Op change) throws KeeperException, InterruptedException {
 		TeamRecord marked = this.team.record().withRemoving(czxid);
 		store.commit(this.team.replaceWith(marked), change);
 		return new Stored(this.team.name(), this.team.id(), marked, this.team.version() + 1);

@@ -2,7 +2,6 @@ package io.roster.registry.teams;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Znodes;
@@ -41,8 +40,7 @@ public final class TeamRoots {
 	}
 
 	/** For a team's own server. The data of another program stays. */
-	static void publish(TeamStore store, ZnodeRoots roots)
-			throws KeeperException, TimeoutException, InterruptedException {
+	static void publish(TeamStore store, ZnodeRoots roots) throws KeeperException, InterruptedException {
 		String now = text(store.read("/"));
 		String wanted = format(roots);
 		if (now.isEmpty() ? !wanted.equals(format(DEFAULT)) : (now.startsWith(HEAD) && !wanted.equals(now))) {

@@ -5,9 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
@@ -16,6 +13,7 @@ import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.znode.SeparateSession;
+import io.roster.coordination.znode.TaskThread;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.acl.AclProperties;
@@ -29,7 +27,6 @@ import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.data.ACL;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -56,8 +53,7 @@ class TeamRounds {
 
 	private final AclKeeper keeper;
 
-	private final ScheduledExecutorService thread = Executors
-		.newSingleThreadScheduledExecutor(new CustomizableThreadFactory("roster-teams-"));
+	private final TaskThread thread = new TaskThread("roster-teams-1");
 
 	@PostConstruct
 	void start() {
@@ -70,9 +66,8 @@ class TeamRounds {
 		Duration pause = RETRY;
 		try {
 			TeamStore store = TeamStore.of(this.coordination);
-			for (TeamName name : store.names()) {
-				Stored team = store.find(name);
-				if (team != null && team.record().removing() == null) {
+			for (Stored team : store.all()) {
+				if (team.record().removing() == null) {
 					keep(team);
 				}
 			}
@@ -92,9 +87,7 @@ class TeamRounds {
 			log.debug("The teams could not be checked", ex);
 		}
 		finally {
-			if (!this.thread.isShutdown()) {
-				var unused = this.thread.schedule(this::round, pause.toMillis(), TimeUnit.MILLISECONDS);
-			}
+			this.thread.runAfter(pause, this::round);
 		}
 	}
 
@@ -184,7 +177,7 @@ class TeamRounds {
 
 	@PreDestroy
 	void close() {
-		this.thread.shutdownNow();
+		this.thread.close();
 	}
 
 }

@@ -1,18 +1,18 @@
 package io.roster.registry.teams;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.queue.FencingFloor;
+import io.roster.registry.BoundedCall;
 import io.roster.registry.ZnodeRoots;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -26,27 +26,31 @@ import org.jspecify.annotations.Nullable;
  */
 record TeamStore(Znodes znodes) {
 
+	private static final Duration BOUND = Duration.ofSeconds(10);
+
 	/** Lets the member catch up first, so that all replicas give the same answers. */
-	static TeamStore of(Coordination coordination) throws KeeperException, TimeoutException, InterruptedException {
+	static TeamStore of(Coordination coordination) throws KeeperException, InterruptedException {
 		Znodes znodes = Znodes.of(coordination);
 		done(znodes.sync());
 		return new TeamStore(znodes);
 	}
 
-	List<TeamName> names() throws KeeperException, TimeoutException, InterruptedException {
-		return decided(this.znodes.list(ZnodeRoots.TEAMS)).nodes()
-			.stream()
-			.map(Node::name)
-			.filter(TeamName::isValid)
-			.map(TeamName::new)
-			.toList();
+	List<Stored> all() throws KeeperException, InterruptedException {
+		List<Stored> teams = new ArrayList<>();
+		for (Node node : decided(this.znodes.list(ZnodeRoots.TEAMS)).nodes()) {
+			Stored team = TeamName.isValid(node.name()) ? find(new TeamName(node.name())) : null;
+			if (team != null) {
+				teams.add(team);
+			}
+		}
+		return teams;
 	}
 
-	void commit(Op... operations) throws KeeperException, TimeoutException, InterruptedException {
+	void commit(Op... operations) throws KeeperException, InterruptedException {
 		done(this.znodes.commit(List.of(operations)));
 	}
 
-	@Nullable Stored find(TeamName team) throws KeeperException, TimeoutException, InterruptedException {
+	@Nullable Stored find(TeamName team) throws KeeperException, InterruptedException {
 		Node node = read(team.recordPath());
 		TeamRecord record = (node != null) ? TeamRecord.read(node.data()) : null;
 		if (node == null || record == null) {
@@ -57,7 +61,7 @@ record TeamStore(Znodes znodes) {
 	}
 
 	/** The base of the floor that a root of locks had before a transaction. */
-	FencingFloor floor(String locks, long zxid) throws KeeperException, TimeoutException, InterruptedException {
+	FencingFloor floor(String locks, long zxid) throws KeeperException, InterruptedException {
 		FencingFloor floor = FencingFloor.NONE;
 		for (Node child : decided(this.znodes.list(locks)).nodes()) {
 			Node node = FencingFloor.isStoredIn(child.name()) ? read(child.path()) : null;
@@ -67,30 +71,18 @@ record TeamStore(Znodes znodes) {
 	}
 
 	/** A znode; {@code null} if it does not exist. */
-	@Nullable Node read(String path) throws KeeperException, TimeoutException, InterruptedException {
+	@Nullable Node read(String path) throws KeeperException, InterruptedException {
 		Reply reply = decided(this.znodes.read(path));
 		return (reply.outcome() == Outcome.NO_NODE) ? null : reply.node();
 	}
 
 	/** Waits for a reply that is neither lost nor refused. */
-	static Reply decided(CompletableFuture<Reply> asked)
-			throws KeeperException, TimeoutException, InterruptedException {
-		try {
-			return Tasks.bounded(asked.thenApply(Reply::decided)).get();
-		}
-		catch (ExecutionException ex) {
-			if (ex.getCause() instanceof KeeperException refusal) {
-				throw refusal;
-			}
-			if (ex.getCause() instanceof TimeoutException late) {
-				throw late;
-			}
-			throw new IllegalStateException(ex);
-		}
+	static Reply decided(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
+		return BoundedCall.await(asked.thenApply(Reply::decided), BOUND);
 	}
 
 	/** Waits until a request was done. */
-	static void done(CompletableFuture<Reply> asked) throws KeeperException, TimeoutException, InterruptedException {
+	static void done(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
 		decided(asked.thenApply(Reply::required));
 	}
 

@@ -26,6 +26,7 @@ import io.roster.registry.changes.ChangeLog;
 import io.roster.registry.problem.Problem;
 import io.roster.registry.teams.TeamStore.Stored;
 import io.roster.registry.teams.TeamView.State;
+import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -43,6 +44,7 @@ import org.springframework.stereotype.Component;
  */
 @Slf4j
 @Component
+@RequiredArgsConstructor
 class Teams {
 
 	private static final byte[] EMPTY = {};
@@ -51,32 +53,23 @@ class Teams {
 
 	private final ChangeLog changes;
 
+	private final AclProperties properties;
+
+	private final ZnodeRoots roots;
+
 	/** The paths in roster.zookeeper.teams. */
-	private final List<String> configured;
-
-	private final ReservedPaths reserved;
-
-	private final String locks;
-
-	Teams(Coordination coordination, ChangeLog changes, AclProperties properties, ZnodeRoots roots) {
-		this.coordination = coordination;
-		this.changes = changes;
-		this.locks = roots.locks();
-		this.configured = properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
-		this.reserved = ReservedPaths.of(roots, properties).with(this.configured);
+	private List<String> configured() {
+		return this.properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
 	}
 
-	List<TeamView> list() throws KeeperException, TimeoutException, InterruptedException {
+	List<TeamView> list() throws KeeperException, InterruptedException {
 		TeamStore store = TeamStore.of(this.coordination);
 		List<TeamView> teams = new ArrayList<>();
-		for (String path : this.configured) {
+		for (String path : configured()) {
 			teams.add(view(store, path, null));
 		}
-		for (TeamName name : store.names()) {
-			Stored team = store.find(name);
-			if (team != null) {
-				teams.add(view(store, name.path(), team));
-			}
+		for (Stored team : store.all()) {
+			teams.add(view(store, team.name().path(), team));
 		}
 		teams.sort(Comparator.comparing(TeamView::name));
 		return teams;
@@ -84,7 +77,7 @@ class Teams {
 
 	/** A team in the properties has no record. */
 	private static TeamView view(TeamStore store, String path, @Nullable Stored team)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
 		StatsTrack quota = numbers(store.read(Quotas.limitPath(path)));
 		State state = (team == null) ? State.CONFIGURED
@@ -111,8 +104,7 @@ class Teams {
 	}
 
 	/** One transaction, which takes over nothing that exists. */
-	AddedTeam add(TeamName name, StatsTrack quota, Author author)
-			throws KeeperException, TimeoutException, InterruptedException {
+	AddedTeam add(TeamName name, StatsTrack quota, Author author) throws KeeperException, InterruptedException {
 		List<DigestCredentials> keys = TeamUsers.keys(this.coordination.access().own());
 		requirePossible(keys);
 		requireNotReserved(name);
@@ -147,12 +139,12 @@ class Teams {
 	 * team's tokens begin at the ensemble's floor.
 	 */
 	private List<Op> floor(TeamStore store, TeamName name, TeamUsers users)
-			throws KeeperException, TimeoutException, InterruptedException {
+			throws KeeperException, InterruptedException {
 		List<ACL> acl = new ZnodeAccess(List.of(users.servers()), List.of(users.applications()),
 				List.of(new ACL(Perms.CREATE, store.znodes().access().own().get(0).id())))
 			.acl(ZnodeGrant.SHARED);
 		String root = name.path() + TeamRoots.DEFAULT.locks();
-		List<String> paths = store.floor(this.locks, Long.MAX_VALUE).paths(root);
+		List<String> paths = store.floor(this.roots.locks(), Long.MAX_VALUE).paths(root);
 		return paths.isEmpty() ? List.of() : List.of(Op.create(root, EMPTY, acl, CreateMode.PERSISTENT),
 				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
 	}
@@ -169,8 +161,8 @@ class Teams {
 	}
 
 	private void requireNotReserved(TeamName name) {
-		this.reserved.overlap(name.path()).ifPresent((root) -> {
-			throw Problem.TEAM_REFUSED.exception(this.configured.contains(root)
+		ReservedPaths.of(this.roots, this.properties).with(configured()).overlap(name.path()).ifPresent((root) -> {
+			throw Problem.TEAM_REFUSED.exception(configured().contains(root)
 					? "'%s' belongs to a team in roster.zookeeper.teams.".formatted(root)
 					: "'%s' belongs to Roster or to ZooKeeper, and cannot be the znode of a team.".formatted(root));
 		});
@@ -207,8 +199,7 @@ class Teams {
 	}
 
 	/** Gives a team new passwords. The old ones stay valid. */
-	NewPasswords addPasswords(TeamName name, Author author)
-			throws KeeperException, TimeoutException, InterruptedException {
+	NewPasswords addPasswords(TeamName name, Author author) throws KeeperException, InterruptedException {
 		TeamUsers users = replacement(name, author).begin();
 		log.info("The new passwords of the team {} were given to {}", name.text(), author.by());
 		return NewPasswords.of(users);
@@ -218,14 +209,12 @@ class Teams {
 	 * Ends the old passwords of a team.
 	 * @param force whether to do so while processes use them
 	 */
-	void removeOldPasswords(TeamName name, boolean force, Author author)
-			throws KeeperException, TimeoutException, InterruptedException {
+	void removeOldPasswords(TeamName name, boolean force, Author author) throws KeeperException, InterruptedException {
 		replacement(name, author).finish(force);
 		log.info("The old passwords of the team {} were removed by {}", name.text(), author.by());
 	}
 
-	private PasswordReplacement replacement(TeamName name, Author author)
-			throws KeeperException, TimeoutException, InterruptedException {
+	private PasswordReplacement replacement(TeamName name, Author author) throws KeeperException, InterruptedException {
 		Stored team = existing(name);
 		requirePossible(TeamUsers.keys(this.coordination.access().own()));
 		if (team.record().removing() != null) {
@@ -251,7 +240,7 @@ class Teams {
 		log.info("The team {} was removed by {}", name.text(), author.by());
 	}
 
-	private Stored existing(TeamName name) throws KeeperException, TimeoutException, InterruptedException {
+	private Stored existing(TeamName name) throws KeeperException, InterruptedException {
 		requireNotReserved(name);
 		Stored team = TeamStore.of(this.coordination).find(name);
 		if (team == null) {
