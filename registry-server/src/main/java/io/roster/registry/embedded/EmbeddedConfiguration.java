@@ -14,6 +14,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
  * A member in this process, and the connection to it. It is closed after the client,
@@ -21,6 +22,7 @@ import org.springframework.context.annotation.Configuration;
  */
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnNoConnectString.class)
+@Import(MemberRestart.class)
 class EmbeddedConfiguration {
 
 	static final String BUNDLE = "roster.zookeeper.ssl.bundle";
@@ -47,11 +49,6 @@ class EmbeddedConfiguration {
 							+ name + ".keystore.certificate and spring.ssl.bundle.pem." + name
 							+ ".keystore.private-key.");
 		}
-	}
-
-	@Bean
-	MemberRestart memberRestart(EmbeddedMember member) {
-		return new MemberRestart(member);
 	}
 
 	@Bean

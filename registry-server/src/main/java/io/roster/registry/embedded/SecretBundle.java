@@ -1,7 +1,6 @@
 package io.roster.registry.embedded;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -95,24 +94,19 @@ final class SecretBundle implements SslBundleRegistrar {
 	 */
 	Path writeIssuers(Path directory) {
 		Path file = directory.resolve(FILE);
+		Path next = directory.resolve(FILE + ".new");
 		try {
-			Path next = Files.writeString(directory.resolve(FILE + ".new"), issuersPem());
+			try (JcaPEMWriter pem = new JcaPEMWriter(Files.newBufferedWriter(next))) {
+				for (X509Certificate issuer : this.issuers) {
+					pem.writeObject(issuer);
+				}
+			}
 			return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
 		}
 		catch (IOException ex) {
 			throw new FailureAnalyzedException(file + " cannot be written (" + ex + ").",
 					"Let Roster write this file, or correct roster.embedded.data-dir.");
 		}
-	}
-
-	private String issuersPem() throws IOException {
-		StringWriter text = new StringWriter();
-		try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
-			for (X509Certificate issuer : this.issuers) {
-				pem.writeObject(issuer);
-			}
-		}
-		return text.toString();
 	}
 
 }

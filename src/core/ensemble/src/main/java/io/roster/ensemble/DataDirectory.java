@@ -3,7 +3,6 @@ package io.roster.ensemble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,17 +55,7 @@ final class DataDirectory implements AutoCloseable {
 			Files.createDirectories(directory);
 			requireWritable(Files.createDirectories(config.storage().dataLogDir()));
 			requireWritable(directory);
-			DataDirectory opened = lock(directory.toRealPath());
-			try {
-				if (config.isDistributed()) {
-					opened.checkId(config.id());
-				}
-				return opened;
-			}
-			catch (IOException | RuntimeException ex) {
-				opened.close();
-				throw ex;
-			}
+			return lock(directory.toRealPath(), config);
 		}
 		catch (IOException ex) {
 			throw new MemberStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE,
@@ -84,7 +73,7 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	private static DataDirectory lock(Path directory) throws IOException {
+	private static DataDirectory lock(Path directory, MemberConfig config) throws IOException {
 		synchronized (held) {
 			if (held.contains(directory)) {
 				throw inUse(directory, "by another member in this process (pid " + ProcessHandle.current().pid() + ")");
@@ -92,11 +81,13 @@ final class DataDirectory implements AutoCloseable {
 			FileChannel channel = FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.CREATE,
 					StandardOpenOption.READ, StandardOpenOption.WRITE);
 			try {
-				FileLock lock = channel.tryLock();
-				if (lock == null) {
+				if (channel.tryLock() == null) {
 					throw inUse(directory, "by the process with pid " + read(channel));
 				}
-				write(channel, String.valueOf(ProcessHandle.current().pid()));
+				channel.truncate(0).write(StandardCharsets.UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
+				if (config.isDistributed()) {
+					checkId(directory.resolve(ID_FILE), config.id());
+				}
 			}
 			catch (IOException | RuntimeException ex) {
 				channel.close();
@@ -118,13 +109,7 @@ final class DataDirectory implements AutoCloseable {
 		return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).strip();
 	}
 
-	private static void write(FileChannel channel, String text) throws IOException {
-		channel.truncate(0);
-		channel.write(ByteBuffer.wrap((text + "\n").getBytes(StandardCharsets.UTF_8)), 0);
-	}
-
-	private void checkId(int id) throws IOException {
-		Path file = this.directory.resolve(ID_FILE);
+	private static void checkId(Path file, int id) throws IOException {
 		String found = Files.notExists(file) ? null : Files.readString(file).strip();
 		if (found == null) {
 			Files.writeString(file, id + "\n");

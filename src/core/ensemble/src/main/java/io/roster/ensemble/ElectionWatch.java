@@ -2,18 +2,17 @@ package io.roster.ensemble;
 
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 import io.roster.ensemble.ElectionRules.Result;
-import io.roster.ensemble.status.MemberStatus.Role;
 import io.roster.ensemble.SeenElection.Before;
 import io.roster.ensemble.SeenElection.Stand;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
+import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +26,8 @@ public final class ElectionWatch {
 
 	private final Map<Integer, Stand> last = new HashMap<>();
 
-	/** Who did not answer when nobody led; {@code null} while that was not seen. */
-	private @Nullable Set<Integer> absent;
+	/** The members that did not answer when nobody led. */
+	private List<MemberStatus> absent = List.of();
 
 	private @Nullable Before leading;
 
@@ -41,9 +40,7 @@ public final class ElectionWatch {
 	public Optional<SeenElection> observe(EnsembleStatus status, Instant at) {
 		Before now = leading(status);
 		if (now == null) {
-			if (this.leading != null) {
-				this.absent = absent(status);
-			}
+			this.absent = status.members().stream().filter((member) -> !member.answers()).toList();
 			return Optional.empty();
 		}
 		Before before = this.leading;
@@ -53,7 +50,7 @@ public final class ElectionWatch {
 			this.last.clear();
 		}
 		this.leading = now;
-		this.absent = null;
+		this.absent = List.of();
 		status.members().forEach((member) -> remember(member, at));
 		return election;
 	}
@@ -71,16 +68,6 @@ public final class ElectionWatch {
 			}
 		}
 		return leading;
-	}
-
-	private static Set<Integer> absent(EnsembleStatus status) {
-		Set<Integer> absent = new HashSet<>();
-		status.members().forEach((member) -> {
-			if (member.id() != null && !member.answers()) {
-				absent.add(member.id());
-			}
-		});
-		return absent;
 	}
 
 	private void remember(MemberStatus member, Instant at) {
@@ -124,7 +111,7 @@ public final class ElectionWatch {
 			.filter((id) -> id != null)
 			.sorted()
 			.toList();
-		Set<Integer> late = (this.absent != null) ? this.absent : Set.of();
+		List<Integer> late = this.absent.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
 		List<Integer> stood = serving.stream().filter((id) -> !late.contains(id)).toList();
 		boolean plausible = stood.contains(winner) && stood.size() * 2 > status.voters();
 		return (plausible ? stood : serving).stream()

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -54,7 +55,7 @@ public final class LocalEnsemble implements AutoCloseable {
 
 	private final FreePorts ports = new FreePorts();
 
-	private final Map<Integer, EmbeddedMember> members = new TreeMap<>();
+	private final NavigableMap<Integer, EmbeddedMember> members = new TreeMap<>();
 
 	private LocalEnsemble(Path directory, boolean temporary) {
 		this.directory = directory;
@@ -123,16 +124,14 @@ public final class LocalEnsemble implements AutoCloseable {
 				ensemble.startAll(members, timing, tls);
 				return ensemble;
 			}
-			catch (MemberStartException ex) {
-				ensemble.close();
-				// Another program took a port between its choice and its use.
-				if (ex.reason() != Reason.PORT_IN_USE || tries == PORT_TRIES) {
-					throw ex;
-				}
-			}
 			catch (RuntimeException ex) {
 				ensemble.close();
-				throw ex;
+				// Another program took a port between its choice and its use.
+				boolean portTaken = ex instanceof MemberStartException failure
+						&& failure.reason() == Reason.PORT_IN_USE;
+				if (!portTaken || tries == PORT_TRIES) {
+					throw ex;
+				}
 			}
 		}
 	}
@@ -326,10 +325,7 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	private synchronized boolean isMajorityRunning() {
-		long running = this.members.values()
-			.stream()
-			.filter((member) -> member.isRunning() && !isObserver(member.config()))
-			.count();
+		long running = this.members.headMap(FIRST_OBSERVER).values().stream().filter(EmbeddedMember::isRunning).count();
 		return running * 2 > voters().size();
 	}
 
@@ -356,26 +352,16 @@ public final class LocalEnsemble implements AutoCloseable {
 					"There is no member " + id + ", the members are " + this.members.keySet()));
 	}
 
-	private List<MemberAddress> voters() {
-		return addresses(false);
+	private synchronized List<MemberAddress> voters() {
+		return addresses(this.members.headMap(FIRST_OBSERVER));
 	}
 
-	private List<MemberAddress> observers() {
-		return addresses(true);
+	private synchronized List<MemberAddress> observers() {
+		return addresses(this.members.tailMap(FIRST_OBSERVER));
 	}
 
-	private synchronized List<MemberAddress> addresses(boolean observers) {
-		return this.members.values()
-			.stream()
-			.map(EmbeddedMember::config)
-			.filter((config) -> isObserver(config) == observers)
-			.map(MemberConfig::client)
-			.toList();
-	}
-
-	private static boolean isObserver(MemberConfig config) {
-		ServerEntry self = config.self();
-		return self != null && self.observer();
+	private static List<MemberAddress> addresses(Map<Integer, EmbeddedMember> members) {
+		return members.values().stream().map((member) -> member.config().client()).toList();
 	}
 
 	/**

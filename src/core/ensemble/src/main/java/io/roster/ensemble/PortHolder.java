@@ -1,8 +1,8 @@
 package io.roster.ensemble;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The process that listens on a TCP port, where the system tells: on Linux, by
@@ -52,34 +53,20 @@ public record PortHolder(long pid, String command) {
 	}
 
 	private static Optional<PortHolder> find(Set<String> sockets) {
-		try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
-			for (Path process : processes) {
-				if (holds(process, sockets)) {
-					return Optional
-						.of(new PortHolder(Long.parseLong(process.getFileName().toString()), command(process)));
-				}
-			}
-		}
-		catch (IOException ex) {
-			// No /proc that can be read: the system does not tell.
-			return Optional.empty();
-		}
-		return Optional.empty();
+		return ProcessHandle.allProcesses()
+			.filter((process) -> holds(process, sockets))
+			.findFirst()
+			.map((process) -> new PortHolder(process.pid(), command(process)));
 	}
 
-	private static boolean holds(Path process, Set<String> sockets) {
-		try (DirectoryStream<Path> files = Files.newDirectoryStream(process.resolve("fd"))) {
-			for (Path file : files) {
-				if (sockets.contains(target(file))) {
-					return true;
-				}
-			}
+	private static boolean holds(ProcessHandle process, Set<String> sockets) {
+		try (Stream<Path> files = Files.list(PROC.resolve(process.pid() + "/fd"))) {
+			return files.map(PortHolder::target).anyMatch(sockets::contains);
 		}
-		catch (IOException ex) {
+		catch (IOException | UncheckedIOException ex) {
 			// Another user's process, or one that has just ended.
 			return false;
 		}
-		return false;
 	}
 
 	private static String target(Path file) {
@@ -102,17 +89,9 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	private static String command(Path process) {
-		try {
-			String command = Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1)
-				.replace('\0', ' ')
-				.strip();
-			return (command.length() <= MAX_COMMAND) ? command : command.substring(0, MAX_COMMAND) + "...";
-		}
-		catch (IOException ex) {
-			// It has just ended.
-			return "";
-		}
+	private static String command(ProcessHandle process) {
+		String command = process.info().commandLine().orElse("");
+		return (command.length() <= MAX_COMMAND) ? command : command.substring(0, MAX_COMMAND) + "...";
 	}
 
 	/**

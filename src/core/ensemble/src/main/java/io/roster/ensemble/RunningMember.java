@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 import org.apache.zookeeper.server.PurgeTxnLog;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,9 @@ final class RunningMember {
 
 	private final CompletableFuture<Void> started = new CompletableFuture<>();
 
+	/** False if the run has outlasted its stop. */
+	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
 	private final int id;
 
 	private final DataDirectory directory;
@@ -43,10 +47,10 @@ final class RunningMember {
 
 	private volatile boolean stopping;
 
-	RunningMember(MemberConfig config, SharedJvm.Parsed parsed, DataDirectory directory) {
+	RunningMember(MemberConfig config, QuorumPeerConfig parsed, DataDirectory directory) {
 		this.id = config.id();
 		this.directory = directory;
-		this.run = MemberRun.of(parsed.config(), parsed.distributed(), this.started);
+		this.run = MemberRun.of(parsed, config.isDistributed(), this.started);
 		this.storage = config.storage();
 		this.purges = new Timer("zookeeper-purge-" + this.id, true);
 		this.thread = new Thread(this::work, "zookeeper-member-" + this.id);
@@ -99,6 +103,7 @@ final class RunningMember {
 		}
 		finally {
 			all.remove(this);
+			this.ended.complete(true);
 		}
 	}
 
@@ -116,27 +121,14 @@ final class RunningMember {
 	}
 
 	/**
-	 * Ends the run; blocks until its thread has ended and gives the directory back. Not
-	 * cut short by an interrupt, because the next run on the data starts after it.
+	 * Ends the run; blocks until it has ended and gives the directory back. Not cut short
+	 * by an interrupt, because the next run on the data starts after it.
 	 */
 	void stop() {
 		this.stopping = true;
 		this.purges.cancel();
 		this.run.close();
-		boolean interrupted = false;
-		long deadline = System.nanoTime() + STOP_BOUND.toNanos();
-		while (this.thread.isAlive() && System.nanoTime() < deadline) {
-			try {
-				this.thread.join(1 + TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
-			}
-			catch (InterruptedException ex) {
-				interrupted = true;
-			}
-		}
-		if (interrupted) {
-			Thread.currentThread().interrupt();
-		}
-		if (this.thread.isAlive()) {
+		if (!this.ended.completeOnTimeout(false, STOP_BOUND.toSeconds(), TimeUnit.SECONDS).join()) {
 			log.warn("Member {} has not ended within {} s of its stop", this.id, STOP_BOUND.toSeconds());
 		}
 		this.directory.close();

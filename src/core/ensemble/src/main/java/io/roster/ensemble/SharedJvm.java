@@ -40,11 +40,11 @@ final class SharedJvm {
 	 * @param properties the content of a {@code zoo.cfg}
 	 * @return what ZooKeeper made of it
 	 */
-	static synchronized Parsed parse(Properties properties) throws IOException, ConfigException {
+	static synchronized QuorumPeerConfig parse(Properties properties) throws IOException, ConfigException {
 		prepare();
 		QuorumPeerConfig parsed = new QuorumPeerConfig();
 		parsed.parseProperties(properties);
-		return new Parsed(parsed, parsed.isDistributed());
+		return parsed;
 	}
 
 	private static void prepare() {
@@ -90,9 +90,6 @@ final class SharedJvm {
 							+ "start them first, or start with -D{}={} for more",
 					accepted, JUTE_PROPERTY, JUTE_MAXBUFFER);
 		}
-	}
-
-	record Parsed(QuorumPeerConfig config, boolean distributed) {
 	}
 
 }

@@ -1,10 +1,10 @@
 package io.roster.testing;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.curator.utils.ThreadUtils;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -43,15 +43,9 @@ final class EmbeddedEnsemble {
 		})) {
 			client.create(root, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		catch (KeeperException ex) {
+		catch (IOException | KeeperException | InterruptedException ex) {
+			ThreadUtils.checkInterrupted(ex);
 			throw new IllegalStateException("The embedded ensemble could not create " + root, ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new IllegalStateException("Interrupted while creating " + root, ex);
 		}
 		return ensemble.connectString() + root;
 	}

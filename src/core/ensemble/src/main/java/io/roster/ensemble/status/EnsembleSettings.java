@@ -5,9 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
@@ -43,21 +40,8 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	 */
 	public static EnsembleSettings of(EnsembleStatus status, Duration bound, @Nullable Supplier<SSLContext> tls) {
 		long deadline = System.nanoTime() + bound.toNanos();
-		ExecutorService threads = Executors.newCachedThreadPool(EnsembleSurvey::daemon);
-		try {
-			List<Future<MemberSettings>> asked = status.members()
-				.stream()
-				.map((member) -> threads.submit(() -> ask(member, deadline, tls)))
-				.toList();
-			return new EnsembleSettings(status.members()
-				.stream()
-				.map((member) -> EnsembleSurvey.await(member.address(), asked.get(status.members().indexOf(member)),
-						deadline, (problem) -> silent(member)))
-				.toList());
-		}
-		finally {
-			threads.shutdownNow();
-		}
+		return new EnsembleSettings(EnsembleSurvey.askAll(status.members(), deadline,
+				(member) -> ask(member, deadline, tls), (member, problem) -> silent(member)));
 	}
 
 	private static MemberSettings silent(MemberStatus member) {

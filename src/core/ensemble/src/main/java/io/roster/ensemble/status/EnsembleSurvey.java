@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,14 +35,14 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, @Nullable S
 			throw new IllegalArgumentException(
 					"The status of an ensemble needs the address of a member, but there is none");
 		}
-		Map<MemberAddress, Reply> replies = round(Stream.concat(named.stream(), this.observers.stream()).toList());
-		Map<Integer, ServerEntry> servers = servers(replies.values());
+		List<Reply> replies = round(Stream.concat(named.stream(), this.observers.stream()).toList());
+		Map<Integer, ServerEntry> servers = servers(replies);
 		List<MemberStatus> members = new ArrayList<>();
-		replies.values().forEach((reply) -> members.add(identified(reply.status(), servers)));
+		replies.forEach((reply) -> members.add(identified(reply.status(), servers)));
 		if (servers.isEmpty() || servers.values().stream().anyMatch((server) -> server.client() == null)) {
 			numberInOrder(members);
 		}
-		for (Reply found : round(unasked(members, servers)).values()) {
+		for (Reply found : round(unasked(members, servers))) {
 			MemberStatus member = identified(found.status(), servers);
 			if (member.id() == null || !ids(members).contains(member.id())) {
 				members.add(member);
@@ -52,44 +52,44 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, @Nullable S
 		return EnsembleStatus.judge(members, voters(members, servers));
 	}
 
-	private Map<MemberAddress, Reply> round(Collection<MemberAddress> addresses) {
-		Map<MemberAddress, Reply> replies = new LinkedHashMap<>();
+	private List<Reply> round(List<MemberAddress> addresses) {
 		long deadline = System.nanoTime() + this.bound.toNanos();
-		ExecutorService threads = Executors.newCachedThreadPool(EnsembleSurvey::daemon);
-		try {
-			Map<MemberAddress, Future<Reply>> asked = new LinkedHashMap<>();
-			addresses.forEach((address) -> asked.computeIfAbsent(address,
-					(each) -> threads.submit(new MemberProbe(each, deadline, this.tls)::ask)));
-			asked.forEach((address, reply) -> replies.put(address, await(address, reply, deadline,
-					(problem) -> new Reply(MemberStatus.unreachable(address, problem), List.of()))));
-			return replies;
-		}
-		finally {
-			threads.shutdownNow();
-		}
+		return askAll(addresses.stream().distinct().toList(), deadline,
+				(address) -> new MemberProbe(address, deadline, this.tls).ask(),
+				(address, problem) -> new Reply(MemberStatus.unreachable(address, problem), List.of()));
 	}
 
-	static Thread daemon(Runnable work) {
-		Thread thread = new Thread(work, "ensemble-status");
-		thread.setDaemon(true);
-		return thread;
+	/** Asks each member on a thread of its own. The answers have the members' order. */
+	static <M, T> List<T> askAll(List<M> members, long deadline, Function<M, T> question,
+			BiFunction<M, String, T> unanswered) {
+		Map<M, Future<T>> asked = new LinkedHashMap<>();
+		for (M member : members) {
+			FutureTask<T> answer = new FutureTask<>(() -> question.apply(member));
+			Thread thread = new Thread(answer, "ensemble-status");
+			thread.setDaemon(true);
+			thread.start();
+			asked.put(member, answer);
+		}
+		List<T> answers = new ArrayList<>();
+		asked.forEach((member, answer) -> answers.add(await(member, answer, deadline, unanswered)));
+		return answers;
 	}
 
 	/** Bounded here too: the look-up of a name cannot be. */
-	static <T> T await(MemberAddress address, Future<T> reply, long deadline, Function<String, T> unanswered) {
+	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> unanswered) {
 		try {
 			return reply.get(Math.max(0, deadline - System.nanoTime()) + TimeUnit.MILLISECONDS.toNanos(20),
 					TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			return unanswered.apply(EnsembleStatus.TOO_LATE);
+			return unanswered.apply(member, EnsembleStatus.TOO_LATE);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return unanswered.apply("was not waited for");
+			return unanswered.apply(member, "was not waited for");
 		}
 		catch (ExecutionException ex) {
-			throw new IllegalStateException("Asking " + address + " failed", ex.getCause());
+			throw new IllegalStateException("Asking " + member + " failed", ex.getCause());
 		}
 	}
 

@@ -2,11 +2,9 @@ package io.roster.ensemble.status;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.concurrent.TimeUnit;
@@ -79,12 +77,8 @@ final class FourLetterWord {
 
 	private static Answer askOnce(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
 			throws IOException {
-		InetSocketAddress resolved = address.resolve();
-		if (resolved.isUnresolved()) {
-			throw new UnknownHostException(address.host());
-		}
 		try (Socket socket = new Socket()) {
-			socket.connect(resolved, remainingMillis(deadline));
+			socket.connect(address.resolve(), remainingMillis(deadline));
 			if (tls == null) {
 				return ask(socket, word, deadline);
 			}
@@ -98,19 +92,6 @@ final class FourLetterWord {
 	private static Answer ask(Socket socket, String word, long deadline) throws IOException {
 		socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
 		socket.getOutputStream().flush();
-		return new Answer(readAll(socket, deadline));
-	}
-
-	private static SSLSocket encrypt(Socket socket, MemberAddress address, SSLContext context) throws IOException {
-		SSLSocket encrypted = (SSLSocket) context.getSocketFactory()
-			.createSocket(socket, address.host(), address.port(), true);
-		SSLParameters parameters = encrypted.getSSLParameters();
-		parameters.setEndpointIdentificationAlgorithm("HTTPS");
-		encrypted.setSSLParameters(parameters);
-		return encrypted;
-	}
-
-	private static String readAll(Socket socket, long deadline) throws IOException {
 		StringBuilder answer = new StringBuilder();
 		byte[] buffer = new byte[4096];
 		while (answer.length() < MAX_ANSWER) {
@@ -121,7 +102,16 @@ final class FourLetterWord {
 			}
 			answer.append(new String(buffer, 0, read, StandardCharsets.ISO_8859_1));
 		}
-		return answer.toString();
+		return new Answer(answer.toString());
+	}
+
+	private static SSLSocket encrypt(Socket socket, MemberAddress address, SSLContext context) throws IOException {
+		SSLSocket encrypted = (SSLSocket) context.getSocketFactory()
+			.createSocket(socket, address.host(), address.port(), true);
+		SSLParameters parameters = encrypted.getSSLParameters();
+		parameters.setEndpointIdentificationAlgorithm("HTTPS");
+		encrypted.setSSLParameters(parameters);
+		return encrypted;
 	}
 
 	private static int remainingMillis(long deadline) throws SocketTimeoutException {

@@ -7,10 +7,10 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
@@ -89,23 +89,16 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 
 	private MemberStatus status(@Nullable String mode, @Nullable Long zxid, @Nullable String version,
 			String connections, String latency) {
-		Role role = role(mode);
+		Role role = Stream.of(Role.values())
+			.filter((each) -> each.text().equalsIgnoreCase(mode))
+			.findFirst()
+			.orElse(Role.UNREACHABLE);
 		if (role == Role.UNREACHABLE) {
 			return MemberStatus.unreachable(this.address, "answers with the unknown mode '" + mode + "'");
 		}
 		return new MemberStatus(null, this.address, role, role != Role.OBSERVER,
 				(zxid != null) ? Long.valueOf(zxid >>> 32) : null, zxid, shortVersion(version),
 				Math.max(0, Integer.parseInt(connections) - 1), Double.valueOf(latency), null);
-	}
-
-	private static Role role(@Nullable String mode) {
-		return switch ((mode != null) ? mode.toLowerCase(Locale.ROOT) : "") {
-			case "leader" -> Role.LEADER;
-			case "follower" -> Role.FOLLOWER;
-			case "observer" -> Role.OBSERVER;
-			case "standalone" -> Role.STANDALONE;
-			default -> Role.UNREACHABLE;
-		};
 	}
 
 	/** The version without the commit and the date of its build. */

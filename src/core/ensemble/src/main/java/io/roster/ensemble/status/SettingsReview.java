@@ -153,12 +153,7 @@ public final class SettingsReview {
 		if (byValue.size() > 1) {
 			String said = byValue.entrySet()
 				.stream()
-				.map((entry) -> entry.getKey() + " at "
-						+ entry.getValue()
-							.stream()
-							.map((member) -> member.address().toString())
-							.sorted()
-							.collect(Collectors.joining(", ")))
+				.map((entry) -> entry.getKey() + " at " + addresses(entry.getValue()))
 				.sorted()
 				.collect(Collectors.joining("; "));
 			add("members-disagree", Severity.WARNING, ids(told()),
@@ -174,16 +169,18 @@ public final class SettingsReview {
 		List<MemberSettings> hiding = this.settings.members().stream().filter(hides).toList();
 		if (!hiding.isEmpty()) {
 			add("settings-not-told", Severity.NOTICE, ids(hiding),
-					"Not told by: %s. These members serve and do not allow the four-letter word conf."
-						.formatted(hiding.stream()
-							.map((member) -> member.address().toString())
-							.collect(Collectors.joining(", "))),
+					"Not told by: %s. These members serve and do not allow the four-letter word conf.".formatted(
+							addresses(hiding)),
 					"Add conf to 4lw.commands.whitelist, or look into their zoo.cfg.");
 		}
 	}
 
 	private List<MemberSettings> told() {
 		return this.settings.members().stream().filter(MemberSettings::told).toList();
+	}
+
+	private static String addresses(List<MemberSettings> members) {
+		return members.stream().map((member) -> member.address().toString()).sorted().collect(Collectors.joining(", "));
 	}
 
 	private static List<Integer> ids(List<MemberSettings> members) {
