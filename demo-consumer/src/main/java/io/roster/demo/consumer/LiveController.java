@@ -13,7 +13,8 @@ import io.roster.http.problem.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import lombok.RequiredArgsConstructor;
 
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -28,7 +29,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  */
 @RestController
 @RequiredArgsConstructor
-class LiveController implements SmartLifecycle {
+class LiveController {
 
 	private static final Duration PERIOD = Duration.ofMillis(250);
 
@@ -89,18 +90,9 @@ class LiveController implements SmartLifecycle {
 				failed, failures, this.load.perSecond(), connection.elections(), connection.epoch());
 	}
 
-	@Override
-	public void start() {
-	}
-
-	@Override
-	public void stop() {
+	@EventListener(ContextClosedEvent.class)
+	void stop() {
 		this.stopped.countDown();
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.stopped.getCount() > 0;
 	}
 
 }

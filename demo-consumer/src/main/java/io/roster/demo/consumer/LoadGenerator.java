@@ -6,11 +6,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.coordination.thread.DaemonThreads;
 import io.roster.http.problem.ProblemException;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.stereotype.Component;
 
@@ -20,7 +22,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @RequiredArgsConstructor
-class LoadGenerator implements SmartLifecycle {
+class LoadGenerator {
 
 	static final int MAX_PER_SECOND = 100;
 
@@ -32,7 +34,8 @@ class LoadGenerator implements SmartLifecycle {
 
 	private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
 
-	private @Nullable ScheduledExecutorService clock;
+	private final ScheduledExecutorService clock = Executors
+		.newSingleThreadScheduledExecutor(new DaemonThreads("load"));
 
 	private @Nullable Future<?> ticking;
 
@@ -43,9 +46,9 @@ class LoadGenerator implements SmartLifecycle {
 		return this.perSecond;
 	}
 
-	/** Changes the rate; nothing happens while the application does not run. */
+	/** Changes the rate; nothing happens after the application has begun to stop. */
 	synchronized void perSecond(int rate) {
-		if (this.clock == null) {
+		if (this.clock.isShutdown()) {
 			return;
 		}
 		if (this.ticking != null) {
@@ -83,27 +86,10 @@ class LoadGenerator implements SmartLifecycle {
 		}
 	}
 
-	@Override
-	public synchronized void start() {
-		this.clock = Executors.newSingleThreadScheduledExecutor((work) -> {
-			Thread thread = new Thread(work, "load");
-			thread.setDaemon(true);
-			return thread;
-		});
-	}
-
-	@Override
-	public synchronized void stop() {
-		if (this.clock != null) {
-			this.clock.shutdownNow();
-			this.clock = null;
-		}
-		this.perSecond = 0;
-	}
-
-	@Override
-	public synchronized boolean isRunning() {
-		return this.clock != null;
+	@EventListener(ContextClosedEvent.class)
+	synchronized void stop() {
+		perSecond(0);
+		this.clock.shutdownNow();
 	}
 
 }

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.LongAdder;
 
 import org.springframework.stereotype.Component;
 
@@ -15,9 +14,9 @@ class Tally {
 	/** More than a demo has: beyond it, new names are counted together. */
 	private static final int MAX_NAMES = 1_000;
 
-	private final ConcurrentMap<String, LongAdder> served = new ConcurrentHashMap<>();
+	private final ConcurrentMap<String, Long> served = new ConcurrentHashMap<>();
 
-	private final ConcurrentMap<String, LongAdder> failed = new ConcurrentHashMap<>();
+	private final ConcurrentMap<String, Long> failed = new ConcurrentHashMap<>();
 
 	void served(String instance) {
 		count(this.served, instance);
@@ -29,23 +28,17 @@ class Tally {
 
 	/** Served requests by instance, those that have left included. */
 	Map<String, Long> served() {
-		return sums(this.served);
+		return new TreeMap<>(this.served);
 	}
 
 	/** Failed requests by instance, those that have left included. */
 	Map<String, Long> failed() {
-		return sums(this.failed);
+		return new TreeMap<>(this.failed);
 	}
 
-	private static void count(ConcurrentMap<String, LongAdder> counts, String instance) {
+	private static void count(ConcurrentMap<String, Long> counts, String instance) {
 		String name = (counts.size() < MAX_NAMES) ? instance : "others";
-		counts.computeIfAbsent(name, (key) -> new LongAdder()).increment();
-	}
-
-	private static Map<String, Long> sums(Map<String, LongAdder> counts) {
-		Map<String, Long> sums = new TreeMap<>();
-		counts.forEach((instance, count) -> sums.put(instance, count.sum()));
-		return sums;
+		counts.merge(name, 1L, Long::sum);
 	}
 
 }

@@ -32,21 +32,16 @@ final class ClassArchive implements AutoCloseable {
 		Path unfinished = archive.resolveSibling(archive.getFileName() + ".tmp");
 		try {
 			this.writer = DemoProcess.start("class-archive", JavaCommand.archive(this.folder, unfinished), this.folder);
+			this.writer.onExit((process) -> finish(process, unfinished, archive));
 		}
 		catch (DemoException ex) {
 			// The demo runs, and the next one starts without the archive.
-			return;
 		}
-		this.writer.onExit((process) -> {
-			if (process.succeeded()) {
-				finish(unfinished, archive);
-			}
-		});
 	}
 
-	private static void finish(Path unfinished, Path archive) {
+	private static void finish(DemoProcess writer, Path unfinished, Path archive) {
 		// The JVM makes the file read-only, and Windows deletes no such file.
-		if (unfinished.toFile().setWritable(true)) {
+		if (writer.succeeded() && unfinished.toFile().setWritable(true)) {
 			try {
 				Files.move(unfinished, archive);
 			}

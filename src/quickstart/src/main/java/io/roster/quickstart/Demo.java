@@ -64,7 +64,7 @@ final class Demo {
 		applications
 			.forEach((application) -> jars.computeIfAbsent(application.module(), this.installation::application));
 		jars.put(Installation.QUICKSTART, this.installation.quickstart());
-		PortCheck.requireFree(this.ports.all());
+		Ports.requireFree(this.ports.all());
 		prepareFolder();
 		UnpackedJar.unpack(jars, this.folder);
 		for (int id : Members.ids().toArray()) {

@@ -31,8 +31,8 @@ record DemoFolder(Path root) {
 		return this.root.resolve(LOCK_FILE);
 	}
 
-	Path pidFile(String process) {
-		return this.root.resolve("run").resolve(process + ".pid");
+	PidFile pidFile(String process) {
+		return new PidFile(this.root.resolve("run").resolve(process + ".pid"));
 	}
 
 	Path portsFile() {
@@ -49,8 +49,11 @@ record DemoFolder(Path root) {
 
 	/** Lets a demo start with bikes that nobody rides. */
 	void forgetRentals() throws IOException {
-		Path bikes = this.root.resolve(BIKES);
-		try (DirectoryStream<Path> found = Files.newDirectoryStream(bikes.getParent(), bikes.getFileName() + ".*.db")) {
+		deleteAll(this.root.resolve("run"), Path.of(BIKES).getFileName() + ".*.db");
+	}
+
+	static void deleteAll(Path folder, String glob) throws IOException {
+		try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
 			for (Path file : found) {
 				Files.delete(file);
 			}

@@ -2,7 +2,6 @@ package io.roster.quickstart;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
@@ -27,8 +26,7 @@ final class DemoLock implements AutoCloseable {
 	static Optional<DemoLock> tryTake(DemoFolder folder) throws IOException {
 		FileChannel channel = FileChannel.open(folder.lockFile(), StandardOpenOption.CREATE, StandardOpenOption.READ,
 				StandardOpenOption.WRITE);
-		FileLock lock = channel.tryLock();
-		if (lock == null) {
+		if (channel.tryLock() == null) {
 			channel.close();
 			return Optional.empty();
 		}
@@ -37,11 +35,9 @@ final class DemoLock implements AutoCloseable {
 
 	/** Whether a demo runs in the folder, seen from another process. */
 	static boolean isTaken(DemoFolder folder) throws IOException {
-		Optional<DemoLock> taken = tryTake(folder);
-		if (taken.isPresent()) {
-			taken.get().close();
+		try (DemoLock taken = tryTake(folder).orElse(null)) {
+			return taken == null;
 		}
-		return taken.isEmpty();
 	}
 
 	/** Lets the demo's processes end. */

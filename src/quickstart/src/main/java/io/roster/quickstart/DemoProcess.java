@@ -30,7 +30,7 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 				.redirectOutput(Redirect.appendTo(log.toFile()))
 				.start();
 			process.getOutputStream().close();
-			PidFile pidFile = new PidFile(folder.pidFile(name));
+			PidFile pidFile = folder.pidFile(name);
 			pidFile.write(process.toHandle());
 			return new DemoProcess(name, process, log, pidFile);
 		}

@@ -75,10 +75,10 @@ final class DemoProcesses {
 		}
 	}
 
-	private void stopMembersStartedByHand() throws InterruptedException {
+	private void stopMembersStartedByHand() {
 		for (int id : Members.ids().toArray()) {
 			try {
-				if (MemberHandle.of(this.folder, id).stop(GRACE)) {
+				if (this.folder.pidFile(Members.name(id)).stop(GRACE)) {
 					this.console.event(Members.name(id) + " stopped");
 				}
 			}

@@ -7,7 +7,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -42,7 +42,9 @@ public final class DemoTether {
 	public static void main(String[] args) throws ReflectiveOperationException {
 		ignoreTerminal();
 		Path lockFile = Path.of(args[0]);
-		daemon("demo-tether", () -> endWith(lockFile));
+		Thread tether = new Thread(() -> endWith(lockFile), "demo-tether");
+		tether.setDaemon(true);
+		tether.start();
 		Method program = Class.forName(args[1]).getMethod("main", String[].class);
 		program.setAccessible(true);
 		program.invoke(null, (Object) Arrays.copyOfRange(args, 2, args.length));
@@ -62,24 +64,9 @@ public final class DemoTether {
 		catch (IOException ex) {
 			System.err.println("Cannot tell whether the demo still runs, so this process ends: " + ex);
 		}
-		daemon("demo-tether-halt", DemoTether::haltAfterGrace);
+		CompletableFuture.delayedExecutor(Integer.getInteger(GRACE, DEFAULT_GRACE), TimeUnit.SECONDS, Runnable::run)
+			.execute(() -> Runtime.getRuntime().halt(1));
 		System.exit(0);
-	}
-
-	private static void haltAfterGrace() {
-		try {
-			new CountDownLatch(1).await(Integer.getInteger(GRACE, DEFAULT_GRACE), TimeUnit.SECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		Runtime.getRuntime().halt(1);
-	}
-
-	private static void daemon(String name, Runnable work) {
-		Thread thread = new Thread(work, name);
-		thread.setDaemon(true);
-		thread.start();
 	}
 
 	/** By reflection, because javac warns of every direct use of this package. */

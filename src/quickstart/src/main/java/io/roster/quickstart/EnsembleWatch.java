@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
-import io.roster.ensemble.status.MemberStatus.Role;
+import io.roster.coordination.znode.TaskThread;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus;
+import io.roster.ensemble.status.MemberStatus.Role;
 
 /**
  * Asks the members once a second for their roles, and shows what has changed: members
@@ -28,13 +26,9 @@ final class EnsembleWatch implements AutoCloseable {
 
 	private final Map<Integer, Role> roles = new TreeMap<>();
 
-	private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor((work) -> {
-		Thread thread = new Thread(work, "ensemble-watch");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final TaskThread thread = new TaskThread("ensemble-watch");
 
-	private boolean quorum;
+	private volatile boolean quorum;
 
 	EnsembleWatch(List<MemberAddress> members, Console console) {
 		this.members = List.copyOf(members);
@@ -42,26 +36,26 @@ final class EnsembleWatch implements AutoCloseable {
 	}
 
 	void start() {
-		Objects.requireNonNull(
-				this.executor.scheduleWithFixedDelay(this::look, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS));
+		this.thread.repeat(this::look, PERIOD);
 	}
 
 	/** Whether there was a quorum when the members were asked last. */
-	synchronized boolean hasQuorum() {
+	boolean hasQuorum() {
 		return this.quorum;
 	}
 
 	private void look() {
 		try {
 			EnsembleStatus status = EnsembleStatus.of(this.members, PERIOD);
-			List<MemberStatus> asked = status.members();
 			for (int id = 1; id <= this.members.size(); id++) {
-				show(id, asked.get(id - 1));
+				show(id, status.members().get(id - 1));
 			}
-			judge(status);
+			if (this.quorum && !status.quorum()) {
+				this.console.event("no quorum: " + status.describe());
+			}
+			this.quorum = status.quorum();
 		}
 		catch (RuntimeException | Error ex) {
-			// One look that fails must not be the last one.
 			this.console.event("the members could not be asked: " + ex);
 		}
 	}
@@ -79,16 +73,9 @@ final class EnsembleWatch implements AutoCloseable {
 		});
 	}
 
-	private synchronized void judge(EnsembleStatus status) {
-		if (this.quorum && !status.quorum()) {
-			this.console.event("no quorum: " + status.describe());
-		}
-		this.quorum = status.quorum();
-	}
-
 	@Override
 	public void close() {
-		this.executor.shutdownNow();
+		this.thread.close();
 	}
 
 }

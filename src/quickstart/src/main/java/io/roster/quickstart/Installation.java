@@ -20,9 +20,7 @@ record Installation(Path home, List<String> self) {
 	/** The name of this program beside the names of the applications' modules. */
 	static final String QUICKSTART = "roster-quickstart";
 
-	private static final String OWN_JAR = QUICKSTART + ".jar";
-
-	private static final String OWN_TARGET = "src/quickstart/target";
+	private static final String OWN_JAR = "src/quickstart/target/" + QUICKSTART + ".jar";
 
 	/**
 	 * Finds it.
@@ -31,7 +29,7 @@ record Installation(Path home, List<String> self) {
 	 */
 	static Installation in(Path home) {
 		Path absolute = home.toAbsolutePath().normalize();
-		Path jar = ownJar(absolute);
+		Path jar = absolute.resolve(OWN_JAR);
 		if (!Files.exists(jar)) {
 			throw notBuilt(jar, absolute);
 		}
@@ -40,16 +38,14 @@ record Installation(Path home, List<String> self) {
 
 	/** The executable jar of this program. */
 	Path quickstart() {
-		return ownJar(this.home);
+		return this.home.resolve(OWN_JAR);
 	}
 
 	/** The project in which the jar that is running was built, or the current one. */
 	static Path defaultHome() {
-		Path jar = classPath();
-		if (runsFromJar() && jar.getParent() != null && jar.getParent().endsWith(OWN_TARGET)) {
-			return jar.resolve("../../../..").normalize();
-		}
-		return Path.of("").toAbsolutePath();
+		String first = System.getProperty("java.class.path", "").split(File.pathSeparator, 2)[0];
+		Path jar = Path.of(first).toAbsolutePath().normalize();
+		return jar.endsWith(OWN_JAR) ? jar.resolve("../../../..").normalize() : Path.of("").toAbsolutePath();
 	}
 
 	/**
@@ -76,23 +72,9 @@ record Installation(Path home, List<String> self) {
 		return jars.get(0);
 	}
 
-	private static Path ownJar(Path home) {
-		return home.resolve(OWN_TARGET).resolve(OWN_JAR);
-	}
-
 	private static DemoException notBuilt(Path missing, Path home) {
 		return new DemoException("There is no " + missing + ": run ./mvnw -DskipTests package in " + home
 				+ ", or name the project's folder by --home");
-	}
-
-	private static boolean runsFromJar() {
-		return OWN_JAR.equals(String.valueOf(classPath().getFileName()));
-	}
-
-	private static Path classPath() {
-		String classPath = System.getProperty("java.class.path", "");
-		int end = classPath.indexOf(File.pathSeparatorChar);
-		return Path.of((end < 0) ? classPath : classPath.substring(0, end)).toAbsolutePath().normalize();
 	}
 
 }

@@ -51,7 +51,7 @@ final class MemberCommand {
 			return 0;
 		}
 		MemberConfig config = this.members.configure(this.id);
-		PortCheck.requireFree(List.of(config.client().port()));
+		Ports.requireFree(List.of(config.client().port()));
 		boolean demoRuns = DemoLock.isTaken(this.members.folder());
 		DemoProcess started = DemoProcess.start(Members.name(this.id),
 				JavaCommand.member(installation, this.id, this.members.folder(), demoRuns), this.members.folder());
@@ -82,7 +82,7 @@ final class MemberCommand {
 	 * Stops it.
 	 * @return the exit code
 	 */
-	int stop() throws IOException, InterruptedException {
+	int stop() throws IOException {
 		boolean stopped = process().stop(DemoProcesses.GRACE);
 		this.console.say("member " + this.id + (stopped ? " stopped" : " does not run"));
 		return stopped ? 0 : 1;
@@ -117,8 +117,8 @@ final class MemberCommand {
 		return EnsembleStatus.of(List.of(this.members.address(this.id)), ANSWER_BOUND).members().get(0);
 	}
 
-	private MemberHandle process() {
-		return MemberHandle.of(this.members.folder(), this.id);
+	private PidFile process() {
+		return this.members.folder().pidFile(Members.name(this.id));
 	}
 
 }

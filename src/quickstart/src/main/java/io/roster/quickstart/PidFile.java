@@ -3,8 +3,10 @@ package io.roster.quickstart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Names the process that runs under a name, with the time it was started, so that a pid
@@ -27,6 +29,28 @@ record PidFile(Path file) {
 		return ProcessHandle.of(Long.parseLong(fields[0]))
 			.filter(ProcessHandle::isAlive)
 			.filter((process) -> startOf(process).equals(fields[1]));
+	}
+
+	/**
+	 * Stops the process, whoever has started it. Kills it after the bound.
+	 * @return whether there was one
+	 */
+	boolean stop(Duration bound) throws IOException {
+		ProcessHandle process = running().orElse(null);
+		if (process == null) {
+			return false;
+		}
+		process.destroy();
+		if (!ends(process, bound)) {
+			process.destroyForcibly();
+			ends(process, bound);
+		}
+		delete();
+		return true;
+	}
+
+	private static boolean ends(ProcessHandle process, Duration bound) {
+		return !process.onExit().completeOnTimeout(process, bound.toMillis(), TimeUnit.MILLISECONDS).join().isAlive();
 	}
 
 	void delete() throws IOException {

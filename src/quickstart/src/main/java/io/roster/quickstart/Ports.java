@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.PortHolder;
+
 /**
  * The loopback ports of a demo.
  *
@@ -64,6 +66,26 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		return new Ports(ports.subList(0, MEMBERS), ports.subList(MEMBERS, 2 * MEMBERS),
 				ports.subList(2 * MEMBERS, next), ports.get(next), ports.get(next + 1), ports.get(next + 2),
 				ports.subList(next + 3, ports.size()));
+	}
+
+	/**
+	 * Checks the ports before anything is started.
+	 * @throws DemoException that names every port in use, and what holds it
+	 */
+	static void requireFree(List<Integer> ports) {
+		String taken = ports.stream()
+			.filter((port) -> !isFree(port))
+			.map((port) -> "  port " + port + " is in use by " + holder(port))
+			.collect(Collectors.joining(System.lineSeparator()));
+		if (!taken.isEmpty()) {
+			throw new DemoException("Nothing was started:" + System.lineSeparator() + taken + System.lineSeparator()
+					+ "Stop these processes, or start the demo on other ports:" + System.lineSeparator() + "  "
+					+ CommandLine.COMMAND + " --port-offset 1000");
+		}
+	}
+
+	private static String holder(int port) {
+		return PortHolder.of(port).map(PortHolder::toString).orElse("a process that this user cannot look at");
 	}
 
 	static boolean isFree(int port) {

@@ -3,7 +3,6 @@ package io.roster.quickstart;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.ZoneId;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 import io.roster.ensemble.MemberStartException;
@@ -56,13 +55,11 @@ public final class Quickstart {
 
 	private int runDemo(Options options) throws IOException, InterruptedException {
 		DemoFolder folder = DemoFolder.open(options.folder());
-		Optional<DemoLock> lock = DemoLock.tryTake(folder);
-		if (lock.isEmpty()) {
-			throw new DemoException(
+		DemoLock lock = DemoLock.tryTake(folder)
+			.orElseThrow(() -> new DemoException(
 					"A demo runs in " + folder.root() + " already. Stop it, or start another one beside it:"
-							+ System.lineSeparator() + "  " + CommandLine.COMMAND + " --dir FOLDER --free-ports");
-		}
-		Demo demo = new Demo(lock.get(), folder, Installation.in(options.home()), options.ports(), this.console);
+							+ System.lineSeparator() + "  " + CommandLine.COMMAND + " --dir FOLDER --free-ports"));
+		Demo demo = new Demo(lock, folder, Installation.in(options.home()), options.ports(), this.console);
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(demo), "stop-demo"));
 		demo.start();
 		if (options.archiveClasses()) {

@@ -3,7 +3,6 @@ package io.roster.quickstart;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -61,7 +60,7 @@ final class UnpackedJar {
 		if (Files.exists(version) && Files.readString(version).equals(built)) {
 			return;
 		}
-		deleteAll(Files.createDirectories(version.getParent()));
+		DemoFolder.deleteAll(Files.createDirectories(version.getParent()), "*");
 		new UnpackedJar(folder).unpack(jars);
 		Files.writeString(version, built);
 	}
@@ -75,14 +74,6 @@ final class UnpackedJar {
 			}
 		}
 		return sum;
-	}
-
-	private static void deleteAll(Path folder) throws IOException {
-		try (DirectoryStream<Path> old = Files.newDirectoryStream(folder)) {
-			for (Path file : old) {
-				Files.delete(file);
-			}
-		}
 	}
 
 	private void unpack(Map<String, Path> jars) throws IOException {

@@ -77,7 +77,7 @@ class DemoTetherTests {
 	}
 
 	private ProcessHandle child(String name) throws IOException {
-		ProcessHandle child = new PidFile(this.folder.pidFile(name)).running().orElseThrow();
+		ProcessHandle child = this.folder.pidFile(name).running().orElseThrow();
 		this.started.add(child);
 		return child;
 	}

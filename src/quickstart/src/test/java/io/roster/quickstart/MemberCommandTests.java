@@ -51,9 +51,9 @@ class MemberCommandTests {
 	}
 
 	@AfterEach
-	void stopMembers() throws IOException, InterruptedException {
+	void stopMembers() throws IOException {
 		for (int id : Members.ids().toArray()) {
-			MemberHandle.of(this.members.folder(), id).stop(Duration.ofSeconds(10));
+			this.members.folder().pidFile(Members.name(id)).stop(Duration.ofSeconds(10));
 		}
 	}
 
@@ -91,7 +91,7 @@ class MemberCommandTests {
 	}
 
 	private void sendWhatATerminalSendsToAll(int id) throws IOException, InterruptedException {
-		ProcessHandle member = new PidFile(this.members.folder().pidFile(Members.name(id))).running().orElseThrow();
+		ProcessHandle member = this.members.folder().pidFile(Members.name(id)).running().orElseThrow();
 		for (String signal : List.of("INT", "HUP")) {
 			assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(member.pid())).start().waitFor())
 				.isZero();

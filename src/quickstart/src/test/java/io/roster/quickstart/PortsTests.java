@@ -20,7 +20,7 @@ class PortsTests {
 	void everyPortInUseIsNamedWithWhatHoldsIt() throws IOException {
 		try (ServerSocket first = listen(); ServerSocket second = listen()) {
 			assertThatExceptionOfType(DemoException.class)
-				.isThrownBy(() -> PortCheck.requireFree(List.of(first.getLocalPort(), second.getLocalPort())))
+				.isThrownBy(() -> Ports.requireFree(List.of(first.getLocalPort(), second.getLocalPort())))
 				.withMessageContaining("port " + first.getLocalPort() + " is in use by pid ")
 				.withMessageContaining("port " + second.getLocalPort() + " is in use by pid ")
 				.withMessageContaining("pid " + ProcessHandle.current().pid());
@@ -36,7 +36,7 @@ class PortsTests {
 
 	@Test
 	void freePortsPass() {
-		assertThatNoException().isThrownBy(() -> PortCheck.requireFree(Ports.free(1).all()));
+		assertThatNoException().isThrownBy(() -> Ports.requireFree(Ports.free(1).all()));
 	}
 
 	@Test
