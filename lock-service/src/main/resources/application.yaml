@@ -21,6 +21,11 @@ server:
 spring:
   application:
     name: lock-service
+  # Each of these would inspect all methods of all beans at the start, and find nothing.
+  aop:
+    auto: false
+  autoconfigure:
+    exclude: org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration
   threads:
     virtual:
       enabled: true

@@ -19,6 +19,11 @@ server:
 spring:
   application:
     name: registry-server
+  # Each of these would inspect all methods of all beans at the start, and find nothing.
+  aop:
+    auto: false
+  autoconfigure:
+    exclude: org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration
   threads:
     virtual:
       enabled: true
@@ -39,6 +44,9 @@ spring:
     read:
       strict-duplicate-detection: true
   cloud:
+    loadbalancer:
+      # The registry calls no service by its name.
+      enabled: false
     zookeeper:
       discovery:
         # It shows who is registered; it is no instance itself.

@@ -6,6 +6,12 @@ server:
 spring:
   application:
     name: roster
+  autoconfigure:
+    exclude:
+      - org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration
+      # The lock client is in this jar for the command "roster lock" only.
+      - io.roster.locks.spring.LockClientAutoConfiguration
+      - io.roster.locks.spring.WithLockAutoConfiguration
   lifecycle:
     timeout-per-shutdown-phase: 20s
 roster:

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.TestSocketUtils;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Who may call what, where both services share a port and their access rules.
  */
@@ -40,6 +42,7 @@ class AccessTests {
 						.map((property) -> "--" + property)
 						.toArray(String[]::new))) {
 			new EndpointCalls(context, issuer).verify(deeds);
+			assertThat(context.containsBean("lockClient")).as("a client of another lock service").isFalse();
 		}
 	}
 

@@ -19,9 +19,8 @@ record OwnZone(Environment environment) implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		String zone = zone();
-		if (zone != null && bean instanceof ZookeeperDiscoveryProperties properties) {
-			properties.getMetadata().putIfAbsent(Instance.ZONE_KEY, zone);
+		if (bean instanceof ZookeeperDiscoveryProperties properties) {
+			properties.getMetadata().computeIfAbsent(Instance.ZONE_KEY, (key) -> zone());
 		}
 		return bean;
 	}
