@@ -1,11 +1,13 @@
 package io.roster.registry.znode;
 
-import java.util.Arrays;
+import java.util.List;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.apache.zookeeper.CreateMode;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ObjectUtils;
 
 /**
  * A znode to be made.
@@ -19,23 +21,21 @@ record CreateBody(
 				"utf-8", "base64" }, example = "utf-8") @Nullable String encoding,
 		@Schema(description = "PERSISTENT (default). PERSISTENT_SEQUENTIAL: ZooKeeper appends a number of ten "
 				+ "digits to the name. CONTAINER: ZooKeeper deletes the znode after its last child was "
-				+ "deleted. Ephemeral znodes cannot be created over HTTP, because they need a ZooKeeper " + "session.",
+				+ "deleted. Ephemeral znodes cannot be created over HTTP, because they need a ZooKeeper session.",
 				allowableValues = { "PERSISTENT", "PERSISTENT_SEQUENTIAL", "CONTAINER" },
 				example = "PERSISTENT") @Nullable String mode,
 		@Schema(description = "Why. The change log keeps it.", example = "new disk") @Nullable String reason){
 
 	CreateMode createMode() {
-		return switch ((this.mode != null) ? this.mode : "PERSISTENT") {
-			case "PERSISTENT" -> CreateMode.PERSISTENT;
-			case "PERSISTENT_SEQUENTIAL" -> CreateMode.PERSISTENT_SEQUENTIAL;
-			case "CONTAINER" -> CreateMode.CONTAINER;
-			default -> throw new InvalidRequestException("mode",
-					Arrays.stream(CreateMode.values()).anyMatch((known) -> known.name().equals(this.mode))
-							? this.mode
-									+ " needs a session of the creator's; mode is PERSISTENT, PERSISTENT_SEQUENTIAL or "
-									+ "CONTAINER."
-							: "mode is PERSISTENT, PERSISTENT_SEQUENTIAL or CONTAINER, and not '" + this.mode + "'.");
-		};
+		String name = (this.mode != null) ? this.mode : "PERSISTENT";
+		if (List.of("PERSISTENT", "PERSISTENT_SEQUENTIAL", "CONTAINER").contains(name)) {
+			return CreateMode.valueOf(name);
+		}
+		String expected = "mode is PERSISTENT, PERSISTENT_SEQUENTIAL or CONTAINER";
+		throw new InvalidRequestException("mode",
+				ObjectUtils.containsConstant(CreateMode.values(), name, true)
+						? name + " needs a session of the creator's; " + expected + "."
+						: expected + ", and not '" + name + "'.");
 	}
 
 }

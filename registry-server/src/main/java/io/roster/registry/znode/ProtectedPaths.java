@@ -1,11 +1,14 @@
 package io.roster.registry.znode;
 
 import java.util.List;
+import java.util.function.Predicate;
 
+import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.problem.Problem;
+import jakarta.servlet.http.HttpServletRequest;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -51,23 +54,20 @@ class ProtectedPaths {
 	}
 
 	/**
-	 * Checks a path that somebody wants to read.
-	 * @param path a valid path
-	 * @param operator whether the reader is an operator, who sees everything
-	 * @throws ProblemException if the reader may not
+	 * Checks a path that somebody wants to read. An operator sees everything. Others do
+	 * not see the hidden roots, because the names below them count too.
+	 * @param path a path as it was sent
+	 * @param request the reader's request
+	 * @return which paths the reader sees
+	 * @throws ProblemException if the reader does not see this path
 	 */
-	void requireVisible(String path, boolean operator) {
-		if (!operator && !isVisible(path)) {
+	Predicate<String> requireVisible(String path, HttpServletRequest request) {
+		boolean operator = request.isUserInRole(Role.OPERATOR.text());
+		Predicate<String> visible = (each) -> operator || this.hidden.stream().noneMatch((root) -> isIn(each, root));
+		if (!visible.test(valid(path, false))) {
 			throw Problem.FORBIDDEN.exception("'%s' is shown to the role operator alone.".formatted(path));
 		}
-	}
-
-	/**
-	 * Whether a viewer sees a path. The names below it count too, so that the roots
-	 * themselves are not visible.
-	 */
-	boolean isVisible(String path) {
-		return this.hidden.stream().noneMatch((root) -> isIn(path, root));
+		return visible;
 	}
 
 	/**
@@ -77,12 +77,7 @@ class ProtectedPaths {
 	 * @throws ProblemException if it is not to be changed, or not so
 	 */
 	void requireMutable(String path, boolean force) {
-		if (isIn(path, ZOOKEEPER)) {
-			throw ofZookeeper(path);
-		}
-		this.roots.stream().filter((root) -> !force && isIn(path, root)).findFirst().ifPresent((root) -> {
-			throw inUse(path, root);
-		});
+		requireUntouched(path, force, (root) -> isIn(path, root));
 	}
 
 	/**
@@ -93,23 +88,21 @@ class ProtectedPaths {
 	 */
 	void requireDeletable(String path, boolean force) {
 		requireMutable(path, force);
-		if (isIn(ZOOKEEPER, path)) {
-			throw ofZookeeper(path);
+		requireUntouched(path, force, (root) -> isIn(root, path));
+	}
+
+	private void requireUntouched(String path, boolean force, Predicate<String> touches) {
+		if (touches.test(ZOOKEEPER)) {
+			throw Problem.PROTECTED_ZNODE
+				.exception("'%s' touches %s, which is ZooKeeper's own.".formatted(path, ZOOKEEPER));
 		}
-		this.roots.stream().filter((root) -> !force && isIn(root, path)).findFirst().ifPresent((root) -> {
-			throw inUse(path, root);
-		});
-	}
-
-	private static ProblemException ofZookeeper(String path) {
-		return Problem.PROTECTED_ZNODE
-			.exception("'%s' touches %s, which is ZooKeeper's own.".formatted(path, ZOOKEEPER));
-	}
-
-	private static ProblemException inUse(String path, String root) {
-		return Problem.PROTECTED_ZNODE
-			.exception("'%s' touches %s, on which running applications rely. Add force=true if that is meant."
-				.formatted(path, root));
+		for (String root : this.roots) {
+			if (!force && touches.test(root)) {
+				throw Problem.PROTECTED_ZNODE
+					.exception("'%s' touches %s, on which running applications rely. Add force=true if that is meant."
+						.formatted(path, root));
+			}
+		}
 	}
 
 	private static boolean isIn(String inner, String outer) {

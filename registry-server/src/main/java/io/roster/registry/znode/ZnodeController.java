@@ -3,9 +3,9 @@ package io.roster.registry.znode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import io.roster.coordination.znode.Znodes;
-import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.stream.EventStreams;
 import io.roster.registry.changes.Author;
@@ -72,9 +72,8 @@ class ZnodeController {
 		if (!encoding.equals(ZnodeData.UTF_8) && !encoding.equals(ZnodeData.BASE64)) {
 			throw new InvalidRequestException("encoding", "encoding is utf-8 or base64, and not '" + encoding + "'.");
 		}
-		String valid = ProtectedPaths.valid(path, false);
-		this.protectedPaths.requireVisible(valid, isOperator(request));
-		return this.reads.answer(() -> this.requests.read(valid, encoding.equals(ZnodeData.BASE64)));
+		this.protectedPaths.requireVisible(path, request);
+		return this.reads.answer(() -> this.requests.read(path, encoding.equals(ZnodeData.BASE64)));
 	}
 
 	@Operation(summary = "Search znodes by their path",
@@ -93,14 +92,10 @@ class ZnodeController {
 					defaultValue = "100") int limit,
 			HttpServletRequest request) {
 		int most = InvalidRequestException.checked("limit", limit, MOST_FOUND);
-		String valid = ProtectedPaths.valid(path, false);
-		boolean operator = isOperator(request);
-		this.protectedPaths.requireVisible(valid, operator);
-		return this.search.find(valid, text, most, (found) -> operator || this.protectedPaths.isVisible(found));
+		return this.search.find(path, text, most, this.protectedPaths.requireVisible(path, request));
 	}
 
-	@Operation(summary = "Create a znode",
-			description = "The parent must exist. Returns the path of the new " + "znode.")
+	@Operation(summary = "Create a znode", description = "The parent must exist. Returns the path of the new znode.")
 	@ApiResponse(responseCode = "201", description = "The znode was created.")
 	@ApiResponse(responseCode = "409", description = "The znode exists already.")
 	@PostMapping
@@ -157,20 +152,14 @@ class ZnodeController {
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	@Nullable SseEmitter stream(@RequestParam String path, @RequestParam(defaultValue = "false") boolean recursive,
 			HttpServletRequest request) {
-		String valid = ProtectedPaths.valid(path, false);
-		boolean operator = isOperator(request);
-		this.protectedPaths.requireVisible(valid, operator);
-		return this.streams.open(new ZnodeStream(this.mirrors, valid, (changed) -> (recursive || isNear(valid, changed))
-				&& (operator || this.protectedPaths.isVisible(changed))));
+		Predicate<String> visible = this.protectedPaths.requireVisible(path, request);
+		Predicate<String> wanted = (changed) -> recursive || isNear(path, changed);
+		return this.streams.open(new ZnodeStream(this.mirrors, path, wanted.and(visible)));
 	}
 
 	/** The znode itself, or one of its children. */
 	private static boolean isNear(String top, String path) {
 		return path.equals(top) || path.lastIndexOf('/') <= (top.equals("/") ? 0 : top.length());
-	}
-
-	private static boolean isOperator(HttpServletRequest request) {
-		return request.isUserInRole(Role.OPERATOR.text());
 	}
 
 	/** RFC 9110, section 13.1.1, with the version as the tag; quotes may be left out. */

@@ -5,7 +5,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
@@ -24,7 +23,6 @@ class ZnodeReads {
 
 	private long free;
 
-	@Autowired
 	ZnodeReads() {
 		this(Math.max(1, Runtime.getRuntime().maxMemory() / 2 / BYTES));
 	}
@@ -42,14 +40,9 @@ class ZnodeReads {
 	DeferredResult<ResponseEntity<ZnodeView>> answer(Supplier<CompletableFuture<ZnodeView>> read) {
 		DeferredResult<ResponseEntity<ZnodeView>> answer = new DeferredResult<>();
 		Runnable turn = () -> {
-			CompletableFuture<?> unused = read.get().whenComplete((znode, failure) -> {
-				if (failure != null) {
-					answer.setErrorResult(failure);
-				}
-				else {
-					answer.setResult(ResponseEntity.ok().eTag(znode.stat().etag()).body(znode));
-				}
-			});
+			CompletableFuture<?> unused = read.get()
+				.handle((znode, failure) -> (failure != null) ? answer.setErrorResult(failure)
+						: answer.setResult(ResponseEntity.ok().eTag(znode.stat().etag()).body(znode)));
 		};
 		answer.onCompletion(() -> end(turn));
 		begin(turn);
