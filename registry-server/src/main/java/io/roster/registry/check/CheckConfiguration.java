@@ -3,7 +3,6 @@ package io.roster.registry.check;
 import java.time.Duration;
 import java.util.List;
 
-import io.roster.coordination.Coordination;
 import io.roster.http.access.AccessMode;
 import io.roster.registry.instance.Registrations;
 import io.roster.registry.instance.ClientStates;
@@ -24,11 +23,6 @@ class CheckConfiguration {
 	/** The first two are known when the web servers run. */
 	private static final List<String> OWN_PORTS = List.of("local.server.port", "local.management.port",
 			"roster.access.plain-port", "roster.consul.port", "roster.dns.port");
-
-	@Bean(destroyMethod = "close")
-	CheckingReplicas checkingReplicas(Coordination coordination) {
-		return new CheckingReplicas(coordination);
-	}
 
 	@Bean(destroyMethod = "close")
 	CheckRounds checkRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas,

@@ -23,6 +23,8 @@ import io.roster.coordination.znode.Znodes;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
 
+import org.springframework.stereotype.Component;
+
 /**
  * Divides the checks among the replicas. Each replica has an ephemeral znode, and each
  * registration belongs to the replica whose name wins together with the id of the
@@ -30,6 +32,7 @@ import org.apache.zookeeper.CreateMode;
  * part changes. Thread-safe.
  */
 @Slf4j
+@Component
 public final class CheckingReplicas implements AutoCloseable {
 
 	/** Below it the replicas stand. */

@@ -41,7 +41,7 @@ public final class CheckedInstances {
 	 * @param czxid the transaction that created it
 	 */
 	public void take(String path, byte[] data, long czxid) {
-		if (path.startsWith(RECORDS + "/")) {
+		if (RegistrationRecord.isPath(path)) {
 			RegistrationRecord record = RegistrationRecord.read(data);
 			ClientData client = (record != null) ? record.client() : null;
 			if (client != null && !client.checks().isEmpty()) {

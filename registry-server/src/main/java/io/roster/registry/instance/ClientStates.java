@@ -148,16 +148,14 @@ public final class ClientStates implements AutoCloseable {
 	 */
 	public Subscription subscribe(Listener listener) {
 		return this.records.subscribe((event) -> {
-			event.changes().forEach((change) -> tell(change, listener));
+			for (NodeChange change : event.changes()) {
+				Node node = change.node();
+				listener.changed(node.name(), () -> (change instanceof NodeChange.Deleted) ? null : state(node));
+			}
 			if (event instanceof MirrorEvent.Synced) {
 				listener.loaded();
 			}
 		});
-	}
-
-	private static void tell(NodeChange change, Listener listener) {
-		listener.changed(change.node().name(),
-				() -> (change instanceof NodeChange.Deleted) ? null : state(change.node()));
 	}
 
 	private static @Nullable ClientState state(Node node) {

@@ -68,7 +68,7 @@ class InstanceController {
 	@ApiResponse(responseCode = "200", description = "The changed instance.")
 	@ApiResponse(responseCode = "404", description = "The instance does not exist.")
 	@ApiResponse(responseCode = "409",
-			description = "The instance was registered by another program, in a " + "format without a status.")
+			description = "The instance was registered by another program, in a format without a status.")
 	@PatchMapping
 	CompletableFuture<InstanceView> patch(@PathVariable String name, @PathVariable String id,
 			@RequestBody InstancePatch body, HttpServletRequest request) {

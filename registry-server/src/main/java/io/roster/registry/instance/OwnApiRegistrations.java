@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 import io.roster.coordination.Node;
@@ -41,17 +42,10 @@ final class OwnApiRegistrations {
 	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
 		// Throws if the data is too large.
 		InstanceFormat.write(said.service(), RegistrationKey.newRegistrationId(), this.clock.instant(), said.data());
-		CompletableFuture<Registered> answer = new CompletableFuture<>();
-		CompletableFuture<Registered> unused = Tasks
-			.bounded(register(this.nodes.znodes(), said, caller, answer, Registrations.TRIES))
-			.whenComplete((registered, failure) -> {
-				if (failure != null) {
-					answer.completeExceptionally(failure);
-				}
-				else {
-					answer.complete(registered);
-				}
-			});
+		// The work needs the answer, so the answer is made first.
+		CompletableFuture<CompletableFuture<Registered>> work = new CompletableFuture<>();
+		CompletableFuture<Registered> answer = Tasks.bounded(work.thenCompose(Function.identity()));
+		work.complete(register(this.nodes.znodes(), said, caller, answer, Registrations.TRIES));
 		return answer;
 	}
 

@@ -142,17 +142,15 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		}
 		ClientData client = (before != null) ? before.next(said, (current != null) ? data(current) : null)
 				: ((inherited != null) ? inherited.next(said, null) : ClientData.of(said));
-		String id = RegistrationRecord.id(String.valueOf(this.recordPath));
-		List<Op> ops = new ArrayList<>();
-		boolean isOfOwnApi = RegistrationRecord.isOfOwnApi(String.valueOf(this.recordPath));
+		String path = String.valueOf(this.recordPath);
+		String id = RegistrationRecord.id(path);
 		byte[] data = InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()));
-		ops.add(isOfOwnApi ? this.nodes.createInstance(said.service(), id, data)
-				: this.nodes.createInstance(said.service(), data));
+		List<Op> ops = new ArrayList<>(List.of(this.nodes.createInstance(said.service(), id, data)));
 		// If an operator has said something meanwhile, it is read first.
 		ops.addAll(deletion(Registration::version));
-		boolean saysNoMore = isOfOwnApi && said.checks().isEmpty();
-		ops.add(this.nodes.createRecord(String.valueOf(this.recordPath), new RegistrationRecord(said.ttl().toMillis(),
-				caller.name(), caller.type(), saysNoMore ? null : client)));
+		boolean saysNoMore = RegistrationRecord.isOfOwnApi(path) && said.checks().isEmpty();
+		ops.add(this.nodes.createRecord(path, new RegistrationRecord(said.ttl().toMillis(), caller.name(),
+				caller.type(), saysNoMore ? null : client)));
 		return ops;
 	}
 

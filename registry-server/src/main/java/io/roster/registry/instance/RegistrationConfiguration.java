@@ -21,21 +21,16 @@ class RegistrationConfiguration {
 
 	private static final String RECORDS = "registrationRecords";
 
-	@Bean(name = RECORDS, destroyMethod = "close", defaultCandidate = false)
+	@Bean(name = RECORDS, defaultCandidate = false)
 	@Qualifier(RECORDS)
 	Mirror records(Coordination coordination) {
 		return coordination.mirror(RegistrationRecord.ROOT, MirrorOptions.withData());
 	}
 
-	@Bean(destroyMethod = "close")
+	@Bean
 	RegistrationNodes registrationNodes(@Qualifier("rosterDiscoveryMirror") Mirror instances,
 			@Qualifier(RECORDS) Mirror records) {
 		return new RegistrationNodes(instances, records, () -> Znodes.inStepWith(records, instances));
-	}
-
-	@Bean(destroyMethod = "close")
-	RegistrationLimits registrationLimits(RegistrationNodes nodes, RegistrationProperties properties) {
-		return new RegistrationLimits(nodes, properties);
 	}
 
 	@Bean
@@ -46,12 +41,12 @@ class RegistrationConfiguration {
 		return new Registrations(nodes, limits, System::nanoTime, Clock.systemUTC());
 	}
 
-	@Bean(destroyMethod = "close")
+	@Bean
 	ClientStates clientStates(@Qualifier(RECORDS) Mirror records) {
 		return new ClientStates(records);
 	}
 
-	@Bean(destroyMethod = "close")
+	@Bean
 	RegistrationExpiry registrationExpiry(RegistrationNodes nodes, Registrations registrations) {
 		return RegistrationExpiry.startThread(nodes, registrations, System::nanoTime, Clock.systemUTC());
 	}

@@ -50,7 +50,7 @@ class RegistrationController {
 					+ "heartbeat. With a check, it needs no heartbeats, and replaces the principal's checked instance "
 					+ "at that address. It is UP while its check succeeds, otherwise OUT_OF_SERVICE.")
 	@ApiResponse(responseCode = "201",
-			description = "The instance is registered. The header Location contains " + "its URL.")
+			description = "The instance is registered. The header Location contains its URL.")
 	@ApiResponse(responseCode = "429",
 			description = "There is no room for another registration, of this principal or in all.")
 	@ApiResponse(responseCode = "503",
@@ -76,8 +76,7 @@ class RegistrationController {
 	@ApiResponse(responseCode = "200", description = "The instance stays registered.")
 	@ApiResponse(responseCode = "403", description = "Another principal has registered the instance.")
 	@ApiResponse(responseCode = "409",
-			description = "The instance was not registered over HTTP. Its own "
-					+ "ZooKeeper session keeps it registered.")
+			description = "The instance was not registered over HTTP. Its own ZooKeeper session keeps it registered.")
 	@ApiResponse(responseCode = "410", description = "The instance has expired or was removed. Register it again.")
 	@PutMapping("/{id}/heartbeat")
 	CompletableFuture<RegisteredView> heartbeat(@PathVariable String name, @PathVariable String id,
@@ -92,8 +91,7 @@ class RegistrationController {
 	@ApiResponse(responseCode = "204", description = "The instance is no longer registered.")
 	@ApiResponse(responseCode = "403", description = "Another principal has registered the instance.")
 	@ApiResponse(responseCode = "409",
-			description = "The instance was not registered over HTTP. Its own "
-					+ "ZooKeeper session keeps it registered.")
+			description = "The instance was not registered over HTTP. Its own ZooKeeper session keeps it registered.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{id}")
 	CompletableFuture<ResponseEntity<@Nullable Void>> deregister(@PathVariable String name, @PathVariable String id,

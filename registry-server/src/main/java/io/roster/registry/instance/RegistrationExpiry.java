@@ -72,14 +72,12 @@ final class RegistrationExpiry implements AutoCloseable {
 	/** By record, the checks that had failed before the connection was lost. */
 	private final Map<String, List<Deadline>> paused = new HashMap<>();
 
+	/** What ends with this object, in order. */
 	private final List<Subscription> subscriptions = new ArrayList<>();
 
 	private final RegistrationRepair repair;
 
 	private final Executor thread;
-
-	private Runnable end = () -> {
-	};
 
 	private long lastTick;
 
@@ -102,8 +100,8 @@ final class RegistrationExpiry implements AutoCloseable {
 			Clock clock) {
 		TaskThread thread = new TaskThread("roster-registrations");
 		RegistrationExpiry expiry = new RegistrationExpiry(nodes, registrations, ticker, clock, thread);
-		expiry.end = thread::close;
 		expiry.start();
+		expiry.subscriptions.add(thread::close);
 		thread.repeat(expiry::tick, TICK);
 		return expiry;
 	}
@@ -272,7 +270,6 @@ final class RegistrationExpiry implements AutoCloseable {
 	@Override
 	public void close() {
 		this.subscriptions.forEach(Subscription::close);
-		this.end.run();
 	}
 
 	/**

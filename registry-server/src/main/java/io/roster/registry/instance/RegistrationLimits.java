@@ -1,6 +1,7 @@
 package io.roster.registry.instance;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.ProblemDetail;
+import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -40,6 +42,7 @@ import org.springframework.util.unit.DataSize;
  * Counts what this replica sees, and what it writes at the moment. Several replicas
  * together may exceed a limit by a little. Thread-safe.
  */
+@Component
 final class RegistrationLimits implements AutoCloseable {
 
 	private static final int RETRY_AFTER_SECONDS = 30;
@@ -53,8 +56,11 @@ final class RegistrationLimits implements AutoCloseable {
 	/** Copies are refused so far below a crowded list, and all others so far above. */
 	private static final long MARGIN = 96 * 1_024;
 
-	/** After this time, the mirrors show what was written, or it has gone meanwhile. */
-	private static final Executor SHOWN = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+	/**
+	 * After this time, the mirrors show what was written, or it has gone meanwhile. With
+	 * two processors, the default executor would start a thread for each registration.
+	 */
+	private static final Executor SHOWN = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Runnable::run);
 
 	private final RegistrationNodes nodes;
 
@@ -194,8 +200,8 @@ final class RegistrationLimits implements AutoCloseable {
 	 * @param found what stands of it
 	 * @param ops what is to be written
 	 * @param write writes it
-	 * @return the outcome; exceptionally with {@link ProblemException} if a limit would
-	 * be exceeded. Nothing is written then
+	 * @return the outcome
+	 * @throws ProblemException if a limit would be exceeded. Nothing is written then
 	 */
 	CompletableFuture<Reply> write(@Nullable String principal, String record, Registration found, List<Op> ops,
 			Supplier<CompletableFuture<Reply>> write) {
@@ -205,12 +211,7 @@ final class RegistrationLimits implements AutoCloseable {
 			return write.get();
 		}
 		Share adding = new Share(principal, isCopy(record, () -> RegistrationRecord.read(nodes.get(record))), more);
-		try {
-			reserve(record, adding);
-		}
-		catch (ProblemException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
+		reserve(record, adding);
 		return CompletableFuture.completedFuture(adding)
 			.thenCompose((reserved) -> write.get())
 			.whenComplete((reply, failure) -> {
@@ -269,16 +270,12 @@ final class RegistrationLimits implements AutoCloseable {
 
 	private static Map<String, byte[]> nodes(Registration found) {
 		Map<String, byte[]> nodes = new HashMap<>();
-		put(nodes, found.instanceNode());
-		put(nodes, found.recordNode());
-		return nodes;
-	}
-
-	private static void put(Map<String, byte[]> nodes, @Nullable Node node) {
-		byte[] data = (node != null) ? node.data() : null;
-		if (node != null && data != null) {
-			nodes.put(node.path(), data);
+		for (Node node : Arrays.asList(found.instanceNode(), found.recordNode())) {
+			if (node != null && node.data() != null) {
+				nodes.put(node.path(), node.data());
+			}
 		}
+		return nodes;
 	}
 
 	@Override

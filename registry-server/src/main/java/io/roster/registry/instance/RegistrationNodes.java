@@ -141,7 +141,7 @@ final class RegistrationNodes implements AutoCloseable {
 	 * @return the path; {@code null} if the znode belongs to no registration over HTTP
 	 */
 	static @Nullable String recordPath(Node node) {
-		if (node.path().startsWith(RegistrationRecord.ROOT + "/")) {
+		if (RegistrationRecord.isPath(node.path())) {
 			return node.path();
 		}
 		Stat stat = node.stat();
@@ -183,6 +183,10 @@ final class RegistrationNodes implements AutoCloseable {
 		return this.paths.keySet();
 	}
 
+	List<String> instancePaths(String recordPath) {
+		return this.paths.getOrDefault(recordPath, List.of());
+	}
+
 	/** A registration as this replica knows it. */
 	Registration mirrored(String recordPath) {
 		return withRecord(recordPath, this.records.snapshot().node(recordPath).orElse(null));
@@ -204,10 +208,7 @@ final class RegistrationNodes implements AutoCloseable {
 	/** A registration with a record that was just read. */
 	Registration withRecord(String recordPath, @Nullable Node record) {
 		Snapshot snapshot = this.instances.snapshot();
-		List<Node> known = this.paths.getOrDefault(recordPath, List.of())
-			.stream()
-			.flatMap((path) -> snapshot.node(path).stream())
-			.toList();
+		List<Node> known = instancePaths(recordPath).stream().flatMap((path) -> snapshot.node(path).stream()).toList();
 		return Registration.ofRecord(this, known, recordPath, record);
 	}
 
@@ -215,20 +216,18 @@ final class RegistrationNodes implements AutoCloseable {
 		return this.instanceParser.parse(instance).orElse(null);
 	}
 
-	Op createInstance(String service, byte[] data) {
-		return znodes().creation(this.instances.child(service), data, ZnodeGrant.READABLE,
-				CreateMode.PERSISTENT_SEQUENTIAL);
-	}
-
 	/**
 	 * The id of an instance of Roster's own API is all that its heartbeats show.
 	 * ZooKeeper would give the same ids again after a loss of data. So their numbers are
 	 * random, and above those that ZooKeeper gives.
 	 */
-	Op createInstance(String service, String randomId, byte[] data) {
-		int number = FIRST_RANDOM + Math.floorMod(randomId.hashCode(), FIRST_RANDOM);
-		return znodes().creation(this.instances.child(service) + number, data, ZnodeGrant.READABLE,
-				CreateMode.PERSISTENT);
+	Op createInstance(String service, String registrationId, byte[] data) {
+		String path = this.instances.child(service);
+		if (!RegistrationKey.clientOf(registrationId).equals(RegistrationKey.REST)) {
+			return znodes().creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL);
+		}
+		int number = FIRST_RANDOM + Math.floorMod(registrationId.hashCode(), FIRST_RANDOM);
+		return znodes().creation(path + number, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 	}
 
 	Op createRecord(String path, RegistrationRecord record) {

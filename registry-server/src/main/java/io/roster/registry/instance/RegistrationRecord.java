@@ -66,6 +66,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		return ROOT + "/" + registrationId;
 	}
 
+	static boolean isPath(String path) {
+		return path.startsWith(ROOT + "/");
+	}
+
 	static String id(String path) {
 		return path.substring(ROOT.length() + 1);
 	}

@@ -51,7 +51,7 @@ final class RegistrationRepair {
 			if (record != null && change instanceof NodeChange.Deleted) {
 				this.broken.put(record, new Broken(change.node(), now + SEEN_NANOS));
 			}
-			else if (record != null && this.nodes.mirrored(record).instanceNodes().count() > 1) {
+			else if (record != null && this.nodes.instancePaths(record).size() > 1) {
 				this.broken.putIfAbsent(record, new Broken(null, now + SEEN_NANOS));
 			}
 		}
@@ -93,18 +93,16 @@ final class RegistrationRepair {
 				// Until it shows that it is mended: the connection may be lost just now.
 				this.broken.put(record, new Broken(half.missing, now + SEEN_NANOS));
 				Znodes znodes = this.nodes.znodes();
-				CompletableFuture<Void> unused = RegistrationLookup.ofRecord(this.nodes, record)
-					.ask(znodes)
-					.thenAccept((found) -> {
-						if (isBroken(found)) {
-							mend(znodes, found, half.missing);
-						}
-					});
+				CompletableFuture<Void> unused = new RegistrationLookup(this.nodes, record).ask(znodes)
+					.thenAccept((found) -> mend(znodes, found, half.missing));
 			}
 		}
 	}
 
 	private void mend(Znodes znodes, Registration found, @Nullable Node missing) {
+		if (!isBroken(found)) {
+			return;
+		}
 		String path = String.valueOf(found.recordPath());
 		Node record = found.recordNode();
 		List<Op> ops = new ArrayList<>();

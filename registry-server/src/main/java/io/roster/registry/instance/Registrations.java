@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,6 +16,7 @@ import java.util.function.UnaryOperator;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
@@ -109,7 +109,7 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said,
 			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
-		return change(key.registrationId(), caller, registering(key, said, (fields) -> false, checks, caller));
+		return change(checkedId(key, said), caller, registering(key, said, (fields) -> false, checks, caller));
 	}
 
 	/**
@@ -124,7 +124,14 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> registerUnlessOlder(RegistrationKey key, ClientRegistration said,
 			Predicate<JsonNode> newer, RegistrationOwner caller) {
-		return change(key.registrationId(), caller, registering(key, said, newer, (before) -> said.checks(), caller));
+		return change(checkedId(key, said), caller, registering(key, said, newer, (before) -> said.checks(), caller));
+	}
+
+	/** Returns the registration id, and throws at once if the data is too large. */
+	private String checkedId(RegistrationKey key, ClientRegistration said) {
+		String id = key.registrationId();
+		InstanceFormat.write(said.service(), id, this.clock.instant(), said.data());
+		return id;
 	}
 
 	/**
@@ -151,9 +158,6 @@ public final class Registrations {
 
 	private BiFunction<Registration, Boolean, List<Op>> registering(RegistrationKey key, ClientRegistration said,
 			Predicate<JsonNode> newer, UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
-		String id = key.registrationId();
-		// Throws if the data is too large.
-		InstanceFormat.write(said.service(), id, this.clock.instant(), said.data());
 		return (found, last) -> {
 			ClientData before = found.client();
 			caller.requireOwn(key.id(), found.record());
@@ -162,14 +166,9 @@ public final class Registrations {
 			}
 			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
 			Predecessors predecessors = (before != null) ? Predecessors.NONE
-					: Predecessors.find(this.nodes, RegistrationRecord.path(id), next, caller);
+					: Predecessors.find(this.nodes, String.valueOf(found.recordPath()), next, caller);
 			return predecessors.succession(found, next, caller, this.clock.instant(), last);
 		};
-	}
-
-	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
-			Function<Registration, List<Op>> change) {
-		return change(registrationId, limited, (found, last) -> change.apply(found));
 	}
 
 	/**
@@ -196,12 +195,11 @@ public final class Registrations {
 		if (ops.isEmpty()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return ((limited != null)
-				? this.limits.write(limited.name(), lookup.path, found, ops, () -> this.nodes.commit(znodes, ops))
-				: this.nodes.commit(znodes, ops))
+		Supplier<CompletableFuture<Reply>> commit = () -> this.nodes.commit(znodes, ops);
+		return ((limited != null) ? this.limits.write(limited.name(), lookup.path(), found, ops, commit) : commit.get())
 			.thenCompose((reply) -> {
 				if (reply.isDone()) {
-					this.heartbeats.wrote(lookup.path, sent);
+					this.heartbeats.wrote(lookup.path(), sent);
 					return CompletableFuture.completedFuture(null);
 				}
 				if (tries == 1) {
@@ -222,7 +220,7 @@ public final class Registrations {
 	}
 
 	private RegistrationLookup lookup(String registrationId) {
-		return RegistrationLookup.ofRecord(this.nodes, RegistrationRecord.path(registrationId));
+		return new RegistrationLookup(this.nodes, RegistrationRecord.path(registrationId));
 	}
 
 	/**
@@ -252,8 +250,8 @@ public final class Registrations {
 		}
 		for (String recordPath : List.copyOf(this.unconfirmed)) {
 			this.unconfirmed.remove(recordPath);
-			endIfUnconfirmed(recordPath, end(recordPath, RegistrationLookup.ofRecord(this.nodes, recordPath),
-					RegistrationOwner.SERVER, true));
+			endIfUnconfirmed(recordPath,
+					end(recordPath, new RegistrationLookup(this.nodes, recordPath), RegistrationOwner.SERVER, true));
 		}
 	}
 
@@ -270,7 +268,8 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> changeChecks(String registrationId, String name,
 			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
-		return change(registrationId, null, (found) -> found.changeChecks(name, change, caller, this.clock.instant()));
+		return change(registrationId, null,
+				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
 	}
 
 	/** Writes a result that this server has found to the matching checks. */
@@ -293,7 +292,7 @@ public final class Registrations {
 	public CompletableFuture<Void> addChecks(String registrationId, String name,
 			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
 		return change(registrationId, caller,
-				(found) -> found.changeChecks(name, change, caller, this.clock.instant()));
+				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
 	}
 
 	/**
@@ -325,7 +324,8 @@ public final class Registrations {
 		Map<String, @Nullable String> setting = (status != null && reason != null)
 				? StatusSetting.entries(status, caller.author(reason), this.clock.instant()) : StatusSetting.none();
 		OperatorEdit edit = new OperatorEdit(true, status, text, setting, Long.MAX_VALUE);
-		return change(key.registrationId(), null, (found) -> found.edit(key.id(), edit, caller, this.clock.instant()));
+		return change(key.registrationId(), null,
+				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
 	}
 
 	/**
@@ -340,7 +340,7 @@ public final class Registrations {
 			RegistrationOwner caller) {
 		OperatorEdit edit = new OperatorEdit(false, null, null, metadata, Long.MAX_VALUE);
 		return change(key.registrationId(), caller,
-				(found) -> found.edit(key.id(), edit, caller, this.clock.instant()));
+				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
 	}
 
 	/**
@@ -358,7 +358,7 @@ public final class Registrations {
 			Map<String, @Nullable String> metadata, List<Op> together) {
 		OperatorEdit edit = new OperatorEdit(status != null, (status != InstanceStatus.UP) ? status : null, null,
 				metadata, instance.czxid());
-		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, (found) -> {
+		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, (found, last) -> {
 			List<Op> ops = new ArrayList<>(together);
 			ops.addAll(found.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant()));
 			return ops;
@@ -466,10 +466,9 @@ public final class Registrations {
 		RegistrationRecord record = found.record();
 		return (record == null || !found.isAway() || !caller.controls(record.withFormerOwner()))
 				? CompletableFuture.completedFuture(false)
-				: znodes.commit(found.deletion(Registration::version)).thenApply((reply) -> {
-					reply.decided();
-					return false;
-				});
+				: znodes.commit(found.deletion(Registration::version))
+					.thenApply(Reply::decided)
+					.thenApply((reply) -> false);
 	}
 
 	/** Nobody remembers what is gone. */
