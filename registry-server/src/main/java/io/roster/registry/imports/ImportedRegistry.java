@@ -9,23 +9,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.coordination.znode.TaskThread;
+import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.http.client.BundleHttpClient;
-import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.imports.ReservesView.FailingImport;
 import io.roster.registry.instance.ClientRegistration;
-import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.ImportedInstances;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.Registrations;
 import lombok.extern.slf4j.Slf4j;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -38,6 +42,8 @@ final class ImportedRegistry implements AutoCloseable {
 	private static final String FROM = "from";
 
 	private static final String ID = "id";
+
+	private static final String SEE_LOG = "see the log of registry-server";
 
 	/**
 	 * Services are written together until they have so many instances. A round imports
@@ -79,14 +85,16 @@ final class ImportedRegistry implements AutoCloseable {
 
 	void start(BooleanSupplier loaded) {
 		this.thread.repeat(() -> {
-			if (loaded.getAsBoolean()) {
-				round();
+			boolean hasWork = loaded.getAsBoolean();
+			while (hasWork && !Thread.currentThread().isInterrupted()) {
+				hasWork = round();
 			}
 		}, Duration.ofMillis((this.remote instanceof StreamedRegistry) ? 200 : 1_000));
 	}
 
-	private void round() {
-		Map<String, Set<RegistrationKey>> here = here();
+	/** Returns whether new services may wait for the next round. */
+	boolean round() {
+		Map<String, Set<RegistrationKey>> here = byService(this.home.imported());
 		Set<String> services = new TreeSet<>(this.remote.services());
 		if (this.remote instanceof StreamedRegistry) {
 			services.addAll(here.keySet());
@@ -94,44 +102,39 @@ final class ImportedRegistry implements AutoCloseable {
 		}
 		this.followed.retainAll(services);
 		Map<String, Map<String, InstanceData>> lists = new HashMap<>();
-		try {
-			for (String service : services) {
-				// Also between two services that answer slowly.
-				renewIfDue(services, here);
-				// Each replica asks, so that each can report a failure.
-				Map<String, InstanceData> there = isOwn(service) ? Map.of() : this.remote.instances(service);
-				if (!holds(service)) {
-					this.instances.forget(here.getOrDefault(service, Set.of()));
-				}
-				else if (there != null && this.remote instanceof PolledRegistry) {
-					this.instances.take(registrations(service, there), here.getOrDefault(service, Set.of()));
-				}
-				else if (there != null) {
-					lists.put(service, there);
-				}
+		for (String service : services) {
+			// Also between two services that answer slowly.
+			renewIfDue(services, here);
+			// Each replica asks, so that each can report a failure.
+			Map<String, InstanceData> there = isOwn(service) ? Map.of() : this.remote.instances(service);
+			if (!holds(service)) {
+				this.instances.forget(here.getOrDefault(service, Set.of()));
 			}
-			if (this.registry.isReserve()) {
-				this.home.reserves().write(this.registry.reserve(), lists);
+			else if (there != null && this.remote instanceof PolledRegistry) {
+				this.instances.takePart(registrations(service, there), here.getOrDefault(service, Set.of()));
 			}
-			register(this.registry.isReserve() ? services : lists.keySet(), lists, here);
+			else if (there != null) {
+				lists.put(service, there);
+			}
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+		if (!this.registry.isReserve()) {
+			return register(lists.keySet(), (service) -> lists.getOrDefault(service, Map.of()), here);
 		}
+		this.home.reserves().write(this.registry.reserve(), lists);
+		return register(services, (service) -> copies(service, here.getOrDefault(service, Set.of())), here);
 	}
 
-	/** What any replica has registered for this registry, by service. */
-	private Map<String, Set<RegistrationKey>> here() {
+	/** The key of an imported instance, whose record has these fields. */
+	static RegistrationKey key(JsonNode fields) {
+		return new RegistrationKey(RemoteRegistry.CLIENT, fields.path(FROM).asString(""), fields.path(ID).asString(""));
+	}
+
+	/** Leaves out the instances of other imports. */
+	private Map<String, Set<RegistrationKey>> byService(Collection<RegistrationKey> keys) {
 		String prefix = from("");
-		Map<String, Set<RegistrationKey>> here = new HashMap<>();
-		for (ClientState state : this.home.imported()) {
-			String from = state.fields().path(FROM).asString("");
-			if (from.startsWith(prefix)) {
-				here.computeIfAbsent(from.substring(prefix.length()), (service) -> new HashSet<>())
-					.add(new RegistrationKey(RemoteRegistry.CLIENT, from, state.fields().path(ID).asString("")));
-			}
-		}
-		return here;
+		return keys.stream()
+			.filter((key) -> key.scope().startsWith(prefix))
+			.collect(Collectors.groupingBy((key) -> key.scope().substring(prefix.length()), Collectors.toSet()));
 	}
 
 	/** The registry and the service, as a text that no other import has. */
@@ -140,7 +143,7 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	private boolean holds(String service) {
-		return this.home.replicas().hold("import " + from(service));
+		return this.home.holds().test("import " + from(service));
 	}
 
 	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> here) {
@@ -153,29 +156,37 @@ final class ImportedRegistry implements AutoCloseable {
 		}
 	}
 
-	private void register(Set<String> services, Map<String, Map<String, InstanceData>> lists,
+	private boolean register(Set<String> services, Function<String, Map<String, InstanceData>> lists,
 			Map<String, Set<RegistrationKey>> here) {
 		Map<RegistrationKey, ClientRegistration> wanted = new HashMap<>();
 		Set<RegistrationKey> standing = new HashSet<>();
 		int firstImports = 0;
 		for (String service : heldInOrder(services, here)) {
 			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
-			Map<RegistrationKey, ClientRegistration> there = this.registry.isReserve() ? copies(service, keys)
-					: registrations(service, lists.getOrDefault(service, Map.of()));
+			Map<String, InstanceData> there = lists.apply(service);
 			if (firstImports >= BATCH && !there.isEmpty() && !this.followed.contains(service)) {
 				continue;
 			}
 			firstImports += this.followed.add(service) ? there.size() : 0;
-			standing.addAll(keys);
-			wanted.putAll(there);
+			if (!isCurrent(keys, there)) {
+				standing.addAll(keys);
+				wanted.putAll(registrations(service, there));
+			}
 			// Of a crowded list, no more services lose copies than must.
 			if (wanted.size() + standing.size() >= BATCH || this.home.registrations().isCrowded()) {
-				this.instances.take(wanted, standing);
+				this.instances.takePart(wanted, standing);
 				wanted.clear();
 				standing.clear();
 			}
 		}
 		this.instances.take(wanted, standing);
+		return firstImports >= BATCH;
+	}
+
+	/** Most rounds change nothing, so they build no registrations. */
+	private boolean isCurrent(Set<RegistrationKey> here, Map<String, InstanceData> there) {
+		return here.size() == there.size()
+				&& here.stream().allMatch((key) -> this.instances.has(key, there.get(key.id())));
 	}
 
 	/** In a crowded list, the services with the most copies give way first. */
@@ -188,12 +199,13 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	/** While a list is crowded, each round halves the copies of a service. */
-	private Map<RegistrationKey, ClientRegistration> copies(String service, Set<RegistrationKey> here) {
-		Map<RegistrationKey, ClientRegistration> copies = registrations(service,
-				isAtHome(service) ? Map.of() : this.home.reserves().read(service, this.registry.reserve()));
+	private Map<String, InstanceData> copies(String service, Set<RegistrationKey> here) {
+		Map<String, InstanceData> copies = isAtHome(service) ? Map.of()
+				: this.home.reserves().read(service, this.registry.reserve());
 		if (this.home.registrations().isCrowded()) {
 			// The next round asks for them again, and logs the refusal.
-			here.stream().skip(here.size() / 2).forEach(copies::remove);
+			copies = new HashMap<>(copies);
+			here.stream().skip(here.size() / 2).map(RegistrationKey::id).forEach(copies::remove);
 		}
 		return copies;
 	}
@@ -202,10 +214,7 @@ final class ImportedRegistry implements AutoCloseable {
 		if (this.registry.isReserve() || this.registry.services().contains(service)) {
 			return false;
 		}
-		boolean runsHere = this.home.directory()
-			.instances(service)
-			.instances()
-			.stream()
+		boolean runsHere = listed(service)
 			.anyMatch((each) -> !RegistrationKey.clientOf(each.registrationId()).equals(RemoteRegistry.CLIENT));
 		if (runsHere && this.own.add(service)) {
 			log.info("{} runs here, so * does not import it from {}. To import it, name it in roster.imports", service,
@@ -218,20 +227,22 @@ final class ImportedRegistry implements AutoCloseable {
 	 * Viewers get only Roster's own words: the text of an exception may have the token.
 	 */
 	Stream<FailingImport> failures() {
-		return this.remote.failures()
-			.entrySet()
-			.stream()
-			.map((each) -> new FailingImport(this.registry.url().toString(), each.getKey(),
-					each.getValue().matches("its? [\\w ]+") ? each.getValue() : "see the log of registry-server"));
+		Map<String, String> reasons = new TreeMap<>();
+		byService(this.instances.getRefused()).forEach((service, keys) -> reasons.put(service,
+				keys.size() + " of its instances cannot be registered here, " + SEE_LOG));
+		this.remote.failures()
+			.forEach((service, why) -> reasons.put(service, why.matches("its? [\\w ]+") ? why : SEE_LOG));
+		String url = this.registry.url().toString();
+		return reasons.entrySet().stream().map((each) -> new FailingImport(url, each.getKey(), each.getValue()));
+	}
+
+	private Stream<Instance> listed(String service) {
+		return this.home.directory().instances(service).instances().stream();
 	}
 
 	private boolean isAtHome(String service) {
-		return this.home.directory()
-			.instances(service)
-			.instances()
-			.stream()
-			.anyMatch((instance) -> instance.routable() && !instance.suspect()
-					&& !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY));
+		return listed(service).anyMatch((instance) -> instance.routable() && !instance.suspect()
+				&& !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY));
 	}
 
 	private Map<RegistrationKey, ClientRegistration> registrations(String service, Map<String, InstanceData> there) {
@@ -271,10 +282,10 @@ final class ImportedRegistry implements AutoCloseable {
 	 * @param registrations registers instances
 	 * @param imported what any replica has imported
 	 * @param reserves keeps the reserves
-	 * @param replicas divides the services among the replicas
+	 * @param holds whether a task with this name is this replica's
 	 */
-	record Home(Directory directory, Registrations registrations, Collection<ClientState> imported,
-			ReserveStore reserves, CheckingReplicas replicas) {
+	record Home(Directory directory, Registrations registrations, Collection<RegistrationKey> imported,
+			ReserveStore reserves, Predicate<String> holds) {
 
 	}
 

@@ -17,6 +17,7 @@ import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.check.CheckingReplicas;
+import io.roster.registry.imports.ImportProperties.Registry;
 import io.roster.registry.instance.ClientStates;
 import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.RegistrationKey;
@@ -39,7 +40,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	private static final Duration ROLLING_UPDATE = Duration.ofMinutes(2);
 
 	/** What was imported, by any replica. */
-	private final Map<String, ClientState> imported = new ConcurrentHashMap<>();
+	private final Map<String, RegistrationKey> imported = new ConcurrentHashMap<>();
 
 	private final List<ImportedRegistry> registries;
 
@@ -73,15 +74,12 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		this.directory = directory;
 		this.store = new ReserveStore(coordination);
 		ImportedRegistry.Home home = new ImportedRegistry.Home(directory, registrations, this.imported.values(),
-				this.store, replicas);
+				this.store, replicas::hold);
 		this.registries = properties.imports()
 			.stream()
 			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), home))
 			.toList();
-		this.centres = properties.imports()
-			.stream()
-			.map(ImportProperties.Registry::reserve)
-			.collect(Collectors.toSet());
+		this.centres = properties.imports().stream().map(Registry::reserve).collect(Collectors.toSet());
 		this.loaded = this.registries.isEmpty();
 		this.subscription = this.registries.isEmpty() ? () -> {
 		} : states.subscribe(this);
@@ -90,7 +88,9 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (RegistrationKey.clientOf(registrationId).equals(RemoteRegistry.CLIENT)) {
-			this.imported.compute(registrationId, (id, before) -> state.get());
+			ClientState now = state.get();
+			this.imported.compute(registrationId,
+					(id, key) -> (now != null) ? ImportedRegistry.key(now.fields()) : null);
 		}
 	}
 

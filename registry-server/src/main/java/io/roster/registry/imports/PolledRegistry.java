@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.discovery.InstanceData;
@@ -38,7 +37,7 @@ final class PolledRegistry implements RemoteRegistry {
 
 	@Override
 	public Map<String, String> failures() {
-		return new TreeMap<>(this.failing);
+		return this.failing;
 	}
 
 	@Override
@@ -47,7 +46,7 @@ final class PolledRegistry implements RemoteRegistry {
 	}
 
 	@Override
-	public @Nullable Map<String, InstanceData> instances(String service) throws InterruptedException {
+	public @Nullable Map<String, InstanceData> instances(String service) {
 		try {
 			Map<String, InstanceData> instances = read(service);
 			if (this.failing.remove(service) != null) {
@@ -60,8 +59,11 @@ final class PolledRegistry implements RemoteRegistry {
 				log.warn("The instances of {} cannot be read from {}, so the last ones stay: {}", service,
 						this.registry.url(), ex.toString());
 			}
-			return null;
 		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return null;
 	}
 
 	private Map<String, InstanceData> read(String service) throws IOException, InterruptedException {

@@ -25,7 +25,7 @@ interface RemoteRegistry extends AutoCloseable {
 	 * The instances of a service. May block.
 	 * @return by their ids; {@code null} while they are unknown
 	 */
-	@Nullable Map<String, InstanceData> instances(String service) throws InterruptedException;
+	@Nullable Map<String, InstanceData> instances(String service);
 
 	/** Why services cannot be read, by their names; * for all. Thread-safe. */
 	Map<String, String> failures();

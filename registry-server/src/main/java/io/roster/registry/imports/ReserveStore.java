@@ -23,6 +23,7 @@ import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.instance.ImportedInstances;
 import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
@@ -108,17 +109,22 @@ final class ReserveStore implements AutoCloseable {
 
 	private CompletableFuture<Reply> change(String path, boolean exists, byte[] data) {
 		Znodes znodes = Znodes.inStepWith(this.mirror);
+		String parent = path.substring(0, path.lastIndexOf('/'));
 		if (!exists) {
-			return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
-				.thenCompose((reply) -> znodes.ensure(path, data, ZnodeGrant.READABLE));
+			// Usually just these two znodes are missing. Each step of ensure is a
+			// transaction.
+			Op service = znodes.creation(parent, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT);
+			Op centre = znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
+			return znodes.commit(List.of(service, centre))
+				.thenCompose((reply) -> reply.isDone() ? CompletableFuture.completedFuture(reply)
+						: znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
+							.thenCompose((root) -> znodes.ensure(path, data, ZnodeGrant.READABLE)));
 		}
 		if (data.length > 0) {
 			return znodes.commit(List.of(Op.setData(path, data, Znodes.ANY)));
 		}
 		// The service's own znode stays while another centre is below it.
-		return znodes.delete(path)
-			.thenCompose(
-					(reply) -> znodes.delete(path.substring(0, path.lastIndexOf('/'))).thenApply((parent) -> reply));
+		return znodes.delete(path).thenCompose((reply) -> znodes.delete(parent).thenApply((ignored) -> reply));
 	}
 
 	/**

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** The reserves as the API shows them. */
 @Schema(name = "Reserves", description = "The instances of other data centres.")
 public record ReservesView(@Schema(description = "One for each import with reserve") List<Centre> centres, @Schema(
-		description = "The imports that this replica cannot read, also those without reserve") List<FailingImport> failingImports) {
+		description = "The imports that fail at this replica, also those without reserve") List<FailingImport> failingImports) {
 
-	/** An import that cannot be read. */
-	@Schema(name = "FailingImport", description = "An import that cannot be read. Its last instances stay.")
+	/** An import that fails. */
+	@Schema(name = "FailingImport",
+			description = "An import that cannot be read or registered. Its last instances stay.")
 	public record FailingImport(
 			@Schema(description = "The other registry", example = "https://registry.example.com") String url,
 			@Schema(description = "The service; * for all of the import", example = "billing") String service,

@@ -14,8 +14,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
+import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.ProblemException;
+import lombok.Getter;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
@@ -40,16 +42,31 @@ public final class ImportedInstances {
 	/** What this replica has registered. */
 	private final Map<RegistrationKey, ClientRegistration> taken = new HashMap<>();
 
-	/** What cannot be registered here. */
-	private final Set<RegistrationKey> unusable = new HashSet<>();
+	/** What cannot be registered here, as far as this round has come. */
+	private final Set<RegistrationKey> refusedNow = new HashSet<>();
+
+	/** What the last round could not register. Any thread may read it. */
+	@Getter
+	private volatile Set<RegistrationKey> refused = Set.of();
 
 	/**
-	 * Writes what differs. New instances come first, so that no service is empty in
-	 * between. What fails is written by the next call.
+	 * Writes what differs, and ends a round. What fails is written by the next round.
 	 * @param there what the other registry has
 	 * @param here what is registered of it here, by any replica
 	 */
 	public void take(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
+		takePart(there, here);
+		this.refused = new HashSet<>(this.refusedNow);
+		this.refusedNow.clear();
+	}
+
+	/**
+	 * Writes what differs in some services. New instances come first, so that no service
+	 * is empty in between.
+	 * @param there what the other registry has of these services
+	 * @param here what is registered of them here, by any replica
+	 */
+	public void takePart(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
 		List<RegistrationKey> changed = there.keySet()
 			.stream()
 			.filter((key) -> !here.contains(key) || !Objects.equals(there.get(key), this.taken.get(key)))
@@ -60,6 +77,12 @@ public final class ImportedInstances {
 		List<RegistrationKey> gone = here.stream().filter((key) -> !there.containsKey(key)).toList();
 		forget(gone);
 		writeAll(gone, this.removal, this::failed);
+	}
+
+	/** Whether this replica has registered an instance with this data. */
+	public boolean has(RegistrationKey key, @Nullable InstanceData data) {
+		ClientRegistration written = this.taken.get(key);
+		return written != null && Objects.equals(written.data(), data);
 	}
 
 	/**
@@ -92,8 +115,8 @@ public final class ImportedInstances {
 
 	private void failed(RegistrationKey key, Throwable failure) {
 		this.taken.remove(key);
-		if (failure instanceof ProblemException refused) {
-			warnOnce(key, refused.getBody().getDetail());
+		if (failure instanceof ProblemException problem) {
+			warnOnce(key, problem.getBody().getDetail());
 		}
 		else if (failure instanceof InstanceTooLargeException large) {
 			warnOnce(key, large.getMessage());
@@ -104,12 +127,12 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Says that an instance cannot be registered.
+	 * Logs that an instance cannot be registered, unless the last round has logged it.
 	 * @param key the instance
 	 * @param reason why
 	 */
 	public void warnOnce(RegistrationKey key, @Nullable String reason) {
-		if (this.unusable.add(key)) {
+		if (this.refusedNow.add(key) && !this.refused.contains(key)) {
 			log.warn("The instance {} cannot be registered here ({}): {}", key.id(), key.scope(), reason);
 		}
 	}

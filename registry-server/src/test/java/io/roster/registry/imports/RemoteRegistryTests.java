@@ -89,7 +89,7 @@ class RemoteRegistryTests {
 	}
 
 	@Test
-	void aPolledAnswerWithoutAListIsAFailure() throws InterruptedException {
+	void aPolledAnswerWithoutAListIsAFailure() {
 		this.server.createContext("/api/v1/services", (exchange) -> {
 			exchange.sendResponseHeaders(200, -1);
 			exchange.close();

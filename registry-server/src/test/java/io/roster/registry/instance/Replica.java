@@ -26,11 +26,11 @@ import org.springframework.util.unit.DataSize;
 import static org.awaitility.Awaitility.await;
 
 /** What one registry server has. */
-final class Replica implements AutoCloseable {
+public final class Replica implements AutoCloseable {
 
 	static final RegistrationOwner ANYBODY = new RegistrationOwner(null, null, true);
 
-	final Coordination coordination;
+	public final Coordination coordination;
 
 	final Mirror records;
 
@@ -38,11 +38,11 @@ final class Replica implements AutoCloseable {
 
 	final RegistrationLimits limits;
 
-	final Registrations registrations;
+	public final Registrations registrations;
 
-	final ClientStates states;
+	public final ClientStates states;
 
-	final Directory directory;
+	public final Directory directory;
 
 	private final RegistrationExpiry expiry;
 
@@ -50,7 +50,7 @@ final class Replica implements AutoCloseable {
 		this(connectString, ticker, limits(DataSize.ofKilobytes(768), DataSize.ofMegabytes(32)));
 	}
 
-	Replica(String connectString, LongSupplier ticker, RegistrationProperties properties) throws Exception {
+	public Replica(String connectString, LongSupplier ticker, RegistrationProperties properties) throws Exception {
 		this.coordination = Coordination.connect(connectString, Duration.ofSeconds(10));
 		// A path at the end of the connect string is created in the background.
 		await().atMost(Duration.ofSeconds(30))
@@ -79,7 +79,7 @@ final class Replica implements AutoCloseable {
 		}
 	}
 
-	static RegistrationProperties limits(DataSize maxNames, DataSize maxData) {
+	public static RegistrationProperties limits(DataSize maxNames, DataSize maxData) {
 		return new RegistrationProperties(Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofDays(1), maxNames,
 				maxData, 75);
 	}

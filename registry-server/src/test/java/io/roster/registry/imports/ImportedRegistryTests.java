@@ -1,0 +1,169 @@
+package io.roster.registry.imports;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceData;
+import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.TcpProxy;
+import io.roster.registry.imports.ImportProperties.Registry;
+import io.roster.registry.instance.ClientStates.ClientState;
+import io.roster.registry.instance.RegistrationKey;
+import io.roster.registry.instance.Replica;
+import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.util.unit.DataSize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** Makes the rounds by hand. The other centre is away, so the stored reserve counts. */
+@SuppressWarnings("NullAway.Init")
+class ImportedRegistryTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(60);
+
+	/** The bytes of the name of a copy's record. */
+	private static final int NAME = 56;
+
+	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
+
+	private final TcpProxy line = new TcpProxy(this.ensemble.connectString());
+
+	private final Map<String, RegistrationKey> imported = new ConcurrentHashMap<>();
+
+	private Replica replica;
+
+	private CuratorFramework client;
+
+	private ReserveStore store;
+
+	private ImportedRegistry registry;
+
+	private void start(int room) throws Exception {
+		this.line.cut();
+		this.replica = new Replica(this.ensemble.connectString(), System::nanoTime,
+				Replica.limits(DataSize.ofBytes((long) room * NAME), DataSize.ofMegabytes(32)));
+		this.client = this.replica.coordination.client();
+		this.replica.states.subscribe((id, state) -> {
+			ClientState now = state.get();
+			this.imported.compute(id, (same, before) -> (now != null) ? ImportedRegistry.key(now.fields()) : null);
+		});
+		this.store = new ReserveStore(this.replica.coordination);
+		await().atMost(BOUND).until(() -> this.store.isLoaded() && this.replica.directory.loaded());
+		Registry west = new Registry(URI.create("http://" + this.line.connectString()), null, List.of("*"), "", "west");
+		this.registry = new ImportedRegistry(west, west.client(new DefaultSslBundleRegistry()),
+				new ImportedRegistry.Home(this.replica.directory, this.replica.registrations, this.imported.values(),
+						this.store, (task) -> true));
+	}
+
+	@AfterEach
+	void close() {
+		this.registry.close();
+		this.replica.close();
+		this.line.close();
+		this.ensemble.close();
+	}
+
+	@Test
+	void aChangePassesBetweenTheBatchesOfAFirstImport() throws Exception {
+		start(2_000);
+		reserve("urgent", 1);
+		this.registry.round();
+		reserve("first", 1_000);
+		reserve("second", 1);
+		reserve("urgent", 2);
+		assertThat(this.registry.round()).isTrue();
+		assertThat(List.of("first", "second", "urgent")).map(this::copies).containsExactly(1_000L, 0L, 2L);
+		assertThat(this.registry.round()).isFalse();
+		assertThat(copies("second")).isOne();
+	}
+
+	@Test
+	void theLargestServiceLeavesACrowdedListFirst() throws Exception {
+		start(100);
+		reserve("few", 2);
+		reserve("many", 40);
+		this.registry.round();
+		// The copies have 754 bytes of names. Half of the 40 make enough room.
+		int filler = (896 * 1_024 - 600) / 4;
+		for (String letter : List.of("w", "x", "y", "z")) {
+			this.client.create().forPath("/servers/" + letter.repeat(filler));
+		}
+		await().atMost(BOUND).until(this.replica.registrations::isCrowded);
+		this.registry.round();
+		assertThat(List.of("few", "many")).map(this::copies).containsExactly(2L, 20L);
+	}
+
+	@Test
+	void refusedCopiesAreReportedUntilTheyAreGoneOrRegistered() throws Exception {
+		start(3);
+		reserve("bikes", 3);
+		this.registry.round();
+		reserve("maps", 2);
+		this.registry.round();
+		assertThat(refusals())
+			.containsExactly("maps: 2 of its instances cannot be registered here, see the log of registry-server");
+		reserve("maps", 1);
+		this.registry.round();
+		assertThat(refusals()).singleElement().asString().startsWith("maps: 1 of");
+		reserve("bikes", 0);
+		this.registry.round();
+		this.registry.round();
+		assertThat(copies("maps")).isOne();
+		assertThat(refusals()).isEmpty();
+	}
+
+	@Test
+	void aCopyFollowsItsInstanceAndComesBackIfItIsRemoved() throws Exception {
+		start(10);
+		reserve("bikes", 1);
+		this.registry.round();
+		this.store.write("west", Map.of("bikes", Map.of("1", InstanceData.at("127.0.0.1", 7))));
+		this.registry.round();
+		await().atMost(BOUND)
+			.untilAsserted(() -> assertThat(this.replica.directory.instances("bikes").instances()).map(Instance::port)
+				.containsExactly(7));
+		assertThat(this.replica.registrations.withdraw(this.imported.values().iterator().next())).succeedsWithin(BOUND)
+			.isEqualTo(true);
+		this.registry.round();
+		assertThat(copies("bikes")).isOne();
+	}
+
+	@Test
+	void aServiceHasReservesInTwoCentres() throws Exception {
+		start(10);
+		reserve("bikes", 2);
+		this.store.write("north", Map.of("bikes", Map.of("1", InstanceData.at("127.0.0.1", 7))));
+		assertThat(this.store.read("bikes", "west")).hasSize(2);
+		assertThat(this.store.read("bikes", "north")).hasSize(1);
+	}
+
+	private void reserve(String service, int count) {
+		Map<String, InstanceData> instances = new HashMap<>();
+		for (int port = 1; port <= count; port++) {
+			instances.put(Integer.toString(port), InstanceData.at("127.0.0.1", port));
+		}
+		this.store.write("west", Map.of(service, instances));
+	}
+
+	private long copies(String service) throws Exception {
+		return this.client.getChildren().forPath("/servers").stream().filter((id) -> id.startsWith(service)).count();
+	}
+
+	private List<String> refusals() {
+		return this.registry.failures()
+			.filter((each) -> !each.service().equals("*"))
+			.map((each) -> each.service() + ": " + each.reason())
+			.toList();
+	}
+
+}
