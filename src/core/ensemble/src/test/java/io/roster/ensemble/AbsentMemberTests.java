@@ -121,7 +121,7 @@ class AbsentMemberTests {
 		properties.setProperty("dataDir", this.folder.toString());
 		properties.setProperty("clientPort", "0");
 		properties.setProperty("standaloneEnabled", "true");
-		return new TransactionEpochs(SharedJvm.parse(properties).config());
+		return new TransactionEpochs(SharedJvm.parse(properties));
 	}
 
 	private Path data() throws IOException {
