@@ -50,10 +50,9 @@ public final class LockProgram {
 	/** Long enough for others to wait. */
 	private static final long WORK_NANOS = Duration.ofMillis(50).toNanos();
 
-	/** The processes that restart need the processor. */
-	private static final long PAUSE_NANOS = Duration.ofMillis(500).toNanos();
-
 	private final Path folder;
+
+	private final Duration pause;
 
 	private final LockClient client;
 
@@ -80,25 +79,26 @@ public final class LockProgram {
 
 	}
 
-	private LockProgram(Path folder, LockClient client) {
+	private LockProgram(Path folder, Duration pause, LockClient client) {
 		this.folder = folder;
+		this.pause = pause;
 		this.client = client;
 	}
 
 	/**
 	 * The program.
-	 * @param args the owner's name, a folder that all of these programs share, and the
-	 * addresses of the lock service
+	 * @param args the owner's name, a folder that all of these programs share, the pause
+	 * between two turns of a thread, and the addresses of the lock service
 	 */
 	public static void main(String[] args) throws IOException, InterruptedException {
-		List<URI> urls = Arrays.stream(args).skip(2).map(URI::create).toList();
+		List<URI> urls = Arrays.stream(args).skip(3).map(URI::create).toList();
 		try (LockClient client = LockClient.builder()
 			.urls(urls)
 			.owner(args[0])
 			.patience(Duration.ofMinutes(1))
 			.onLost((lost) -> say(FAILURE + lost))
 			.build()) {
-			new LockProgram(Path.of(args[1]), client).run();
+			new LockProgram(Path.of(args[1]), Duration.parse(args[2]), client).run();
 		}
 	}
 
@@ -128,7 +128,7 @@ public final class LockProgram {
 			try {
 				work.doOnce();
 				say(TURN);
-				LockSupport.parkNanos(PAUSE_NANOS);
+				LockSupport.parkNanos(this.pause.toNanos());
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

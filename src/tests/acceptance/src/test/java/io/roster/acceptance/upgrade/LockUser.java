@@ -29,8 +29,8 @@ final class LockUser implements AutoCloseable {
 		this.process = process;
 	}
 
-	static LockUser start(Build build, Path folder, List<URI> lockService) throws IOException {
-		List<String> arguments = new ArrayList<>(List.of(build.name(), folder.toString()));
+	static LockUser start(Build build, Path folder, Duration pause, List<URI> lockService) throws IOException {
+		List<String> arguments = new ArrayList<>(List.of(build.name(), folder.toString(), pause.toString()));
 		lockService.forEach((url) -> arguments.add(url.toString()));
 		Path output = folder.resolve("lock-user-" + build.name() + ".log");
 		Process process = new ProcessBuilder(build.java(LockProgram.class, arguments)).redirectErrorStream(true)

@@ -46,6 +46,9 @@ class UpgradeIT {
 	/** The starts need the processor more than the clients do. */
 	private static final Duration PAUSE = Duration.ofMillis(100);
 
+	/** For each build, so that more releases do not starve the starts. */
+	private static final Duration LOCK_PAUSE = Duration.ofMillis(250);
+
 	private final List<AutoCloseable> open = new ArrayList<>();
 
 	@TempDir
@@ -147,8 +150,9 @@ class UpgradeIT {
 			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
 			.status()).isEqualTo(200);
 		List<LockUser> lockUsers = new ArrayList<>();
+		Duration pause = LOCK_PAUSE.multipliedBy(this.builds.size());
 		for (Build build : this.builds) {
-			lockUsers.add(open(LockUser.start(build, this.folder, this.servers.urls())));
+			lockUsers.add(open(LockUser.start(build, this.folder, pause, this.servers.urls())));
 		}
 		List<Load> loads = loads();
 		for (Part part : Stream.concat(members(), servers()).toList()) {
