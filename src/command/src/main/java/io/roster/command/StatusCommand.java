@@ -136,7 +136,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				leader = ", " + member.getString("address") + " leads";
 			}
 		}
-		if (!ensemble.getBoolean("quorum")) {
+		if (voters > 0 && there == 0 && !services.getBoolean("stale")) {
+			found(CRITICAL, "The server's session works, but no member answers a new connection. See maxClientCnxns.");
+		}
+		else if (!ensemble.getBoolean("quorum")) {
 			found(CRITICAL, "ZooKeeper has no quorum: %d of %d members answer. Nothing can be written.".formatted(there,
 					voters));
 		}
