@@ -228,6 +228,12 @@ final class ImportedRegistry implements AutoCloseable {
 	 */
 	Stream<FailingImport> failures() {
 		Map<String, String> reasons = new TreeMap<>();
+		for (String service : this.home.reserves().services(this.registry.reserve())) {
+			int missing = this.home.reserves().missing(service, this.registry.reserve());
+			if (missing > 0 && holds(service)) {
+				reasons.put(service, missing + " of its instances do not fit into the 500 KB of a reserve");
+			}
+		}
 		byService(this.instances.getRefused()).forEach((service, keys) -> reasons.put(service,
 				keys.size() + " of its instances cannot be registered here, " + SEE_LOG));
 		this.remote.failures()

@@ -97,7 +97,7 @@ final class ReserveStore implements AutoCloseable {
 		Formatted now = this.formatted.compute(path,
 				(key, before) -> instances.isEmpty() ? null : (before != null && before.instances() == instances)
 						? before : new Formatted(instances, ReserveFormat.write(instances)));
-		byte[] data = (now != null) ? now.data() : new byte[0];
+		byte[] data = (now != null) ? now.written().data() : new byte[0];
 		Node node = this.mirror.snapshot().node(path).orElse(null);
 		if ((node == null) ? data.length == 0 : (data.length > 0 && Arrays.equals(node.data(), data))) {
 			return CompletableFuture.completedFuture(null);
@@ -105,6 +105,12 @@ final class ReserveStore implements AutoCloseable {
 		return Tasks.bounded(change(path, node != null, data).thenApply(Reply::required)
 			.thenCompose((reply) -> this.mirror.caughtUp())
 			.thenRun(() -> this.failing.set(false)));
+	}
+
+	/** How many instances did not fit when this replica last wrote a reserve. */
+	int missing(String service, String centre) {
+		Formatted last = this.formatted.get(path(service, centre));
+		return (last != null) ? last.written().missing() : 0;
 	}
 
 	private CompletableFuture<Reply> change(String path, boolean exists, byte[] data) {
@@ -146,8 +152,7 @@ final class ReserveStore implements AutoCloseable {
 
 	}
 
-	@SuppressWarnings("ArrayRecordComponent") // written once
-	private record Formatted(Map<String, InstanceData> instances, byte[] data) {
+	private record Formatted(Map<String, InstanceData> instances, ReserveFormat.Written written) {
 
 	}
 

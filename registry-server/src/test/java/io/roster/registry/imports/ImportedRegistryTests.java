@@ -139,6 +139,21 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	void instancesThatDoNotFitIntoTheReserveAreReported() throws Exception {
+		start(10);
+		Map<String, InstanceData> instances = new HashMap<>();
+		for (int port = 1; port <= 150; port++) {
+			InstanceData large = InstanceData.at("127.0.0.1", port).withMetadata(Map.of("note", "x".repeat(4_000)));
+			instances.put(Integer.toString(port), large);
+		}
+		this.store.write("west", Map.of("bikes", instances));
+		assertThat(this.store.read("bikes", "west")).hasSize(122);
+		assertThat(refusals()).containsExactly("bikes: 28 of its instances do not fit into the 500 KB of a reserve");
+		reserve("bikes", 150);
+		assertThat(refusals()).isEmpty();
+	}
+
+	@Test
 	void aServiceHasReservesInTwoCentres() throws Exception {
 		start(10);
 		reserve("bikes", 2);

@@ -140,7 +140,7 @@ class GrpcTests extends ChannelFixture {
 			.create()
 			.creatingParentsIfNeeded()
 			.forPath(ReserveFormat.ROOT + "/" + this.service + "/west",
-					ReserveFormat.write(Map.of("one", InstanceData.at("127.0.0.1", abroad.getPort()))));
+					ReserveFormat.write(Map.of("one", InstanceData.at("127.0.0.1", abroad.getPort()))).data());
 		Server home = Who.serve((request) -> "home");
 		String first = register(this.service, InstanceData.at("127.0.0.1", home.getPort()));
 		await().untilAsserted(() -> assertThat(count(this.channel, 20)).containsOnlyKeys("home"));

@@ -34,13 +34,13 @@ public final class ReserveFormat {
 	/**
 	 * Writes the instances of one service in one centre. Equal instances give equal
 	 * bytes.
-	 * @param instances by their ids. Those that get no requests are left out, and so are
-	 * those that do not fit
-	 * @return the data of the znode; empty if no instance is left
+	 * @param instances by their ids. Those that get no requests are left out
+	 * @return the data of the znode, and how many instances do not fit into it
 	 */
-	public static byte[] write(Map<String, InstanceData> instances) {
+	public static Written write(Map<String, InstanceData> instances) {
 		ObjectNode all = JSON.createObjectNode();
 		int bytes = 0;
+		int wanted = 0;
 		for (Map.Entry<String, InstanceData> each : new TreeMap<>(instances).entrySet()) {
 			InstanceData data = each.getValue();
 			ObjectNode one = JSON.createObjectNode()
@@ -49,12 +49,15 @@ public final class ReserveFormat {
 				.put("secure", data.secure());
 			new TreeMap<>(data.metadata()).forEach(one.putObject("metadata")::put);
 			int size = (each.getKey() + one).getBytes(StandardCharsets.UTF_8).length;
-			if (data.address() != null && data.status() == InstanceStatus.UP && bytes + size <= MOST_BYTES) {
+			boolean isWanted = data.address() != null && data.status() == InstanceStatus.UP;
+			wanted += isWanted ? 1 : 0;
+			if (isWanted && bytes + size <= MOST_BYTES) {
 				all.set(each.getKey(), one);
 				bytes += size;
 			}
 		}
-		return all.isEmpty() ? new byte[0] : all.toString().getBytes(StandardCharsets.UTF_8);
+		String text = all.isEmpty() ? "" : all.toString();
+		return new Written(text.getBytes(StandardCharsets.UTF_8), wanted - all.size());
 	}
 
 	/**
@@ -83,6 +86,16 @@ public final class ReserveFormat {
 			// registry-server writes it anew.
 			return Map.of();
 		}
+	}
+
+	/**
+	 * The content of a znode.
+	 *
+	 * @param data empty if it has no instance
+	 * @param missing how many instances are up, and do not fit
+	 */
+	@SuppressWarnings("ArrayRecordComponent") // never compared
+	public record Written(byte[] data, int missing) {
 	}
 
 }

@@ -36,7 +36,7 @@ class ReservesTests {
 				.create()
 				.creatingParentsIfNeeded()
 				.forPath(ReserveFormat.ROOT + "/bikes/west",
-						ReserveFormat.write(Map.of("a", InstanceData.at("127.0.0.1", 1))));
+						ReserveFormat.write(Map.of("a", InstanceData.at("127.0.0.1", 1))).data());
 
 			await().atMost(BOUND).until(() -> changed.contains("bikes"));
 			assertThat(reserves.read("bikes")).succeedsWithin(BOUND);

@@ -184,7 +184,7 @@ class ReserveTests {
 			.create()
 			.orSetData()
 			.creatingParentsIfNeeded()
-			.forPath(ReserveFormat.ROOT + "/" + this.service + "/west", ReserveFormat.write(instances));
+			.forPath(ReserveFormat.ROOT + "/" + this.service + "/west", ReserveFormat.write(instances).data());
 	}
 
 	private List<Integer> answers(ClientKind client) {
