@@ -39,7 +39,8 @@ public final class CoordinationAutoConfiguration {
 	CuratorFrameworkCustomizer rosterCuratorFrameworkCustomizer(ZookeeperProperties properties) {
 		return (builder) -> {
 			ConnectString.requireValid(properties.getConnectString());
-			builder.ensembleTracker(false);
+			// Tomcat warns of a leak if ZooKeeper's event thread outlives the client.
+			builder.ensembleTracker(false).waitForShutdownTimeoutMs(1_000);
 		};
 	}
 
