@@ -266,7 +266,9 @@ class ArchitectureTests {
 				.stream()
 				.anyMatch((call) -> call.getName().matches("scheduleWithFixedDelay|scheduleAtFixedRate")))
 			.toList();
-		assertThat(starts).hasSizeGreaterThan(5).allMatch((start) -> catchesErrors(start, 2));
+		assertThat(starts).map((start) -> start.getOwner().getSimpleName())
+			.contains("Coordination", "ProbedHttpProtocol", "TaskThread", "TimerThreads");
+		assertThat(starts).allMatch((start) -> catchesErrors(start, 2));
 	}
 
 	/** Whether a method, or one that it calls, catches every error. */
