@@ -4,12 +4,19 @@ WORKDIR /roster
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 ./mvnw -B -ntp -Pdemo -Dexec.skip && mkdir /data
 
-FROM docker.io/library/eclipse-temurin:25-jre
+# The class archive shortens the start. It fits this JRE and this processor only; each other one starts without it.
+FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jre AS archive
 ARG APPLICATION
-COPY --from=build /roster/$APPLICATION/target/$APPLICATION-*.jar /app.jar
+RUN --mount=type=bind,from=build,source=/roster,target=/roster \
+    java -Djarmode=tools -jar /roster/$APPLICATION/target/$APPLICATION-*.jar extract --destination /app --application-filename app.jar && \
+    chmod -R a+rX /app && \
+    bash /roster/src/release/class-archive "$JAVA_HOME/bin/java" /app/classes.jsa $APPLICATION /actuator/info -jar /app/app.jar
+
+FROM docker.io/library/eclipse-temurin:25-jre
+COPY --from=archive /app /app
 COPY --from=build /roster/src/command/src/main/scripts/roster /usr/local/bin/
 COPY --from=build /roster/src/command/target/roster-command.jar /usr/local/share/roster/
 # Nothing runs in this stage, so that the image for another processor needs no emulation.
 COPY --from=build --chown=1000:1000 /data /data
 USER 1000:1000
-ENTRYPOINT ["java", "-XX:+ExitOnOutOfMemoryError", "-jar", "/app.jar"]
+ENTRYPOINT ["java", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/app/classes.jsa", "-jar", "/app/app.jar"]

@@ -18,6 +18,7 @@
     <release.skip>true</release.skip>
     <!-- It has an image: ./mvnw -Pimages package. -->
     <jib.skip>false</jib.skip>
+    <images.built-first>roster-command</images.built-first>
     <images.warm-up>/servers</images.warm-up>
     <start-class>io.roster.demo.consumer.ConsumerApplication</start-class>
   </properties>

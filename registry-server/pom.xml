@@ -21,6 +21,7 @@
     <test.logging>none</test.logging>
     <!-- It has an image: ./mvnw -Pimages package. -->
     <jib.skip>false</jib.skip>
+    <images.built-first>roster-command</images.built-first>
     <library.phase>package</library.phase>
     <images.warm-up>/api/v1/services/none</images.warm-up>
     <start-class>io.roster.registry.RegistryServerApplication</start-class>

@@ -30,13 +30,18 @@
     <!-- Images: ./mvnw -Pimages package. The modules that have one set jib.skip to false. -->
     <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
     <jib.skip>true</jib.skip>
-    <!-- A version, and not only "25-jre": a build of the same sources makes the same image. -->
+    <!-- A version, and not only "25-jre": a build of the same sources has the same Java. -->
     <images.base>docker.io/library/eclipse-temurin:25.0.3_9-jre</images.base>
     <!-- What stands before the images' names. Where it is given the images are pushed: see the profile "push". -->
     <images.registry/>
     <images.goal>buildTar</images.goal>
-    <images.extra-files>${project.build.directory}/image</images.extra-files>
-    <!-- What an application is asked while its AOT cache is made. -->
+    <!-- The modules with an image name roster-command. This parent cannot: the tests of the command need roster-http. -->
+    <images.built-first>roster</images.built-first>
+    <!-- The JRE that writes the class archive. The profiles images-jre and images-aot set the phases. -->
+    <images.jre>${project.build.directory}/base-image.tar</images.jre>
+    <images.jre-phase>none</images.jre-phase>
+    <images.archive-phase>none</images.archive-phase>
+    <!-- What an application is asked while its class archive is made. -->
     <images.warm-up>/actuator/health/readiness</images.warm-up>
   </properties>
 
@@ -166,62 +171,31 @@
 
   <profiles>
     <profile>
-      <!-- ./mvnw -Pimages package -Dimages.jre=PATH: with an AOT cache, made by the JRE of the base image. -->
+      <!-- The images get a class archive where their JRE can run. -->
       <id>images-aot</id>
       <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <images.archive-phase>package</images.archive-phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Jib fetches that JRE, unless -Dimages.jre names it. -->
+      <id>images-jre</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
         <property>
-          <name>images.jre</name>
+          <name>!images.jre</name>
         </property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>aot-cache</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${jib.skip}</skip>
-                  <executable>${maven.multiModuleProjectDirectory}/src/release/aot-cache</executable>
-                  <classpathScope>runtime</classpathScope>
-                  <arguments>
-                    <argument>${images.jre}</argument>
-                    <argument>${images.extra-files}</argument>
-                    <argument>${project.build.directory}/${project.build.finalName}.jar.original</argument>
-                    <argument>${start-class}</argument>
-                    <classpath/>
-                    <argument>/actuator/health/readiness</argument>
-                    <argument>/actuator/prometheus</argument>
-                    <argument>${images.warm-up}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.google.cloud.tools</groupId>
-            <artifactId>jib-maven-plugin</artifactId>
-            <version>${jib-maven-plugin.version}</version>
-            <configuration>
-              <extraDirectories>
-                <paths>
-                  <path>${images.extra-files}</path>
-                </paths>
-              </extraDirectories>
-              <container>
-                <jvmFlags>
-                  <jvmFlag>-XX:AOTCache=/app/aot/app.aot</jvmFlag>
-                </jvmFlags>
-              </container>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <images.jre-phase>prepare-package</images.jre-phase>
+      </properties>
     </profile>
     <profile>
       <!-- ./mvnw -Pimages package -->
@@ -230,7 +204,7 @@
         <!-- Each image has the command. This makes Maven build it first. -->
         <dependency>
           <groupId>io.roster</groupId>
-          <artifactId>roster-command</artifactId>
+          <artifactId>${images.built-first}</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>provided</scope>
@@ -245,6 +219,33 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-archive</id>
+                <phase>${images.archive-phase}</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${jib.skip}</skip>
+                  <executable>${maven.multiModuleProjectDirectory}/src/release/jib-archive</executable>
+                  <classpathScope>runtime</classpathScope>
+                  <arguments>
+                    <argument>${images.jre}</argument>
+                    <argument>${project.build.directory}/classes.jsa</argument>
+                    <argument>${project.artifactId}</argument>
+                    <argument>${images.warm-up}</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar.original</argument>
+                    <classpath/>
+                    <argument>${start-class}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
             <version>${jib-maven-plugin.version}</version>
@@ -253,7 +254,12 @@
                 <image>${images.base}</image>
               </from>
               <extraDirectories>
-                <paths combine.children="append">
+                <paths>
+                  <path>
+                    <from>${project.build.directory}</from>
+                    <includes>classes.jsa</includes>
+                    <into>/app</into>
+                  </path>
                   <path>
                     <from>${maven.multiModuleProjectDirectory}/src/command/src/main/scripts</from>
                     <into>/usr/local/bin</into>
@@ -277,9 +283,10 @@
               <container>
                 <!-- By number, so that Kubernetes sees that it is not root. -->
                 <user>1000:1000</user>
-                <!-- A process without memory answers nobody, and says that it is there. -->
-                <jvmFlags combine.children="append">
+                <jvmFlags>
+                  <!-- A process without memory answers nobody, and says that it is there. -->
                   <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
+                  <jvmFlag>-XX:SharedArchiveFile=/app/classes.jsa</jvmFlag>
                 </jvmFlags>
                 <!-- The class path in Maven's order, and not in that of a directory. -->
                 <expandClasspathDependencies>true</expandClasspathDependencies>
@@ -287,6 +294,24 @@
               <containerizingMode>packaged</containerizingMode>
             </configuration>
             <executions>
+              <execution>
+                <!-- Only the JRE in this image is used. -->
+                <id>base-image</id>
+                <phase>${images.jre-phase}</phase>
+                <goals>
+                  <goal>buildTar</goal>
+                </goals>
+                <configuration>
+                  <from combine.self="override">
+                    <image>${images.base}</image>
+                  </from>
+                  <extraDirectories combine.self="override"/>
+                  <containerizingMode>exploded</containerizingMode>
+                  <outputPaths>
+                    <tar>${images.jre}</tar>
+                  </outputPaths>
+                </configuration>
+              </execution>
               <execution>
                 <id>image</id>
                 <phase>package</phase>
@@ -309,9 +334,32 @@
       </activation>
       <properties>
         <images.goal>build</images.goal>
-        <!-- Only a registry can keep one image for several processors. -->
-        <jib.from.platforms>linux/amd64,linux/arm64</jib.from.platforms>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>com.google.cloud.tools</groupId>
+              <artifactId>jib-maven-plugin</artifactId>
+              <configuration>
+                <from>
+                  <!-- Only a registry can keep one image for several processors. -->
+                  <platforms>
+                    <platform>
+                      <os>linux</os>
+                      <architecture>amd64</architecture>
+                    </platform>
+                    <platform>
+                      <os>linux</os>
+                      <architecture>arm64</architecture>
+                    </platform>
+                  </platforms>
+                </from>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
   </profiles>
 </project>
