@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -31,19 +32,17 @@ class LockMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		Gauge.builder("roster.locks.known", this.locks, (locks) -> locks.counts().locks())
-			.description("Locks that have a znode")
-			.register(registry);
-		Gauge.builder("roster.locks.held", this.locks, (locks) -> locks.counts().held())
-			.description("Leases and ZooKeeper clients that hold a lock")
-			.register(registry);
-		Gauge.builder("roster.locks.waiting", this.locks, (locks) -> locks.counts().waiting())
-			.description("Leases and ZooKeeper clients that wait for a lock")
-			.register(registry);
-		Gauge.builder("roster.locks.deadlocks", this.locks, ZooKeeperLocks::deadlockCount)
-			.description("Deadlocks between owners")
-			.register(registry);
+		gauge(registry, "roster.locks.known", "Locks that have a znode", (locks) -> locks.counts().locks());
+		gauge(registry, "roster.locks.held", "Leases and ZooKeeper clients that hold a lock",
+				(locks) -> locks.counts().held());
+		gauge(registry, "roster.locks.waiting", "Leases and ZooKeeper clients that wait for a lock",
+				(locks) -> locks.counts().waiting());
+		gauge(registry, "roster.locks.deadlocks", "Deadlocks between owners", ZooKeeperLocks::deadlockCount);
 		this.locks.listen(new Counts(registry)::count);
+	}
+
+	private void gauge(MeterRegistry registry, String name, String text, ToDoubleFunction<ZooKeeperLocks> value) {
+		Gauge.builder(name, this.locks, value).description(text).register(registry);
 	}
 
 	private static final class Counts {

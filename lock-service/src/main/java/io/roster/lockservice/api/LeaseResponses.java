@@ -160,11 +160,7 @@ final class LeaseResponses {
 				: unavailable(Problem.REPLICA_STOPPING, "The lease does not wait at this replica any more.", 1);
 	}
 
-	static ResponseEntity<Object> unavailable(String fact, long retryAfterSeconds) {
-		return unavailable(Problem.ENSEMBLE_UNREACHABLE, fact, retryAfterSeconds);
-	}
-
-	private static ResponseEntity<Object> unavailable(Problem kind, String fact, long retryAfterSeconds) {
+	static ResponseEntity<Object> unavailable(Problem kind, String fact, long retryAfterSeconds) {
 		return new ProblemException(kind.because(fact), Math.toIntExact(retryAfterSeconds)).toResponse();
 	}
 

@@ -44,11 +44,11 @@ class LockProblems {
 			return invalid(invalid.field(), String.valueOf(invalid.getMessage()));
 		}
 		if (cause instanceof LocksUnavailableException unavailable) {
-			return LeaseResponses.unavailable(String.valueOf(cause.getMessage()),
+			return LeaseResponses.unavailable(Problem.ENSEMBLE_UNREACHABLE, String.valueOf(cause.getMessage()),
 					Math.max(1, unavailable.retryAfter().toSeconds()));
 		}
 		if (cause instanceof TimeoutException || cause instanceof CancellationException) {
-			return LeaseResponses.unavailable("There was no answer in time.", 1);
+			return LeaseResponses.unavailable(Problem.ENSEMBLE_UNREACHABLE, "There was no answer in time.", 1);
 		}
 		if (cause.getCause() instanceof QuotaExceededException) {
 			return LeaseResponses.problem(Problem.QUOTA_EXCEEDED.because("The ZooKeeper quota is full."));

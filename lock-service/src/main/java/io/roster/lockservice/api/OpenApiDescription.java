@@ -4,7 +4,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 
-import io.roster.http.access.AccessRules;
 import io.roster.http.openapi.OperationDefaults;
 import io.roster.http.openapi.RequiredRoles;
 import io.roster.lockservice.problem.Problem;
@@ -15,12 +14,14 @@ import io.swagger.v3.oas.models.parameters.Parameter;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.ProblemDetail;
 
 /**
  * The head of the OpenAPI document, and its examples that many operations share.
  */
 @Configuration(proxyBeanMethods = false)
+@Import(RequiredRoles.class)
 @OpenAPIDefinition(info = @Info(title = "Roster lock service", version = "v1",
 		license = @License(name = "Apache-2.0", url = "https://www.apache.org/licenses/LICENSE-2.0"), description = """
 				Locks with leases and fencing tokens, on ZooKeeper. Clients of this API, Curator's InterProcessMutex \
@@ -33,19 +34,13 @@ class OpenApiDescription {
 	@Bean
 	OperationDefaults operationDefaults() {
 		ProblemDetail problem = Problem.INVALID_REQUEST
-			.because("wait is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '10'");
+			.because("wait is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '10'", "field", "wait");
 		problem.setInstance(URI.create("/api/v1/locks/invoice-42/leases"));
-		problem.setProperty("field", "wait");
 		return new OperationDefaults(problem,
 				List.of(new Parameter().name("Last-Event-ID").example("4294967330"),
 						new Parameter().name("lock").example("invoice-42"),
 						new Parameter().name("reason").example("billing-1 hangs")),
 				Map.of());
-	}
-
-	@Bean
-	RequiredRoles requiredRoles(AccessRules rules) {
-		return new RequiredRoles(rules);
 	}
 
 }
