@@ -20,6 +20,7 @@ import io.roster.discovery.InstanceParser;
 import io.roster.discovery.NodeName;
 import io.roster.registry.ZnodeRoots;
 import io.roster.registry.instance.CheckedInstances;
+import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -29,6 +30,7 @@ import org.apache.zookeeper.data.Stat;
  * One restore of a backup that was checked: the znodes, their counters, and the instances
  * with checks. What was created since stays. An interrupted restore can be repeated.
  */
+@RequiredArgsConstructor
 final class Restore {
 
 	/** Creates and deletes in one transaction. */
@@ -39,24 +41,11 @@ final class Restore {
 
 	private final SeparateSession session;
 
-	private final Znodes znodes;
-
 	private final ZnodeRoots roots;
 
 	private final BackupSurvey survey;
 
-	private final RestoreScope scope;
-
 	private final RestoreWrites writes;
-
-	Restore(SeparateSession session, ZnodeRoots roots, BackupSurvey survey, RestoreWrites writes) {
-		this.session = session;
-		this.znodes = session.znodes();
-		this.roots = roots;
-		this.survey = survey;
-		this.scope = survey.scope;
-		this.writes = writes;
-	}
 
 	/**
 	 * New ensembles make the same znodes in the same transactions, and at other times.
@@ -73,18 +62,18 @@ final class Restore {
 	}
 
 	void run() throws KeeperException, InterruptedException {
-		ZnodeRestore restore = new ZnodeRestore(this.session, this.scope, this.writes);
+		ZnodeRestore restore = new ZnodeRestore(this.session, this.survey.scope, this.writes);
 		this.survey.read((znode) -> {
-			if (this.scope.includes(znode)) {
+			if (this.survey.scope.includes(znode)) {
 				restore.restore(znode);
 			}
 		});
 		restore.awaitAll();
 		this.survey.read((znode) -> {
-			if (znode.hasHadChildren() && this.scope.hasNumbers(znode)) {
+			if (znode.hasHadChildren() && this.survey.scope.hasNumbers(znode)) {
 				continueNumbers(znode);
 			}
-			if (znode.hasHadChildren() && this.scope.includes(znode)) {
+			if (znode.hasHadChildren() && this.survey.scope.includes(znode)) {
 				restore.close(znode);
 			}
 		});
@@ -108,8 +97,9 @@ final class Restore {
 			this.writes.refuse(children + "<sequence>", "more than 2,000,000 numbers are missing, and are given again");
 			return;
 		}
-		List<Op> pair = List.of(this.znodes.creation(children + "roster-restore", new byte[0], ZnodeGrant.PRIVATE,
-				CreateMode.PERSISTENT), Op.delete(children + "roster-restore", Znodes.ANY));
+		String child = children + "roster-restore";
+		Op creation = this.session.znodes().creation(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY));
 		// A dry run asks once.
 		for (int left = this.writes.isDryRun() ? Math.min(missing, now.isDone() ? 1 : 0)
 				: missing; left > 0; left -= TOGETHER) {
@@ -127,7 +117,7 @@ final class Restore {
 	private void restoreInstances() throws KeeperException, InterruptedException {
 		List<CheckedInstances.Saved> saved = this.survey.instances.all()
 			.stream()
-			.filter((each) -> this.scope.isChosen(each.instance().path()))
+			.filter((each) -> this.survey.scope.isChosen(each.instance().path()))
 			.toList();
 		if (saved.isEmpty()) {
 			return;
@@ -140,20 +130,20 @@ final class Restore {
 			}
 			String path = each.instance().path();
 			if (!this.writes.isDryRun()) {
-				Answers.decided(this.znodes.ensure(CheckedInstances.RECORDS, ZnodeGrant.PRIVATE));
+				Answers.decided(this.session.znodes().ensure(CheckedInstances.RECORDS, ZnodeGrant.PRIVATE));
 			}
 			boolean isNameTaken = Answers.decided(this.session.stat(path)).isDone();
-			this.writes.take(this.writes.created, path,
-					Answers.decided(this.writes.commitBelowRestored(each.creation(this.znodes, isNameTaken))));
+			List<Op> creation = each.creation(this.session.znodes(), isNameTaken);
+			this.writes.take(this.writes.created, path, Answers.decided(this.writes.commitBelowRestored(creation)));
 		}
 	}
 
 	private Set<String> endpoints(Set<String> services) throws KeeperException, InterruptedException {
 		InstanceParser parser = new InstanceParser(this.roots.instances(), null);
 		Set<String> endpoints = new HashSet<>();
-		for (Node node : Answers.decided(this.znodes.list(this.roots.instances())).nodes()) {
+		for (Node node : Answers.decided(this.session.znodes().list(this.roots.instances())).nodes()) {
 			if (services.contains(NodeName.parse(node.name()).service())) {
-				Answers.decided(this.znodes.read(node.path()))
+				Answers.decided(this.session.znodes().read(node.path()))
 					.nodes()
 					.forEach((read) -> parser.parse(read).map(Restore::endpoint).ifPresent(endpoints::add));
 			}
@@ -168,7 +158,7 @@ final class Restore {
 	RestoreView view(boolean isOtherEnsemble, boolean areTokensRaised) {
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.count,
 				this.writes.created.view(), this.writes.changed.view(), this.writes.refused.view(), this.writes.reasons,
-				this.scope.installations(), areTokensRaised, isOtherEnsemble);
+				this.survey.scope.installations(), areTokensRaised, isOtherEnsemble);
 	}
 
 }

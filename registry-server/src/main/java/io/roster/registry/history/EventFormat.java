@@ -31,14 +31,6 @@ final class EventFormat {
 	private EventFormat() {
 	}
 
-	static byte[] events(List<EventRecord> events) {
-		return packed(events);
-	}
-
-	static byte[] standing(Collection<Standing> standing) {
-		return packed(standing);
-	}
-
 	/**
 	 * Reads events. One that nobody saw happen has the transaction that wrote it down: it
 	 * is later than all that was told before, and the same for all replicas.
@@ -53,7 +45,7 @@ final class EventFormat {
 		return List.of(read(node, Standing[].class, new Standing[0]));
 	}
 
-	private static byte[] packed(Collection<?> values) {
+	static byte[] write(Collection<?> values) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try (GZIPOutputStream packed = new GZIPOutputStream(bytes)) {
 			packed.write(JSON.writeValueAsBytes(values));

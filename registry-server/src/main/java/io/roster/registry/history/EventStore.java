@@ -202,7 +202,7 @@ final class EventStore {
 			.map(Pending::eventRecord)
 			.limit(BATCH_SIZE)
 			.toList();
-		commit(znodes, List.of(this.journal.append(BATCH, EventFormat.events(batch))), "write the history down", () -> {
+		commit(znodes, List.of(this.journal.append(BATCH, EventFormat.write(batch))), "write the history down", () -> {
 			this.failing = false;
 			batch.forEach((eventRecord) -> this.pending.remove(eventRecord.key()));
 		});
@@ -258,7 +258,7 @@ final class EventStore {
 		if (joined.size() < TRIMMED_TOGETHER) {
 			return;
 		}
-		byte[] events = EventFormat.events(events(joined.stream()).toList());
+		byte[] events = EventFormat.write(events(joined.stream()).toList());
 		List<Op> ops = new ArrayList<>();
 		ops.add(this.journal.append(BATCH, events));
 		joined.forEach((node) -> ops.add(Op.delete(node.path(), -1)));
@@ -269,7 +269,7 @@ final class EventStore {
 	private void trim(Znodes znodes, List<String> old, Collection<Standing> standing) {
 		List<Op> ops = new ArrayList<>();
 		if (standing.size() <= this.mostStanding) {
-			byte[] state = EventFormat.standing(standing);
+			byte[] state = EventFormat.write(standing);
 			if (state.length <= LARGEST) {
 				ops.add(write(STATE, state));
 			}
@@ -280,7 +280,7 @@ final class EventStore {
 		Snapshot snapshot = this.written.snapshot();
 		events(Stream.concat(Stream.of(DELETED), old.stream()).flatMap((path) -> snapshot.node(path).stream()))
 			.max(EventRecord.ORDER)
-			.ifPresent((last) -> ops.add(write(DELETED, EventFormat.events(List.of(last)))));
+			.ifPresent((last) -> ops.add(write(DELETED, EventFormat.write(List.of(last)))));
 		old.forEach((path) -> ops.add(Op.delete(path, -1)));
 		commit(znodes, ops, "delete the oldest of the history", () -> old.forEach(this.batches::remove));
 	}

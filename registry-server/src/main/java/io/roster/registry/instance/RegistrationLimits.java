@@ -263,8 +263,7 @@ final class RegistrationLimits implements AutoCloseable {
 			ProblemDetail problem = Problem.TOO_MANY_REGISTRATIONS
 				.because("%s have %d bytes of %s. This one needs %d more, and %d are allowed.".formatted(whose, now,
 						what, more, limit));
-			problem.setProperty("limit", limit);
-			throw new ProblemException(problem, RETRY_AFTER_SECONDS);
+			throw new ProblemException(problem, RETRY_AFTER_SECONDS).with("limit", limit);
 		}
 	}
 

@@ -57,9 +57,8 @@ class OpenApiConfiguration {
 
 	@Bean
 	OperationDefaults operationDefaults(JsonMapper json) {
-		ProblemDetail problem = Problem.INVALID_REQUEST.because("path is missing.");
+		ProblemDetail problem = Problem.INVALID_REQUEST.because("path is missing.", "field", "path");
 		problem.setInstance(URI.create("/api/v1/znodes"));
-		problem.setProperty("field", "path");
 		Map<String, Object> answers = new HashMap<>();
 		ANSWERS.forEach((id, answer) -> answers.put(id, json.readValue(answer, Map.class)));
 		return new OperationDefaults(problem, PARAMETERS, answers);

@@ -63,7 +63,8 @@ class ProtectedPaths {
 	 */
 	Predicate<String> requireVisible(String path, HttpServletRequest request) {
 		boolean operator = request.isUserInRole(Role.OPERATOR.text());
-		Predicate<String> visible = (each) -> operator || this.hidden.stream().noneMatch((root) -> isIn(each, root));
+		Predicate<String> visible = (each) -> operator
+				|| this.hidden.stream().noneMatch((root) -> ZnodeRoots.isIn(each, root));
 		if (!visible.test(valid(path, false))) {
 			throw Problem.FORBIDDEN.exception("'%s' is shown to the role operator alone.".formatted(path));
 		}
@@ -77,7 +78,7 @@ class ProtectedPaths {
 	 * @throws ProblemException if it is not to be changed, or not so
 	 */
 	void requireMutable(String path, boolean force) {
-		requireUntouched(path, force, (root) -> isIn(path, root));
+		requireUntouched(path, force, (root) -> ZnodeRoots.isIn(path, root));
 	}
 
 	/**
@@ -88,7 +89,7 @@ class ProtectedPaths {
 	 */
 	void requireDeletable(String path, boolean force) {
 		requireMutable(path, force);
-		requireUntouched(path, force, (root) -> isIn(root, path));
+		requireUntouched(path, force, (root) -> ZnodeRoots.isIn(root, path));
 	}
 
 	private void requireUntouched(String path, boolean force, Predicate<String> touches) {
@@ -103,10 +104,6 @@ class ProtectedPaths {
 						.formatted(path, root));
 			}
 		}
-	}
-
-	private static boolean isIn(String inner, String outer) {
-		return inner.equals(outer) || inner.startsWith(outer.equals("/") ? "/" : outer + "/");
 	}
 
 }

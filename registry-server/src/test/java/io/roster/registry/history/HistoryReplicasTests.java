@@ -179,7 +179,7 @@ class HistoryReplicasTests {
 				this.program.client()
 					.create()
 					.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
-					.forPath(EventStore.ROOT + "/batch-", EventFormat.events(List.of(joined)));
+					.forPath(EventStore.ROOT + "/batch-", EventFormat.write(List.of(joined)));
 				expected.add("JOINED old" + i);
 			}
 			await().atMost(BOUND)
