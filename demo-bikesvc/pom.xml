@@ -93,13 +93,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-ensemble</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc-test</artifactId>
       <scope>test</scope>

@@ -73,7 +73,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A local ensemble, a proxy before a member, and certificates, for the tests of other modules. -->
+            <!-- A proxy before a member, and certificates, for the tests of other modules. -->
             <id>proxy</id>
             <phase>${test.jar.phase}</phase>
             <goals>
@@ -81,9 +81,6 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/roster/ensemble/FreePorts*</include>
-                <include>io/roster/ensemble/LocalEnsemble.class</include>
-                <include>io/roster/ensemble/SessionCloser*</include>
                 <include>io/roster/ensemble/TcpProxy*</include>
                 <include>io/roster/ensemble/TestCertificates*</include>
               </includes>

@@ -63,13 +63,6 @@
       <artifactId>roster-ensemble</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-ensemble</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
     <!-- Curator's InterProcessMutex stands in the same queue. -->
     <dependency>
       <groupId>org.apache.curator</groupId>

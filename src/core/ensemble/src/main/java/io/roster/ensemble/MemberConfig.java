@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one member is told: the parameters of a {@code zoo.cfg}. The same one starts a
- * member inside an application, or in a process of its own.
+ * member inside an application, as one of a {@link LocalEnsemble}, or in a process of its
+ * own.
  *
  * @param id the member's id: the content of {@code myid}; of no meaning without servers
  * @param client where it listens for clients; loopback unless told otherwise, other than

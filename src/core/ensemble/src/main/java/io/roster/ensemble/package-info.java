@@ -1,7 +1,7 @@
 /**
  * ZooKeeper members: real ones run inside this JVM for development and tests, the
  * parameters of a member, and the status of any ensemble. Clients of an ensemble do not
- * live here. Begin with {@code EmbeddedMember}.
+ * live here. Begin with {@code EmbeddedMember} and {@code LocalEnsemble}.
  */
 @NullMarked
 package io.roster.ensemble;

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ensemble of real members inside this JVM, on free loopback ports that stay theirs
- * while they are stopped, with data that survives a restart of its members. Thread-safe.
+ * while they are stopped, with data that survives a restart of its members: for tests and
+ * for development. Safe for use by several threads.
  */
 public final class LocalEnsemble implements AutoCloseable {
 
