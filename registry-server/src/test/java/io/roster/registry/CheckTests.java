@@ -253,7 +253,7 @@ class CheckTests {
 	@ValueSource(strings = { "{}", "{\"http\":\"/\",\"tcp\":true}", "{\"http\":\"http://10.0.0.1/\"}",
 			"{\"http\":\"//10.0.0.1/\"}", "{\"http\":\"/ HTTP/1.1\\r\\nHost: x\"}",
 			"{\"http\":\"/\",\"interval\":\"1ms\"}", "{\"tcp\":true,\"port\":0}", "{\"tcp\":true,\"timeout\":\"2h\"}",
-			"{\"tcp\":true,\"failures\":0}" })
+			"{\"tcp\":true,\"interval\":\"PT9999999999999999S\"}", "{\"tcp\":true,\"failures\":0}" })
 	void whatIsNoCheckIsRejected(String check) throws Exception {
 		Problems.assertProblem(register("ch-wrong", 9001, "\"check\":" + check), 400, "invalid-request");
 		assertThat(status("ch-wrong")).isEmpty();

@@ -155,12 +155,12 @@ record RegistrationBody(
 		}
 
 		private static long duration(String field, @Nullable String text, String byDefault, String least, String most) {
-			long millis = DurationText.parse(field, (text != null) ? text : byDefault).toMillis();
-			if (millis < DurationText.parse(field, least).toMillis()
-					|| millis > DurationText.parse(field, most).toMillis()) {
+			Duration given = DurationText.parse(field, (text != null) ? text : byDefault);
+			if (given.compareTo(DurationText.parse(field, least)) < 0
+					|| given.compareTo(DurationText.parse(field, most)) > 0) {
 				throw new InvalidRequestException(field, "'" + text + "' is not from " + least + " to " + most + ".");
 			}
-			return millis;
+			return given.toMillis();
 		}
 
 	}
