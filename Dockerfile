@@ -9,11 +9,13 @@ FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jre AS archi
 ARG APPLICATION
 RUN --mount=type=bind,from=build,source=/roster,target=/roster \
     java -Djarmode=tools -jar /roster/$APPLICATION/target/$APPLICATION-*.jar extract --destination /app --application-filename app.jar && \
-    chmod -R a+rX /app && \
+    chmod -R a+rX /app && mkdir /links && ln -s /app/app.jar /links/app.jar && \
     bash /roster/src/release/class-archive "$JAVA_HOME/bin/java" /app/classes.jsa $APPLICATION /actuator/info -jar /app/app.jar
 
 FROM docker.io/library/eclipse-temurin:25-jre
 COPY --from=archive /app /app
+# For users whose own command starts /app.jar.
+COPY --from=archive /links/ /
 COPY --from=build /roster/src/command/src/main/scripts/roster /usr/local/bin/
 COPY --from=build /roster/src/command/target/roster-command.jar /usr/local/share/roster/
 # Nothing runs in this stage, so that the image for another processor needs no emulation.
