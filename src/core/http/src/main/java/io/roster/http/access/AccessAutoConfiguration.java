@@ -23,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
@@ -39,6 +40,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.security.authentication.AuthenticationManager;
@@ -68,6 +70,7 @@ import org.springframework.security.web.context.SecurityContextRepository;
 @ConditionalOnClass(HttpSecurity.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @EnableConfigurationProperties(AccessProperties.class)
+@Import({ AccessProblemHandler.class, AccessCheck.class, PathFirewall.class, BodyLimitFilter.class })
 public final class AccessAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(AccessAutoConfiguration.class);
@@ -82,11 +85,6 @@ public final class AccessAutoConfiguration {
 	@Bean
 	AllowedHosts allowedHosts(AccessProperties properties, Environment environment) {
 		return AllowedHosts.of(properties.allowedHosts(), environment);
-	}
-
-	@Bean
-	AccessProblemHandler accessProblemHandler(JsonMapper json) {
-		return new AccessProblemHandler(json);
 	}
 
 	@Bean
@@ -109,7 +107,7 @@ public final class AccessAutoConfiguration {
 
 	@Bean
 	CredentialsMask credentialsMask() {
-		return CredentialsMask.install();
+		return new CredentialsMask();
 	}
 
 	@Bean
@@ -129,16 +127,14 @@ public final class AccessAutoConfiguration {
 	AccessMode accessMode(AccessProperties properties, ObjectProvider<JwtDecoder> decoder,
 			ObjectProvider<Sessions> sessions, ServerProperties server,
 			ObjectProvider<ManagementServerProperties> otherPort, Environment environment) {
-		ApiKeys keys = ApiKeys.of(properties.apiKeys());
+		ApiKeys keys = new ApiKeys(properties.apiKeys());
 		JwtDecoder tokens = decoder.getIfAvailable();
 		if (keys.isEmpty() && tokens == null && sessions.getIfAvailable() == null) {
-			LoopbackCheck.requireLoopback(server, otherPort.getIfAvailable());
+			AccessMode.requireLoopback(server, otherPort.getIfAvailable());
 			return new AccessMode(null);
 		}
-		if (tokens != null && Binder.get(environment)
-			.bind(AUDIENCES, Bindable.listOf(String.class))
-			.orElseGet(List::of)
-			.isEmpty()) {
+		BindResult<List<String>> audiences = Binder.get(environment).bind(AUDIENCES, Bindable.listOf(String.class));
+		if (tokens != null && audiences.orElseGet(List::of).isEmpty()) {
 			log.warn("Open access: Tokens that the issuer made for other services are accepted. Set {}.", AUDIENCES);
 		}
 		return new AccessMode(new BearerAuthenticator(keys,
@@ -169,21 +165,19 @@ public final class AccessAutoConfiguration {
 
 	@Bean
 	SecurityFilterChain accessFilterChain(HttpSecurity http, AccessMode mode, AccessRules rules,
-			AccessProblemHandler accessProblemHandler, SecurityContextRepository callers, AllowedHosts hosts,
-			JsonMapper json) {
+			AccessProblemHandler problems, SecurityContextRepository callers, AllowedHosts hosts, JsonMapper json) {
 		AccessRules all = rules.open(EndpointRequest.to("health", "info"));
 		http.authorizeHttpRequests((requests) -> requests
 			// These dispatches continue a request that was checked before.
 			.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR, DispatcherType.FORWARD)
 			.permitAll()
 			.anyRequest()
-			.access(all::authorize));
+			.access((caller, context) -> all.authorize(caller.get(), context.getRequest())));
 		if (mode.isOpen()) {
 			http.addFilterBefore(new ForeignSiteFilter(hosts, json), AnonymousAuthenticationFilter.class);
 		}
-		http.addFilterBefore(authentication(mode, accessProblemHandler, callers), AnonymousAuthenticationFilter.class);
-		http.exceptionHandling((handling) -> handling.authenticationEntryPoint(accessProblemHandler)
-			.accessDeniedHandler(accessProblemHandler));
+		http.addFilterBefore(authentication(mode, problems, callers), AnonymousAuthenticationFilter.class);
+		http.exceptionHandling((handling) -> handling.authenticationEntryPoint(problems).accessDeniedHandler(problems));
 		http.securityContext((context) -> context.securityContextRepository(callers));
 		// There are no sessions, and so nothing to manage.
 		http.sessionManagement(AbstractHttpConfigurer::disable);
@@ -196,7 +190,7 @@ public final class AccessAutoConfiguration {
 		return http.build();
 	}
 
-	private static Filter authentication(AccessMode mode, AccessProblemHandler accessProblemHandler,
+	private static Filter authentication(AccessMode mode, AccessProblemHandler problems,
 			SecurityContextRepository callers) {
 		AuthenticationManager authenticationManager = mode.authenticationManager();
 		if (authenticationManager == null) {
@@ -205,20 +199,9 @@ public final class AccessAutoConfiguration {
 		BearerTokenAuthenticationFilter filter = new BearerTokenAuthenticationFilter(authenticationManager,
 				new RequestCredentials());
 		filter.setSecurityContextRepository(callers);
-		filter.setAuthenticationEntryPoint(accessProblemHandler);
-		filter.setAuthenticationFailureHandler(accessProblemHandler::commence);
+		filter.setAuthenticationEntryPoint(problems);
+		filter.setAuthenticationFailureHandler(problems::commence);
 		return filter;
-	}
-
-	@Bean
-	AccessCheck accessCheck(PathFirewall firewall, AllowedHosts hosts, JsonMapper json, AccessMode mode,
-			AccessRules rules, BodyLimitFilter bodies) {
-		return new AccessCheck(firewall, new ForeignSiteFilter(hosts, json), mode, rules, bodies);
-	}
-
-	@Bean
-	PathFirewall httpFirewall() {
-		return new PathFirewall();
 	}
 
 	@Bean
@@ -239,12 +222,6 @@ public final class AccessAutoConfiguration {
 	@Bean
 	FilterRegistrationBean<AuditFilter> auditFilter(SecurityContextRepository callers, AccessRules rules) {
 		return ordered(new AuditFilter(callers, rules), SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
-	}
-
-	@Bean
-	BodyLimitFilter bodyLimitFilter(AccessProperties properties, AccessRules rules,
-			AccessProblemHandler accessProblemHandler) {
-		return new BodyLimitFilter(properties.maxBodySize(), rules, accessProblemHandler);
 	}
 
 	// Behind the credentials: whoever has none is told nothing else.

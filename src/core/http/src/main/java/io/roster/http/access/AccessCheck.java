@@ -2,16 +2,17 @@ package io.roster.http.access;
 
 import java.util.List;
 
+import io.roster.http.guard.AllowedHosts;
 import io.roster.http.guard.ForeignSiteFilter;
 import io.roster.http.guard.PathFirewall;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
 import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.security.web.header.HeaderWriter;
 import org.springframework.security.web.header.writers.CacheControlHeadersWriter;
@@ -55,10 +56,10 @@ public final class AccessCheck {
 
 	private final BodyLimitFilter bodies;
 
-	AccessCheck(PathFirewall firewall, ForeignSiteFilter foreignSites, AccessMode mode, AccessRules rules,
+	AccessCheck(PathFirewall firewall, AllowedHosts hosts, JsonMapper json, AccessMode mode, AccessRules rules,
 			BodyLimitFilter bodies) {
 		this.firewall = firewall;
-		this.foreignSites = foreignSites;
+		this.foreignSites = new ForeignSiteFilter(hosts, json);
 		this.mode = mode;
 		this.rules = rules;
 		this.bodies = bodies;
@@ -75,9 +76,8 @@ public final class AccessCheck {
 			Authentication caller = this.bodies.isSmall(checked) ? authenticate(checked) : null;
 			// Otherwise each rule parses the path.
 			ServletRequestPathUtils.parseAndCache(checked);
-			return (caller instanceof CallerAuthentication known
-					&& this.rules.authorize(() -> known, new RequestAuthorizationContext(checked)).isGranted())
-							? known.getPrincipal() : null;
+			return (caller instanceof CallerAuthentication known && this.rules.authorize(known, checked).isGranted())
+					? known.getPrincipal() : null;
 		}
 		catch (RequestRejectedException | AuthenticationException | IllegalArgumentException ex) {
 			return null;

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.roster.http.guard.ForeignSiteFilter;
@@ -15,8 +14,8 @@ import org.springframework.http.HttpMethod;
 import org.springframework.security.authorization.AuthorizationDecision;
 import org.springframework.security.authorization.AuthorizationResult;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
+import org.springframework.security.web.util.matcher.AndRequestMatcher;
 import org.springframework.security.web.util.matcher.OrRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
@@ -79,7 +78,7 @@ public final class AccessRules {
 	 * @return rules with this one at their end
 	 */
 	public AccessRules require(Role role, HttpMethod method, String path, Predicate<HttpServletRequest> condition) {
-		return with(new Rule(Optional.of(role), method + " " + path, method(method, path), condition));
+		return with(new Rule(role, method + " " + path, new AndRequestMatcher(method(method, path), condition::test)));
 	}
 
 	/**
@@ -89,11 +88,7 @@ public final class AccessRules {
 	 * @return rules with these at their end
 	 */
 	public AccessRules open(String... paths) {
-		AccessRules all = this;
-		for (String path : paths) {
-			all = all.open(method(HttpMethod.GET, path));
-		}
-		return all;
+		return open(new OrRequestMatcher(Stream.of(paths).map((path) -> method(HttpMethod.GET, path)).toList()));
 	}
 
 	/**
@@ -107,7 +102,7 @@ public final class AccessRules {
 	}
 
 	AccessRules open(RequestMatcher matcher) {
-		return with(new Rule(Optional.empty(), "", matcher, (request) -> true));
+		return with(new Rule(null, "", matcher));
 	}
 
 	/** A HEAD is answered by what answers a GET, and so needs the same role. */
@@ -125,7 +120,7 @@ public final class AccessRules {
 	 * @return rules that know this call
 	 */
 	public AccessRules renewal(HttpMethod method, String path) {
-		return new AccessRules(this.rules, append(this.renewals, method(method, path)), this.largeBodies);
+		return and(new AccessRules(List.of(), List.of(method(method, path)), List.of()));
 	}
 
 	/**
@@ -135,28 +130,18 @@ public final class AccessRules {
 	 * @return rules that know this call
 	 */
 	public AccessRules largeBody(HttpMethod method, String path) {
-		return new AccessRules(this.rules, this.renewals, append(this.largeBodies, method(method, path)));
+		return and(new AccessRules(List.of(), List.of(), List.of(method(method, path))));
 	}
 
 	private AccessRules with(Rule rule) {
-		return new AccessRules(append(this.rules, rule), this.renewals, this.largeBodies);
-	}
-
-	private static <T> List<T> append(List<T> list, T last) {
-		return Stream.concat(list.stream(), Stream.of(last)).toList();
+		return and(new AccessRules(List.of(rule), List.of(), List.of()));
 	}
 
 	/** Lets a request pass if its caller has the role that the request needs. */
-	AuthorizationResult authorize(Supplier<? extends @Nullable Authentication> authentication,
-			RequestAuthorizationContext context) {
-		HttpServletRequest request = context.getRequest();
-		Optional<Role> required = this.rules.stream()
-			.filter((rule) -> rule.matches(request))
-			.findFirst()
-			.map(Rule::role)
-			.orElseGet(() -> Optional.of(byDefault(request.getMethod())));
-		return required.<AuthorizationResult>map((role) -> new Decision(has(authentication.get(), role), role))
-			.orElseGet(() -> new AuthorizationDecision(true));
+	AuthorizationResult authorize(@Nullable Authentication caller, HttpServletRequest request) {
+		Optional<Rule> rule = this.rules.stream().filter((each) -> each.matcher().matches(request)).findFirst();
+		Role required = rule.isPresent() ? rule.get().role() : byDefault(request.getMethod());
+		return (required != null) ? new Decision(has(caller, required), required) : new AuthorizationDecision(true);
 	}
 
 	private static boolean has(@Nullable Authentication authentication, Role required) {
@@ -173,7 +158,7 @@ public final class AccessRules {
 	public Role required(HttpMethod method, String path) {
 		return this.rules.stream()
 			.filter((rule) -> rule.call().equals(method + " " + path))
-			.flatMap((rule) -> rule.role().stream())
+			.flatMap((rule) -> Stream.ofNullable(rule.role()))
 			.min(Comparator.naturalOrder())
 			.orElseGet(() -> byDefault(method.name()));
 	}
@@ -199,13 +184,8 @@ public final class AccessRules {
 	record Decision(boolean isGranted, Role required) implements AuthorizationResult {
 	}
 
-	private record Rule(Optional<Role> role, String call, RequestMatcher matcher,
-			Predicate<HttpServletRequest> condition) {
-
-		boolean matches(HttpServletRequest request) {
-			return this.matcher.matches(request) && this.condition.test(request);
-		}
-
+	/** Without a role, the call is open to everybody. */
+	private record Rule(@Nullable Role role, String call, RequestMatcher matcher) {
 	}
 
 }

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
 /**
  * The API keys that are known, by their SHA-256. A slow hash, with a salt, protects what
  * people make up and use twice; a key is at least 128 random bits, which nobody tries
@@ -28,23 +30,17 @@ final class ApiKeys {
 	private static final String MAKE_ONE = "Make a key with: key=rk_$(openssl rand -hex 32), and its hash with: "
 			+ "printf %s \"$key\" | sha256sum";
 
-	private final List<Entry> entries;
-
-	private ApiKeys(List<Entry> entries) {
-		this.entries = entries;
-	}
+	private final List<Entry> entries = new ArrayList<>();
 
 	/**
 	 * The keys of a configuration.
 	 * @param keys the configuration
-	 * @return the keys
-	 * @throws AccessConfigurationException if one of them is not complete or in conflict
-	 * with another one
+	 * @throws FailureAnalyzedException if one of them is not complete or in conflict with
+	 * another one
 	 */
-	static ApiKeys of(List<AccessProperties.ApiKey> keys) {
+	ApiKeys(List<AccessProperties.ApiKey> keys) {
 		Map<String, Role> roles = new HashMap<>();
 		Map<String, Integer> hashes = new HashMap<>();
-		List<Entry> entries = new ArrayList<>();
 		for (int i = 0; i < keys.size(); i++) {
 			String property = "roster.access.api-keys[%d]".formatted(i);
 			String name = name(property, keys.get(i).principal());
@@ -52,26 +48,24 @@ final class ApiKeys {
 			String hash = hash(property, keys.get(i).hash());
 			Role other = roles.putIfAbsent(name, role);
 			if (other != null && other != role) {
-				throw new AccessConfigurationException(
+				throw new FailureAnalyzedException(
 						"%s gives the principal '%s' the role %s, and an entry before it the role %s."
 							.formatted(property, name, role.text(), other.text()),
 						"Give both keys of a principal the same role, or use two principals.");
 			}
 			Integer before = hashes.putIfAbsent(hash, i);
 			if (before != null) {
-				throw new AccessConfigurationException(
+				throw new FailureAnalyzedException(
 						"%s.hash is also that of roster.access.api-keys[%d].".formatted(property, before),
 						"Give every entry a key of its own. " + MAKE_ONE);
 			}
-			entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, null, Caller.KEY)));
+			this.entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, null, Caller.KEY)));
 		}
-		return new ApiKeys(List.copyOf(entries));
 	}
 
 	private static String name(String property, @Nullable String name) {
 		if (name == null || !Caller.isName(name)) {
-			throw new AccessConfigurationException(
-					"%s.principal is '%s'.".formatted(property, (name != null) ? name : ""),
+			throw new FailureAnalyzedException("%s.principal is '%s'.".formatted(property, (name != null) ? name : ""),
 					"Name who has the key, in up to 256 characters, and not '" + Caller.ANONYMOUS + "'.");
 		}
 		return name;
@@ -79,14 +73,15 @@ final class ApiKeys {
 
 	private static Role role(String property, @Nullable String role) {
 		return Role.find((role != null) ? role : "")
-			.orElseThrow(() -> new AccessConfigurationException(
+			.orElseThrow(() -> new FailureAnalyzedException(
 					"%s.role is '%s', which is no role.".formatted(property, (role != null) ? role : ""),
 					"Set it to viewer, client or operator."));
 	}
 
+	/** The message leaves out the value: somebody may have put a key there. */
 	private static String hash(String property, @Nullable String hash) {
 		if (hash == null || !HASH.matcher(hash).matches()) {
-			throw new AccessConfigurationException(
+			throw new FailureAnalyzedException(
 					"%s.hash has not the form of a SHA-256 in hexadecimal: 64 digits, letters in lower case."
 						.formatted(property),
 					"Set it to the hash of a key, and not to the key. " + MAKE_ONE);

@@ -1,6 +1,7 @@
 package io.roster.http.access;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.http.guard.ForeignSiteFilter;
 import jakarta.servlet.AsyncEvent;
@@ -12,6 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.web.filter.OncePerRequestFilter;
 
@@ -39,21 +41,20 @@ final class AuditFilter extends OncePerRequestFilter {
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
 		AuditLog.Call call = AuditLog.Call.of(request, this.rules.isRenewal(request));
-		boolean returned = false;
 		try {
 			chain.doFilter(request, response);
-			returned = true;
 		}
-		finally {
-			if (!returned) {
-				AuditLog.write(call, caller(request), HttpStatus.INTERNAL_SERVER_ERROR.value());
-			}
-			else if (request.isAsyncStarted()) {
-				request.getAsyncContext().addListener(new Answer(call, caller(request), response));
-			}
-			else {
-				AuditLog.write(call, caller(request), response.getStatus());
-			}
+		catch (Throwable ex) {
+			AuditLog.write(call, caller(request), HttpStatus.INTERNAL_SERVER_ERROR.value());
+			throw ex;
+		}
+		Caller caller = caller(request);
+		Runnable write = () -> AuditLog.write(call, caller, response.getStatus());
+		if (request.isAsyncStarted()) {
+			request.getAsyncContext().addListener(new Answer(write));
+		}
+		else {
+			write.run();
 		}
 	}
 
@@ -61,34 +62,26 @@ final class AuditFilter extends OncePerRequestFilter {
 		if (request.getAttribute(AuditLog.SIGNED_IN) instanceof Caller signedIn) {
 			return signedIn;
 		}
-		return (this.callers.loadDeferredContext(request)
-			.get()
-			.getAuthentication() instanceof CallerAuthentication known) ? known.getPrincipal() : null;
+		Authentication authentication = this.callers.loadDeferredContext(request).get().getAuthentication();
+		return (authentication instanceof CallerAuthentication known) ? known.getPrincipal() : null;
 	}
 
 	/** An answer that comes later. */
 	private static final class Answer implements AsyncListener {
 
-		private final AuditLog.Call call;
+		private final Runnable write;
 
-		private final @Nullable Caller caller;
+		private final AtomicBoolean isWritten = new AtomicBoolean();
 
-		private final HttpServletResponse response;
-
-		private boolean isWritten;
-
-		Answer(AuditLog.Call call, @Nullable Caller caller, HttpServletResponse response) {
-			this.call = call;
-			this.caller = caller;
-			this.response = response;
+		Answer(Runnable write) {
+			this.write = write;
 		}
 
 		/** Tomcat may call this twice if the client has reset its connection. */
 		@Override
-		public synchronized void onComplete(AsyncEvent event) {
-			if (!this.isWritten) {
-				this.isWritten = true;
-				AuditLog.write(this.call, this.caller, this.response.getStatus());
+		public void onComplete(AsyncEvent event) {
+			if (!this.isWritten.getAndSet(true)) {
+				this.write.run();
 			}
 		}
 

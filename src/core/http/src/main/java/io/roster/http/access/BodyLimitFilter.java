@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
 import org.springframework.http.ProblemDetail;
-import org.springframework.util.unit.DataSize;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
@@ -43,14 +42,14 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 
 	private final AccessRules rules;
 
-	private final AccessProblemHandler accessProblemHandler;
+	private final AccessProblemHandler problems;
 
-	BodyLimitFilter(DataSize limit, AccessRules rules, AccessProblemHandler accessProblemHandler) {
+	BodyLimitFilter(AccessProperties properties, AccessRules rules, AccessProblemHandler problems) {
 		this.rules = rules;
-		this.limit = limit.toBytes();
+		this.limit = properties.maxBodySize().toBytes();
 		long part = Math.max(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, this.limit);
 		this.memory = new Semaphore((int) Math.min(part, Integer.MAX_VALUE));
-		this.accessProblemHandler = accessProblemHandler;
+		this.problems = problems;
 	}
 
 	/** Whether a request says a length that this filter never refuses. */
@@ -68,7 +67,7 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 			throws ServletException, IOException {
 		long length = request.getContentLengthLong();
 		if (length > this.limit) {
-			this.accessProblemHandler.write(response, AccessProblem.BODY_TOO_LARGE
+			this.problems.write(response, AccessProblem.BODY_TOO_LARGE
 				.because("The body has %d bytes, and %d are allowed.".formatted(length, this.limit)));
 			return;
 		}
@@ -88,7 +87,7 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 			return null;
 		}
 		try {
-			this.accessProblemHandler.write(response, problem);
+			this.problems.write(response, problem);
 		}
 		catch (IOException ex) {
 			log.debug("the client did not take the answer", ex);

@@ -33,17 +33,12 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 	 */
 	private static final List<String> RAW_BYTES = List.of("org.apache.coyote.", "org.apache.tomcat.");
 
-	private final LoggerContext logback;
+	private final LoggerContext logback = (LoggerContext) LoggerFactory.getILoggerFactory();
 
-	private CredentialsMask(LoggerContext logback) {
-		this.logback = logback;
-	}
-
-	static CredentialsMask install() {
-		CredentialsMask mask = new CredentialsMask((LoggerContext) LoggerFactory.getILoggerFactory());
-		mask.start();
-		mask.logback.addTurboFilter(mask);
-		return mask;
+	/** Masks from now on, until it is closed. */
+	CredentialsMask() {
+		start();
+		this.logback.addTurboFilter(this);
 	}
 
 	@Override

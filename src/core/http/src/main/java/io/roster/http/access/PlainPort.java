@@ -15,7 +15,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
  * Opens a port without TLS beside the port with TLS, while callers change to HTTPS. Both
  * ports have the same address, rules and limits.
  */
-final class PlainPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
+public final class PlainPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
 	private final @Nullable Integer port;
 
@@ -36,12 +36,17 @@ final class PlainPort implements WebServerFactoryCustomizer<TomcatServletWebServ
 		// The factory has all its settings only when it makes the port with TLS.
 		factory.addConnectorCustomizers((connector) -> {
 			if (connector.getSecure()) {
-				factory.addAdditionalConnectors(connector(factory, wanted));
+				open(factory, wanted);
 			}
 		});
 	}
 
-	private static Connector connector(TomcatServletWebServerFactory factory, int port) {
+	/**
+	 * Adds a port without TLS, with the address and the limits of the first port.
+	 * @param factory has all its settings
+	 * @param port the number
+	 */
+	public static void open(TomcatServletWebServerFactory factory, int port) {
 		Connector connector = new Connector(factory.getProtocol());
 		connector.setThrowOnFailure(true);
 		connector.setPort(port);
@@ -51,7 +56,7 @@ final class PlainPort implements WebServerFactoryCustomizer<TomcatServletWebServ
 		factory.getProtocolHandlerCustomizers()
 			.forEach((customizer) -> apply(customizer, connector.getProtocolHandler()));
 		factory.getConnectorCustomizers().forEach((customizer) -> customizer.customize(connector));
-		return connector;
+		factory.addAdditionalConnectors(connector);
 	}
 
 	/** Both ports have the same kind of handler. */

@@ -13,10 +13,6 @@ import java.util.UUID;
  */
 public record Session(String id, String name, Role role) {
 
-	static String newId(Instant end) {
-		return id(end, UUID.randomUUID());
-	}
-
 	static String id(Instant end, UUID random) {
 		return end.getEpochSecond() + "-" + random;
 	}

@@ -24,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
 import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
 import org.springframework.security.oauth2.jwt.JwsHeader;
@@ -69,7 +70,7 @@ final class SessionTokens {
 
 	private static SecretKey key(@Nullable String text) {
 		if (text == null || text.length() < SHORTEST_KEY) {
-			throw new AccessConfigurationException(
+			throw new FailureAnalyzedException(
 					"roster.access.session.key has fewer than " + SHORTEST_KEY + " characters.",
 					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
 		}

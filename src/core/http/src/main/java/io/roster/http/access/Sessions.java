@@ -4,10 +4,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 
 /**
@@ -63,7 +65,7 @@ public final class Sessions {
 	 * @return the exception, to be thrown
 	 */
 	public static RuntimeException noKey() {
-		return new AccessConfigurationException(
+		return new FailureAnalyzedException(
 				"spring.security.oauth2.client lets people sign in, and roster.access.session.key is not set.",
 				"Make a key with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
 	}
@@ -88,7 +90,8 @@ public final class Sessions {
 		if (!(name instanceof String text) || !Caller.isName(text)) {
 			throw new IllegalArgumentException("The claim '" + this.nameClaim + "' does not name anybody");
 		}
-		return new Session(Session.newId(this.clock.instant().plus(this.length)), text, role(text, claims));
+		String id = Session.id(this.clock.instant().plus(this.length), UUID.randomUUID());
+		return new Session(id, text, role(text, claims));
 	}
 
 	/**

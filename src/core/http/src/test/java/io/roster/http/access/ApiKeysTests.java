@@ -2,7 +2,6 @@ package io.roster.http.access;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +11,7 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -24,7 +24,7 @@ class ApiKeysTests {
 
 	@Test
 	void aKeyIsFoundByItsHashAndNothingElseIs() {
-		ApiKeys keys = ApiKeys.of(List.of(configured(billing), configured(ann)));
+		ApiKeys keys = new ApiKeys(List.of(configured(billing), configured(ann)));
 		assertThat(keys.find(billing.value())).contains(new Caller("billing", Role.CLIENT, null, Caller.KEY));
 		assertThat(keys.find(ann.value())).contains(new Caller("ann", Role.OPERATOR, null, Caller.KEY));
 		assertThat(keys.find(ann.hash())).isEmpty();
@@ -35,7 +35,7 @@ class ApiKeysTests {
 	@Test
 	void aPrincipalMayHaveAnOldAndANewKey() {
 		TestKey next = TestKey.make("billing", "client");
-		ApiKeys keys = ApiKeys.of(List.of(configured(billing), configured(next)));
+		ApiKeys keys = new ApiKeys(List.of(configured(billing), configured(next)));
 		assertThat(Stream.of(billing, next).map((key) -> keys.find(key.value()).orElseThrow().name()))
 			.containsOnly("billing");
 	}
@@ -88,10 +88,9 @@ class ApiKeysTests {
 	}
 
 	private static FailureAnalysis refused(AccessProperties.ApiKey... keys) {
-		AccessConfigurationException refusal = catchThrowableOfType(AccessConfigurationException.class,
-				() -> ApiKeys.of(List.of(keys)));
-		FailureAnalysis analysis = Objects.requireNonNull(
-				new AccessFailureAnalyzer().analyze(new IllegalStateException("a bean could not be made", refusal)));
+		FailureAnalyzedException refusal = catchThrowableOfType(FailureAnalyzedException.class,
+				() -> new ApiKeys(List.of(keys)));
+		FailureAnalysis analysis = refusal.analysis();
 		assertThat(analysis.getAction()).isNotBlank();
 		return analysis;
 	}

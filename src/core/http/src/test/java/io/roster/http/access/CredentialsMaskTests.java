@@ -22,7 +22,7 @@ class CredentialsMaskTests {
 		tomcat.addAppender(log);
 		tomcat.setAdditive(false);
 		tomcat.setLevel(Level.TRACE);
-		try (CredentialsMask unused = CredentialsMask.install()) {
+		try (CredentialsMask unused = new CredentialsMask()) {
 			tomcat.trace("Received [{}]", key.substring(3));
 			tomcat.debug("Authorization: Bearer {}", key);
 			tomcat.info("A header is malformed", new IllegalArgumentException("X-Consul-Token : " + key));

@@ -97,7 +97,7 @@ class JwtCallersTests {
 		String token = issuer.token("tom", "viewer");
 		String address = issuer.keys();
 		issuer.close();
-		BearerAuthenticator authenticator = new BearerAuthenticator(ApiKeys.of(List.of()),
+		BearerAuthenticator authenticator = new BearerAuthenticator(new ApiKeys(List.of()),
 				new JwtCallers(NimbusJwtDecoder.withJwkSetUri(address).build(), roles("roles")), null);
 		assertThatExceptionOfType(IssuerUnreachableException.class)
 			.isThrownBy(() -> authenticator.authenticate(new BearerTokenAuthenticationToken(token)));

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 import org.springframework.util.unit.DataSize;
 
@@ -132,7 +133,7 @@ class SessionsTests {
 
 	@Test
 	void aShortKeyIsRefused() {
-		assertThatExceptionOfType(AccessConfigurationException.class)
+		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> sessions(new TestKey("short", "none", "x".repeat(31)), Clock.systemUTC()))
 			.withMessageContaining("roster.access.session.key");
 	}

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementServerProperties;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
@@ -102,7 +103,7 @@ class WithoutCredentialsTests {
 	@Test
 	void elsewhereTheStartIsRefused(CapturedOutput output) {
 		assertThatThrownBy(() -> TestService.listeningOn("0.0.0.0"))
-			.hasRootCauseInstanceOf(AccessConfigurationException.class);
+			.hasRootCauseInstanceOf(FailureAnalyzedException.class);
 		assertThat(output.getOut() + output.getErr()).contains("APPLICATION FAILED TO START")
 			.contains("server.address=0.0.0.0", "roster.access.api-keys", "issuer-uri");
 	}
@@ -110,19 +111,19 @@ class WithoutCredentialsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "127.0.0.1", "127.5.5.5", "::1" })
 	void loopbackAddressesAreThisMachine(String address) {
-		assertThatCode(() -> LoopbackCheck.requireLoopback(server(address), null)).doesNotThrowAnyException();
+		assertThatCode(() -> AccessMode.requireLoopback(server(address), null)).doesNotThrowAnyException();
 	}
 
 	@Test
 	void noAddressIsEveryAddress() {
-		AccessConfigurationException refusal = catchThrowableOfType(AccessConfigurationException.class,
-				() -> LoopbackCheck.requireLoopback(new ServerProperties(), null));
+		FailureAnalyzedException refusal = catchThrowableOfType(FailureAnalyzedException.class,
+				() -> AccessMode.requireLoopback(new ServerProperties(), null));
 		assertThat(refusal).hasMessageContaining("server.address=");
 	}
 
 	@Test
 	void aManagementPortOfItsOwnIsOnLoopbackToo() {
-		assertThatThrownBy(() -> LoopbackCheck.requireLoopback(server("127.0.0.1"), new ManagementServerProperties()))
+		assertThatThrownBy(() -> AccessMode.requireLoopback(server("127.0.0.1"), new ManagementServerProperties()))
 			.hasMessageContaining("management.server.address");
 	}
 
