@@ -69,6 +69,12 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 		return this.calls.stream().filter((call) -> !call.idle()).toList();
 	}
 
+	Map<Target, Ejected> ejected() {
+		Map<Target, Ejected> all = new HashMap<>();
+		this.calls.forEach((call) -> all.putAll(call.ejected()));
+		return all;
+	}
+
 	record Caller(String application, String instance) {
 	}
 

@@ -1,14 +1,12 @@
 package io.roster.registry.calls;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -16,11 +14,8 @@ import io.micrometer.core.instrument.Tags;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.TaskThread;
-import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
-import io.roster.registry.calls.CallReport.Caller;
-import io.roster.registry.calls.CallReport.Target;
 import io.roster.registry.calls.CallsView.EjectionView;
 import io.roster.registry.problem.Problem;
 import io.roster.registry.reports.ReportChanges;
@@ -41,9 +36,7 @@ public class Calls {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private final Map<String, CallReport> byPath = new HashMap<>();
-
-	private volatile boolean changed;
+	private final Applications applications;
 
 	private final ReportChanges reports;
 
@@ -64,7 +57,8 @@ public class Calls {
 		this.gauge = MultiGauge.builder("roster.calls.sick")
 			.description("Instances that are UP, and that most callers have ejected")
 			.register(meters);
-		directory.subscribe((event) -> this.changed = true);
+		this.applications = new Applications((name) -> directory.instances(name).instances());
+		directory.subscribe((event) -> this.applications.changed(event.service()));
 		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
 	}
 
@@ -92,56 +86,34 @@ public class Calls {
 	private synchronized void refresh() {
 		boolean isLoaded = this.mirror.firstSnapshot().isDone() && this.directory.loaded();
 		boolean stale = this.mirror.stale() || this.directory.stale();
-		this.reports.take((data) -> {
-			this.byPath.compute(data.path(), (path, old) -> CallReport.of(data));
-			this.changed = true;
-		});
+		this.reports.take((data) -> this.applications.put(data.path(), CallReport.of(data)));
 		CallsView before = this.view;
-		if (!isLoaded || (!this.changed && before != null && before.stale() == stale)) {
+		if (!isLoaded || (!this.applications.hasChanges() && before != null && before.stale() == stale)) {
 			return;
 		}
-		this.changed = false;
-		Verdicts verdicts = new Verdicts(this.byPath.values());
-		Set<String> services = new HashSet<>();
-		Set<Target> up = new HashSet<>();
-		int unknown = 0;
-		for (Instance instance : registered()) {
-			services.add(instance.name());
-			unknown += verdicts.hasReport(new Caller(instance.name(), address(instance))) ? 0 : 1;
-			if (instance.routable()) {
-				up.add(new Target(instance.name(), address(instance)));
-			}
+		if (before == null) {
+			// The first events of the directory may still be on their way.
+			this.directory.services().services().forEach((service) -> this.applications.changed(service.name()));
 		}
-		CallsView now = verdicts.view(up::contains, unknown, stale);
-		measure(now, services);
+		Map<String, Application> all = this.applications.byName();
+		CallsView now = new Verdicts(all.values()).view((target) -> {
+			Application called = all.get(target.service());
+			return called != null && called.up.contains(target.address());
+		}, stale);
+		measure(now, all.values().stream().filter((each) -> !each.instances.isEmpty()).map((each) -> each.name));
 		this.view = now;
 		if (!now.equals(before)) {
 			this.listeners.forEach(Runnable::run);
 		}
 	}
 
-	private List<Instance> registered() {
-		return this.directory.services()
-			.services()
-			.stream()
-			.flatMap((service) -> this.directory.instances(service.name()).instances().stream())
-			.filter((instance) -> !instance.suspect())
-			.toList();
-	}
-
-	private static String address(Instance instance) {
-		String host = String.valueOf(instance.address());
-		return (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port();
-	}
-
 	/** Only registered services have a meter, so a report cannot add one. */
-	private void measure(CallsView now, Set<String> services) {
+	private void measure(CallsView now, Stream<String> services) {
 		this.sick = now.ejections()
 			.stream()
 			.filter(EjectionView::sick)
 			.collect(Collectors.groupingBy(EjectionView::service, Collectors.counting()));
-		this.gauge.register(services.stream()
-			.filter((service) -> Lanes.laneOf(service) == null)
+		this.gauge.register(services.filter((service) -> Lanes.laneOf(service) == null)
 			.map((service) -> MultiGauge.Row.of(Tags.of("service", service), () -> this.sick.getOrDefault(service, 0L)))
 			.toList());
 	}

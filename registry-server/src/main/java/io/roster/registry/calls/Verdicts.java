@@ -9,57 +9,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import io.roster.discovery.lane.Lanes;
 import io.roster.registry.calls.CallReport.Call;
-import io.roster.registry.calls.CallReport.Caller;
 import io.roster.registry.calls.CallReport.Ejected;
 import io.roster.registry.calls.CallReport.Target;
 import io.roster.registry.calls.CallsView.CallView;
 import io.roster.registry.calls.CallsView.CutOffView;
 import io.roster.registry.calls.CallsView.EjectionView;
 
-/** Decides who is sick: an instance, or its caller. */
+/**
+ * Decides who is sick: an instance, or its caller. Reads only the reports with ejections.
+ */
 final class Verdicts {
 
 	private static final int MOST_APPLICATIONS = 20;
 
-	/** The znode of a lost session stays for a while. Only the newest report counts. */
-	private final Map<Caller, CallReport> reports = new HashMap<>();
+	private final Collection<Application> applications;
 
 	private final List<CallReport> cutOff;
 
 	private final Map<Target, Set<Ejected>> ejections = new HashMap<>();
 
-	/** By service, the instances that call it and are not idle. */
-	private final Map<String, Set<Caller>> callers = new HashMap<>();
+	/** By service, how many instances call it and are not idle. */
+	private final Map<String, Integer> callers = new HashMap<>();
 
-	Verdicts(Collection<CallReport> all) {
-		all.forEach((report) -> this.reports.merge(report.caller(), report,
-				(one, other) -> (one.created() > other.created()) ? one : other));
-		this.reports.values().forEach((report) -> report.active().forEach((call) -> {
-			callers(call.service()).add(report.caller());
-			call.ejected().forEach((target, ejected) -> votes(target).add(ejected));
-		}));
-		this.cutOff = this.reports.values().stream().filter(this::isCutOff).toList();
-		this.cutOff.forEach((report) -> report.active().forEach((call) -> {
-			callers(call.service()).remove(report.caller());
-			call.ejected().forEach((target, ejected) -> votes(target).remove(ejected));
-		}));
+	/** The same without the instances in lanes. */
+	private final Map<String, Integer> voters = new HashMap<>();
+
+	Verdicts(Collection<Application> all) {
+		this.applications = all;
+		all.forEach((each) -> each.callers.forEach((service, instances) -> count(each.name, service, instances)));
+		List<CallReport> reports = all.stream().flatMap((each) -> each.withEjections.stream()).toList();
+		reports.forEach((report) -> report.ejected().forEach((target, ejected) -> votes(target).add(ejected)));
+		this.cutOff = reports.stream().filter(this::isCutOff).toList();
+		for (CallReport report : this.cutOff) {
+			report.active().forEach((call) -> count(report.caller().application(), call.service(), -1));
+			report.ejected().forEach((target, ejected) -> votes(target).remove(ejected));
+		}
 		this.ejections.values().removeIf(Set::isEmpty);
 	}
 
-	boolean hasReport(Caller caller) {
-		return this.reports.containsKey(caller);
+	private void count(String application, String service, int instances) {
+		this.callers.merge(service, instances, Integer::sum);
+		this.voters.merge(service, isInLane(application) ? 0 : instances, Integer::sum);
 	}
 
 	private Set<Ejected> votes(Target target) {
 		return this.ejections.computeIfAbsent(target, (key) -> new HashSet<>());
 	}
 
-	private Set<Caller> callers(String service) {
-		return this.callers.computeIfAbsent(service, (key) -> new HashSet<>());
+	private int callers(Target target) {
+		return this.callers.getOrDefault(target.service(), 0);
 	}
 
 	/**
@@ -71,33 +72,25 @@ final class Verdicts {
 		if (report.truncated() || !report.active().stream().allMatch(Call::reachesNobody)) {
 			return false;
 		}
-		List<Target> targets = report.calls().stream().flatMap((call) -> call.ejected().keySet().stream()).toList();
+		Set<Target> targets = report.ejected().keySet();
 		boolean isAlone = targets.stream().allMatch((target) -> votes(target).size() == 1);
-		return targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target.service()).size())
+		return targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target))
 				|| (isAlone && targets.stream().map(Target::service).distinct().count() > 1);
 	}
 
 	private List<CallView> calls() {
-		Map<List<String>, CallView> edges = new HashMap<>();
-		this.reports.forEach((caller, report) -> {
-			for (Call call : report.calls()) {
-				edges.merge(List.of(caller.application(), call.service()),
-						new CallView(caller.application(), call.service(), 1, call.state()), CallView::plus);
-			}
-		});
 		Comparator<CallView> troubleFirst = Comparator.comparing(CallView::state)
 			.thenComparing(CallView::caller)
 			.thenComparing(CallView::service);
-		return edges.values().stream().sorted(troubleFirst).toList();
+		return this.applications.stream().flatMap((each) -> each.calls.values().stream()).sorted(troubleFirst).toList();
 	}
 
 	private static CutOffView cutOff(CallReport report) {
-		Stream<Ejected> all = report.calls().stream().flatMap((call) -> call.ejected().values().stream());
 		return new CutOffView(report.caller().application(), report.caller().instance(),
-				Collections.max(all.map(Ejected::since).toList()));
+				Collections.max(report.ejected().values().stream().map(Ejected::since).toList()));
 	}
 
-	CallsView view(Predicate<Target> isUp, int unknown, boolean stale) {
+	CallsView view(Predicate<Target> isUp, boolean stale) {
 		List<EjectionView> ejected = this.ejections.keySet()
 			.stream()
 			.map((target) -> ejection(target, isUp))
@@ -109,7 +102,8 @@ final class Verdicts {
 			.map(Verdicts::cutOff)
 			.sorted(Comparator.comparing(CutOffView::application).thenComparing(CutOffView::instance))
 			.toList();
-		boolean truncated = this.reports.values().stream().anyMatch(CallReport::truncated);
+		int unknown = this.applications.stream().mapToInt((each) -> each.unknown).sum();
+		boolean truncated = this.applications.stream().anyMatch((each) -> each.truncated);
 		return new CallsView(calls(), ejected, lost, unknown, truncated, stale);
 	}
 
@@ -117,9 +111,9 @@ final class Verdicts {
 		Ejected first = Collections.min(votes(target), Comparator.comparing(Ejected::since));
 		List<String> names = votes(target).stream().map((each) -> each.caller().application()).toList();
 		long votes = names.stream().filter((name) -> !isInLane(name)).count();
-		long voters = callers(target.service()).stream().filter((each) -> !isInLane(each.application())).count();
+		int voters = this.voters.getOrDefault(target.service(), 0);
 		boolean sick = 2 * votes > voters && !isInLane(target.service()) && isUp.test(target);
-		return new EjectionView(target.service(), target.address(), names.size(), callers(target.service()).size(),
+		return new EjectionView(target.service(), target.address(), names.size(), callers(target),
 				names.stream().distinct().sorted().limit(MOST_APPLICATIONS).toList(), first.reason(), first.since(),
 				sick);
 	}

@@ -1,6 +1,7 @@
 package io.roster.registry.calls;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -28,7 +29,8 @@ class CallReportFuzzTest {
 	@FuzzTest
 	void countsOnce(byte[] data) {
 		CallReport report = CallReport.of(ReportData.parse("/a", new Stat(), data));
-		CallsView view = new Verdicts(Stream.ofNullable(report).toList()).view((target) -> true, 0, false);
+		Application application = new Application("a", Stream.ofNullable(report), List.of());
+		CallsView view = new Verdicts(List.of(application)).view((target) -> true, false);
 		assertThat(view.calls()).hasSizeLessThanOrEqualTo(CallReport.MOST_ENTRIES)
 			.allMatch((call) -> call.instances() == 1);
 		assertThat(view.ejections()).hasSizeLessThanOrEqualTo(CallReport.MOST_ENTRIES)

@@ -17,7 +17,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Who is sick. In the JSON, {@code '} stands for {@code "}. */
 class VerdictsTests {
 
-	private final List<CallReport> reports = new ArrayList<>();
+	/** The applications that were summed up. */
+	private final List<String> summed = new ArrayList<>();
+
+	private final Applications applications = new Applications((name) -> {
+		this.summed.add(name);
+		return List.of();
+	});
 
 	private long zxid;
 
@@ -77,7 +83,7 @@ class VerdictsTests {
 		report("a", failing("bikes"));
 		report("a", well("bikes"));
 		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.WELL));
-		this.reports.remove(0);
+		this.applications.put("/1", null);
 		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.WELL));
 	}
 
@@ -107,14 +113,37 @@ class VerdictsTests {
 		assertThat(cut.cutOff()).isEmpty();
 	}
 
+	@Test
+	void aChangeSumsUpOnlyItsApplication() {
+		IntStream.range(0, 1_000).forEach((i) -> report("a" + i, well("bikes")));
+		assertThat(verdicts()).isEmpty();
+		this.summed.clear();
+		report("a7", failing("bikes"));
+		this.applications.changed("a8");
+		assertThat(verdicts()).containsExactly("bikes 1/1000");
+		assertThat(this.summed).containsExactlyInAnyOrder("a7", "a8");
+		assertThat(this.applications.hasChanges()).isFalse();
+	}
+
+	@Test
+	void aReplacedOrDeletedReportLeavesNothing() {
+		report("a", failing("bikes"));
+		assertThat(verdicts()).hasSize(1);
+		this.zxid = 0;
+		report("b", well("bikes"));
+		assertThat(view().calls()).containsExactly(new CallView("b", "bikes", 1, State.WELL));
+		this.applications.put("/1", null);
+		assertThat(this.applications.byName()).isEmpty();
+	}
+
 	private void report(String application, String... calls) {
 		Stat stat = new Stat();
 		stat.setCzxid(++this.zxid);
 		String json = "{'application':'%s','instance':'h:1','calls':[%s]}".formatted(application,
 				String.join(",", calls));
 		String path = "/" + this.zxid;
-		this.reports
-			.add(CallReport.of(ReportData.parse(path, stat, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8))));
+		this.applications.put(path,
+				CallReport.of(ReportData.parse(path, stat, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8))));
 	}
 
 	private static String well(String service) {
@@ -134,7 +163,7 @@ class VerdictsTests {
 	}
 
 	private CallsView view() {
-		return new Verdicts(this.reports).view((target) -> true, 0, false);
+		return new Verdicts(this.applications.byName().values()).view((target) -> true, false);
 	}
 
 	private Stream<String> verdicts() {
