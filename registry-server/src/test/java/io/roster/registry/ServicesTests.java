@@ -212,7 +212,7 @@ class ServicesTests extends ServerTest {
 		HttpResponse<String> registered = this.api.send("POST", "/api/v1/services/leaving/instances",
 				"{\"address\":\"127.0.0.1\",\"port\":9001}");
 		awaitInstances("leaving", 1);
-		var kept = assertThat(context.getBean("serviceViewCache")).extracting("views")
+		var kept = assertThat(context.getBean("serviceViewCache")).extracting("written.values")
 			.asInstanceOf(InstanceOfAssertFactories.MAP);
 		kept.containsKey("leaving");
 		this.api.send("DELETE", registered.headers().firstValue("Location").orElseThrow());

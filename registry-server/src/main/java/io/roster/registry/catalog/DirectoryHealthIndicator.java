@@ -1,7 +1,6 @@
 package io.roster.registry.catalog;
 
 import io.roster.discovery.directory.Directory;
-import io.roster.discovery.directory.ServiceCatalog;
 import lombok.RequiredArgsConstructor;
 
 import org.springframework.boot.health.contributor.Health;
@@ -21,13 +20,13 @@ class DirectoryHealthIndicator implements HealthIndicator {
 
 	@Override
 	public Health health() {
-		ServiceCatalog catalog = this.directory.services();
-		Health.Builder health = catalog.loaded() ? Health.up() : Health.outOfService();
+		Health.Builder health = this.directory.loaded() ? Health.up() : Health.outOfService();
 		String refusal = this.directory.refusal();
 		if (refusal != null) {
 			health.withDetail("refusal", refusal);
 		}
-		return health.withDetail("stale", catalog.stale()).withDetail("ageMs", catalog.age().toMillis()).build();
+		health.withDetail("stale", this.directory.stale());
+		return health.withDetail("ageMs", this.directory.age().toMillis()).build();
 	}
 
 }

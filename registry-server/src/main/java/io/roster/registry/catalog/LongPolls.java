@@ -7,16 +7,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.access.Caller;
+import io.roster.http.stream.GracefulLifecycle;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.WaitingConnections;
 import io.roster.http.stream.WriterThreads;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 
-import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
 
@@ -27,7 +28,7 @@ import org.springframework.web.context.request.async.DeferredResult;
  */
 @Component
 @RequiredArgsConstructor
-public class LongPolls implements SmartLifecycle {
+public class LongPolls extends GracefulLifecycle {
 
 	/** For the answer to be written after the wait. */
 	private static final Duration BOUND = Duration.ofSeconds(10);
@@ -39,8 +40,6 @@ public class LongPolls implements SmartLifecycle {
 	private final WriterThreads threads;
 
 	private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
-
-	private volatile boolean stopping;
 
 	/**
 	 * Answers a request after a change, and at the latest after a time.
@@ -69,7 +68,7 @@ public class LongPolls implements SmartLifecycle {
 			this.open.remove(finish);
 			complete(result, read);
 		}, this.threads::execute);
-		if (this.stopping) {
+		if (isStopping()) {
 			finish.run();
 		}
 		end.completeOnTimeout(null, wait.toMillis(), TimeUnit.MILLISECONDS);
@@ -85,31 +84,11 @@ public class LongPolls implements SmartLifecycle {
 		}
 	}
 
+	/** The web server waits until the answers are written. */
 	@Override
-	public void start() {
-		this.stopping = false;
-	}
-
-	@Override
-	public void stop() {
-		this.stopping = true;
+	protected Stream<CompletableFuture<?>> endAll() {
 		this.open.forEach(Runnable::run);
-	}
-
-	/**
-	 * From the beginning, because the web server starts before the higher phases do.
-	 */
-	@Override
-	public boolean isRunning() {
-		return !this.stopping;
-	}
-
-	/**
-	 * Above the phase of the web server's graceful shutdown: higher phases stop first.
-	 */
-	@Override
-	public int getPhase() {
-		return SmartLifecycle.DEFAULT_PHASE - 512;
+		return Stream.empty();
 	}
 
 }

@@ -52,7 +52,7 @@ class ServiceStream implements StreamSource {
 		ServiceListener listener = (event) -> {
 			// A reader that has this list already needs no snapshot of it.
 			if (!first.getAndSet(false) || !event.revision().equals(this.lastEventId)) {
-				events.accept(told(event));
+				events.accept(toStreamEvent(event));
 			}
 			if (!this.complete) {
 				this.sent.add(event.service());
@@ -82,20 +82,20 @@ class ServiceStream implements StreamSource {
 		return new StreamEvent("heartbeat", null, () -> view);
 	}
 
-	private StreamEvent told(ServiceEvent event) {
+	private StreamEvent toStreamEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Snapshot snapshot) {
 			return new StreamEvent("snapshot", event.revision(), () -> this.views.of(snapshot.list()));
 		}
 		if (event instanceof ServiceEvent.Added added) {
-			return told("added", event, added.instance());
+			return toStreamEvent("added", event, added.instance());
 		}
 		if (event instanceof ServiceEvent.Updated updated) {
-			return told("updated", event, updated.after());
+			return toStreamEvent("updated", event, updated.after());
 		}
-		return told("removed", event, ((ServiceEvent.Removed) event).instance());
+		return toStreamEvent("removed", event, ((ServiceEvent.Removed) event).instance());
 	}
 
-	private static StreamEvent told(String name, ServiceEvent event, Instance instance) {
+	private static StreamEvent toStreamEvent(String name, ServiceEvent event, Instance instance) {
 		return new StreamEvent(name, event.revision(), () -> InstanceView.of(instance));
 	}
 

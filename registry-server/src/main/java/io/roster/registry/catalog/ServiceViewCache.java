@@ -1,11 +1,11 @@
 package io.roster.registry.catalog;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.registry.instance.InstanceView;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -27,48 +27,43 @@ class ServiceViewCache {
 
 	private final Directory directory;
 
-	/** By service, the last view that somebody asked for, until the list changes. */
-	private final Map<String, ServiceView> views = new ConcurrentHashMap<>();
+	private final ServiceCache<Instances> written;
+
+	/** How many instances get requests. */
+	private final ServiceCache<Long> up;
 
 	ServiceViewCache(JsonMapper json, Directory directory) {
 		this.json = json;
 		this.directory = directory;
-		directory.subscribe((event) -> this.views.remove(event.service()));
+		this.written = new ServiceCache<>(directory, this::write);
+		this.up = new ServiceCache<>(directory,
+				(all) -> all.stream().filter((each) -> each.status() == InstanceStatus.UP && !each.suspect()).count());
+	}
+
+	CatalogView of(ServiceCatalog catalog) {
+		return new CatalogView(catalog.revision(), catalog.stale(), catalog.age().toMillis(),
+				catalog.services().stream().map(this::entry).toList());
+	}
+
+	private CatalogView.Entry entry(ServiceCatalog.Entry service) {
+		ServiceList list = this.directory.instances(service.name());
+		return new CatalogView.Entry(service.name(), service.instances(), this.up.of(list).intValue());
 	}
 
 	ServiceView of(ServiceList list) {
-		ServiceView last = this.views.get(list.name());
-		if (last != null && last.revision().equals(list.revision())) {
-			return view(list, last.instances());
-		}
-		if (list.instances().isEmpty()) {
-			return view(list, ServiceView.Instances.NONE);
-		}
-		ServiceView view = view(list, write(list.instances()));
-		this.views.put(list.name(), view);
-		if (!this.directory.instances(list.name()).revision().equals(list.revision())) {
-			// The list has changed meanwhile. Its event may have come before the put,
-			// so the old view must not stay.
-			this.views.remove(list.name(), view);
-		}
-		return view;
-	}
-
-	private static ServiceView view(ServiceList list, ServiceView.Instances instances) {
+		Instances instances = this.written.of(list);
 		return new ServiceView(list.revision(), list.stale(), list.age().toMillis(), list.name(), instances);
 	}
 
 	/** In bytes. */
 	int length(ServiceView view) {
-		ServiceView empty = new ServiceView(view.revision(), view.stale(), view.ageMs(), view.name(),
-				ServiceView.Instances.NONE);
-		return this.json.writeValueAsBytes(empty).length - ServiceView.Instances.NONE.length()
-				+ view.instances().length();
+		ServiceView empty = new ServiceView(view.revision(), view.stale(), view.ageMs(), view.name(), Instances.NONE);
+		return this.json.writeValueAsBytes(empty).length - Instances.NONE.length + view.instances().length;
 	}
 
 	/** In one line, because events of streams have them too. */
-	private ServiceView.Instances write(List<Instance> instances) {
-		return new ServiceView.Instances(new SerializedString(this.json.writer()
+	private Instances write(List<Instance> instances) {
+		return new Instances(new SerializedString(this.json.writer()
 			.without(SerializationFeature.INDENT_OUTPUT)
 			.writeValueAsString(instances.stream().map(InstanceView::of).toList())));
 	}
@@ -90,33 +85,21 @@ class ServiceViewCache {
 	record ServiceView(String revision, boolean stale, long ageMs, String name,
 			@Schema(implementation = InstanceView[].class) Instances instances) {
 
-		/**
-		 * Weak, because {@code ageMs} differs each time. Has {@code -stale}, so that a
-		 * client sees an outage begin and end.
-		 */
-		String etag() {
-			return "W/\"" + this.revision + (this.stale ? "-stale" : "") + "\"";
-		}
+	}
 
-		/**
-		 * Instances that have been written as JSON before: copied as bytes from then on.
-		 */
-		static final class Instances extends RawValue {
+	/**
+	 * Instances that have been written as JSON before: copied as bytes from then on.
+	 */
+	static final class Instances extends RawValue {
 
-			static final Instances NONE = new Instances(new SerializedString("[]"));
+		static final Instances NONE = new Instances(new SerializedString("[]"));
 
-			/** In bytes. */
-			private final int length;
+		/** In bytes. */
+		private final int length;
 
-			Instances(SerializedString json) {
-				super(json);
-				this.length = json.asUnquotedUTF8().length;
-			}
-
-			int length() {
-				return this.length;
-			}
-
+		Instances(SerializedString json) {
+			super(json);
+			this.length = json.asUnquotedUTF8().length;
 		}
 
 	}

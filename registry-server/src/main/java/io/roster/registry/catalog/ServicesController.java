@@ -55,8 +55,16 @@ class ServicesController {
 	ResponseEntity<CatalogView> services() {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
-		CatalogView view = CatalogView.of(catalog, this.directory);
-		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(view.etag()).body(view);
+		return ok(catalog.revision(), catalog.stale()).body(this.views.of(catalog));
+	}
+
+	/**
+	 * The ETag is weak, because {@code ageMs} differs each time. It has {@code -stale},
+	 * so that a client sees an outage begin and end.
+	 */
+	private static ResponseEntity.BodyBuilder ok(String revision, boolean stale) {
+		String etag = "W/\"" + revision + (stale ? "-stale" : "") + "\"";
+		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(etag);
 	}
 
 	// Returns a ResponseEntity, or with wait a DeferredResult. One method, because Spring
@@ -97,9 +105,7 @@ class ServicesController {
 		Problem.requireLoaded(list.loaded(), this.directory::refusal);
 		ServiceView view = this.views.of(list);
 		// With its length, a short answer is one write to the connection, not two.
-		return ResponseEntity.ok()
-			.cacheControl(CacheControl.noCache())
-			.eTag(view.etag())
+		return ok(list.revision(), list.stale())
 			// Whatever charset the client accepts: the length is that of UTF-8.
 			.contentType(MediaType.APPLICATION_JSON)
 			.contentLength(this.views.length(view))

@@ -1,7 +1,6 @@
 package io.roster.registry.consul;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -10,11 +9,12 @@ import java.util.stream.Stream;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instance.Registrations;
+import io.roster.registry.consul.ConsulRegistration.Field;
 import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.HealthCheck;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.RegistrationOwner;
+import io.roster.registry.instance.Registrations;
 import io.roster.registry.problem.Problem;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
@@ -25,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -59,24 +58,24 @@ class AgentController extends ConsulErrors {
 	private final ConsulProperties properties;
 
 	@PutMapping("/service/register")
-	CompletableFuture<ResponseEntity<@Nullable Void>> register(@RequestBody(required = false) byte @Nullable [] body,
+	CompletableFuture<Void> register(@RequestBody(required = false) byte @Nullable [] body,
 			@RequestParam(name = "replace-existing-checks", required = false) @Nullable String replace,
 			HttpServletRequest request) {
 		ConsulRegistration read = ConsulRegistration.read(ConsulBody.parse(body), request.getRemoteAddr(),
 				this.properties);
 		List<HealthCheck> checks = read.registration().checks();
 		ClientState known = this.clients.state(read.key().registrationId());
-		return done(this.registrations
+		return this.registrations
 			.register(read.key(), read.registration(),
 					(before) -> ConsulRegistration.merge(before, checks, ConsulQueries.isSet(replace)),
 					RegistrationOwner.of(request))
-			.thenRun(() -> warnOfAnotherAddress(known, read)));
+			.thenRun(() -> warnOfAnotherAddress(known, read));
 	}
 
 	/** Two instances with the same id overwrite each other. */
 	private static void warnOfAnotherAddress(@Nullable ClientState known, ConsulRegistration read) {
-		String now = read.registration().fields().path(ConsulRegistration.ADDRESS).asString("");
-		String before = (known != null) ? known.fields().path(ConsulRegistration.ADDRESS).asString("") : now;
+		String now = read.registration().fields().path(Field.ADDRESS.key).asString("");
+		String before = (known != null) ? Field.ADDRESS.of(known) : now;
 		if (!now.equals(before)) {
 			log.warn(
 					"The Consul service '{}' has moved from {} to {}. If both addresses have an instance, "
@@ -86,21 +85,20 @@ class AgentController extends ConsulErrors {
 	}
 
 	@PutMapping("/service/deregister/{*id}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> deregister(@PathVariable String id, HttpServletRequest request) {
-		return this.registrations.deregister(key(id, request), RegistrationOwner.of(request)).thenApply((there) -> {
+	CompletableFuture<Void> deregister(@PathVariable String id, HttpServletRequest request) {
+		return this.registrations.deregister(key(id, request), RegistrationOwner.of(request)).thenAccept((there) -> {
 			if (!there) {
 				throw unknown("service", withoutSlash(id));
 			}
-			return ResponseEntity.ok().build();
 		});
 	}
 
 	@PutMapping("/service/maintenance/{*id}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> maintain(@PathVariable String id, @RequestParam String enable,
+	CompletableFuture<Void> maintain(@PathVariable String id, @RequestParam String enable,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
-		return done(this.registrations.overrideStatus(key(id, request),
+		return this.registrations.overrideStatus(key(id, request),
 				ConsulQueries.isSet(enable) ? InstanceStatus.OUT_OF_SERVICE : null, null, line(reason),
-				RegistrationOwner.of(request)));
+				RegistrationOwner.of(request));
 	}
 
 	/** The console shows it in one line. */
@@ -121,7 +119,7 @@ class AgentController extends ConsulErrors {
 
 	/** Adds a check to a service that is there. */
 	@PutMapping("/check/register")
-	CompletableFuture<ResponseEntity<@Nullable Void>> addCheck(@RequestBody(required = false) byte @Nullable [] body,
+	CompletableFuture<Void> addCheck(@RequestBody(required = false) byte @Nullable [] body,
 			HttpServletRequest request) {
 		ConsulBody check = ConsulBody.parse(body);
 		String service = check.text("ServiceID");
@@ -131,46 +129,44 @@ class AgentController extends ConsulErrors {
 		}
 		String id = ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), service).registrationId();
 		String address = Optional.ofNullable(this.clients.state(id))
-			.map((state) -> state.fields().path(ConsulRegistration.ADDRESS).asString(""))
+			.map(Field.ADDRESS::of)
 			.orElseThrow(() -> unknown("service", service));
 		HealthCheck read = ConsulCheck.read(check, check.text("Name", CHECK + service), check.text("Name"), address);
-		return done(this.registrations.addChecks(id, service,
-				(before) -> ConsulRegistration.merge(before, List.of(read), false), RegistrationOwner.of(request)));
+		return this.registrations.addChecks(id, service,
+				(before) -> ConsulRegistration.merge(before, List.of(read), false), RegistrationOwner.of(request));
 	}
 
 	@PutMapping("/check/deregister/{*check}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> removeCheck(@PathVariable String check,
-			HttpServletRequest request) {
+	CompletableFuture<Void> removeCheck(@PathVariable String check, HttpServletRequest request) {
 		return change(check, (found) -> null, request);
 	}
 
 	@PutMapping("/check/pass/{*check}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> pass(@PathVariable String check,
-			@RequestParam(defaultValue = "") String note, HttpServletRequest request) {
+	CompletableFuture<Void> pass(@PathVariable String check, @RequestParam(defaultValue = "") String note,
+			HttpServletRequest request) {
 		return report(check, "passing", note, request);
 	}
 
 	@PutMapping("/check/warn/{*check}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> warn(@PathVariable String check,
-			@RequestParam(defaultValue = "") String note, HttpServletRequest request) {
+	CompletableFuture<Void> warn(@PathVariable String check, @RequestParam(defaultValue = "") String note,
+			HttpServletRequest request) {
 		return report(check, "warning", note, request);
 	}
 
 	@PutMapping("/check/fail/{*check}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> fail(@PathVariable String check,
-			@RequestParam(defaultValue = "") String note, HttpServletRequest request) {
+	CompletableFuture<Void> fail(@PathVariable String check, @RequestParam(defaultValue = "") String note,
+			HttpServletRequest request) {
 		return report(check, "critical", note, request);
 	}
 
 	@PutMapping("/check/update/{*check}")
-	CompletableFuture<ResponseEntity<@Nullable Void>> update(@PathVariable String check,
-			@RequestBody(required = false) byte @Nullable [] body, HttpServletRequest request) {
+	CompletableFuture<Void> update(@PathVariable String check, @RequestBody(required = false) byte @Nullable [] body,
+			HttpServletRequest request) {
 		ConsulBody report = ConsulBody.parse(body);
 		return report(check, report.text("Status"), report.text("Output"), request);
 	}
 
-	private CompletableFuture<ResponseEntity<@Nullable Void>> report(String check, String word, String output,
-			HttpServletRequest request) {
+	private CompletableFuture<Void> report(String check, String word, String output, HttpServletRequest request) {
 		HealthCheck.State state = ConsulRegistration.state(word);
 		if (state == null) {
 			throw new InvalidRequestException("Status",
@@ -186,8 +182,8 @@ class AgentController extends ConsulErrors {
 	}
 
 	/** Changes one check, or removes it. */
-	private CompletableFuture<ResponseEntity<@Nullable Void>> change(String path,
-			Function<HealthCheck, @Nullable HealthCheck> change, HttpServletRequest request) {
+	private CompletableFuture<Void> change(String path, Function<HealthCheck, @Nullable HealthCheck> change,
+			HttpServletRequest request) {
 		String check = withoutSlash(path);
 		String scope = this.properties.scope(request.getRemoteAddr());
 		String usual = ConsulRegistration.key(scope, check.startsWith(CHECK) ? check.substring(CHECK.length()) : check)
@@ -203,15 +199,11 @@ class AgentController extends ConsulErrors {
 				.flatMap((each) -> Stream.ofNullable(each.id().equals(check) ? change.apply(each) : each))
 				.toList();
 		};
-		return done(this.registrations.changeChecks(id, check, changes, RegistrationOwner.of(request)));
+		return this.registrations.changeChecks(id, check, changes, RegistrationOwner.of(request));
 	}
 
 	private static RuntimeException unknown(String kind, String id) {
 		return Problem.INSTANCE_GONE.exception("Unknown " + kind + " ID '" + id + "' at the address of this client.");
-	}
-
-	private static CompletableFuture<ResponseEntity<@Nullable Void>> done(CompletableFuture<Void> change) {
-		return change.thenApply((done) -> ResponseEntity.ok().build());
 	}
 
 	@GetMapping("/services")
@@ -243,14 +235,7 @@ class AgentController extends ConsulErrors {
 	/** Programs that clean up end what they see here: they see their own alone. */
 	private List<ConsulViews.Entry> own(HttpServletRequest request) {
 		ConsulQueries.requireKnown(request);
-		Map<String, ClientState> own = this.clients.of(request.getRemoteAddr());
-		return own.values()
-			.stream()
-			.map(ConsulClients::service)
-			.distinct()
-			.flatMap((service) -> this.views.entries(service).stream())
-			.filter((entry) -> own.containsKey(String.valueOf(entry.instance().registrationId())))
-			.toList();
+		return this.views.entriesOfAgent(request.getRemoteAddr());
 	}
 
 	@GetMapping("/self")

@@ -1,17 +1,12 @@
 package io.roster.registry.consul;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
-import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.http.access.Caller;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.consul.ConsulAnswers.Question;
@@ -23,10 +18,7 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
-import org.springframework.core.io.ByteArrayResource;
-import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -36,7 +28,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.context.request.async.DeferredResult;
 
 /**
  * What Consul's clients ask about all services: the catalog, and their health.
@@ -62,44 +53,28 @@ class CatalogController extends ConsulErrors {
 	 * application asks so, although the application has a token.
 	 */
 	@GetMapping("/catalog/services")
-	DeferredResult<ResponseEntity<Resource>> services(HttpServletRequest request) {
+	Object services(HttpServletRequest request) {
 		if (Caller.of(request).map(Caller::role).isEmpty()) {
-			DeferredResult<ResponseEntity<Resource>> nothing = new DeferredResult<>();
-			nothing.setResult(ResponseEntity.ok()
-				.contentType(MediaType.APPLICATION_JSON)
-				.body(new ByteArrayResource("{}".getBytes(StandardCharsets.UTF_8))));
-			return nothing;
+			return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body("{}");
 		}
-		return this.queries.answer(ConsulIndex.ALL, new Question<>("services", false, () -> List.of(tagsOfServices()),
-				(services) -> services, (all) -> true), request);
-	}
-
-	private ObjectNode tagsOfServices() {
-		ObjectNode services = JSON.objectNode();
-		for (ServiceCatalog.Entry service : this.directory.services().services()) {
-			Set<String> tags = new TreeSet<>();
-			for (Instance instance : this.directory.instances(service.name()).instances()) {
-				tags.addAll(ConsulTags.read(instance.metadata()));
-			}
-			tags.forEach(services.putArray(service.name())::add);
-		}
-		return services;
+		return this.queries.answer(ConsulIndex.ALL, new Question<>("services", false,
+				() -> List.of(this.views.tagsOfServices()), (services) -> services, (all) -> true), request);
 	}
 
 	@GetMapping("/catalog/service/{name}")
-	DeferredResult<ResponseEntity<Resource>> service(@PathVariable String name,
-			@RequestParam(name = "tag", required = false) @Nullable List<String> tags, HttpServletRequest request) {
+	Object service(@PathVariable String name, @RequestParam(name = "tag", required = false) @Nullable List<String> tags,
+			HttpServletRequest request) {
 		return this.queries.answer(name, new Question<>("catalog", true, () -> this.views.entriesInAnyCase(name),
 				this.views::catalog, hasTags(tags)), request);
 	}
 
 	@GetMapping("/catalog/nodes")
-	DeferredResult<ResponseEntity<Resource>> nodes(HttpServletRequest request) {
+	Object nodes(HttpServletRequest request) {
 		return this.queries.answer(ConsulIndex.ALL, new Question<>("nodes", true, () -> {
-			Map<String, JsonNode> nodes = new TreeMap<>();
-			all().forEach((entry) -> nodes.put(entry.node(), this.views.node(entry)));
+			Map<String, Entry> nodes = new TreeMap<>();
+			this.views.all().forEach((entry) -> nodes.put(entry.node(), entry));
 			return nodes.values();
-		}, (node) -> node, (all) -> true), request);
+		}, this.views::node, (all) -> true), request);
 	}
 
 	@GetMapping("/catalog/datacenters")
@@ -108,8 +83,7 @@ class CatalogController extends ConsulErrors {
 	}
 
 	@GetMapping("/health/service/{name}")
-	DeferredResult<ResponseEntity<Resource>> health(@PathVariable String name,
-			@RequestParam(name = "tag", required = false) @Nullable List<String> tags,
+	Object health(@PathVariable String name, @RequestParam(name = "tag", required = false) @Nullable List<String> tags,
 			@RequestParam(required = false) @Nullable String passing, HttpServletRequest request) {
 		boolean passingOnly = ConsulQueries.isSet(passing);
 		Predicate<Entry> hasTags = hasTags(tags);
@@ -118,18 +92,18 @@ class CatalogController extends ConsulErrors {
 	}
 
 	@GetMapping("/health/checks/{name}")
-	DeferredResult<ResponseEntity<Resource>> checks(@PathVariable String name, HttpServletRequest request) {
+	Object checks(@PathVariable String name, HttpServletRequest request) {
 		return this.queries.answer(name, checks(() -> this.views.entriesInAnyCase(name), null), request);
 	}
 
 	@GetMapping("/health/state/{state}")
-	DeferredResult<ResponseEntity<Resource>> state(@PathVariable String state, HttpServletRequest request) {
+	Object state(@PathVariable String state, HttpServletRequest request) {
 		HealthCheck.State only = ConsulRegistration.state(state);
 		if (only == null && !state.equals("any")) {
 			throw new InvalidRequestException("state",
 					"The state is any, passing, warning or critical, and not '" + state + "'.");
 		}
-		return this.queries.answer(ConsulIndex.ALL, checks(this::all, only), request);
+		return this.queries.answer(ConsulIndex.ALL, checks(this.views::all, only), request);
 	}
 
 	private Question<CheckOf> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State only) {
@@ -140,10 +114,6 @@ class CatalogController extends ConsulErrors {
 					.toList(),
 				(each) -> this.views.check(each.entry(), each.check()),
 				(each) -> only == null || each.check().state() == only);
-	}
-
-	private List<Entry> all() {
-		return this.views.entriesOf((service) -> true);
 	}
 
 	private static Predicate<Entry> hasTags(@Nullable List<String> tags) {

@@ -1,20 +1,23 @@
 package io.roster.registry.consul;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import io.roster.coordination.Subscription;
 import io.roster.discovery.Instance;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.SetMap;
+import io.roster.registry.consul.ConsulRegistration.Field;
 import io.roster.registry.instance.ClientStates;
 import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.HealthCheck;
@@ -27,32 +30,31 @@ import org.springframework.stereotype.Component;
  * What Consul's clients have registered, as far as this replica knows. Thread-safe.
  */
 @Component
-class ConsulClients implements ClientStates.Listener, AutoCloseable {
+class ConsulClients implements ClientStates.Listener {
+
+	/** In the place of an agent: any agent, for a check. */
+	private static final String ANYWHERE = "*";
+
+	/** In the place of an agent: what a Consul agent has told. It has no clients here. */
+	private static final String PEER = "peer";
 
 	/** The instances of lost registrations may be shown for a while. */
 	private static final int MOST_DEPARTED = 10_000;
 
 	private final Map<String, ClientState> states = new ConcurrentHashMap<>();
 
-	private final Map<String, ClientState> departed = new LinkedHashMap<>() {
+	/** The ids of the registrations, by their {@link #keys}. */
+	private final SetMap<List<String>, String> ids = new SetMap<>();
 
-		private static final long serialVersionUID = 1L;
-
-		@Override
-		protected boolean removeEldestEntry(Map.Entry<String, ClientState> eldest) {
-			return size() > MOST_DEPARTED;
-		}
-
-	};
+	/** The oldest comes first. Guarded by itself. */
+	private final Map<String, ClientState> departed = new LinkedHashMap<>();
 
 	private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
 	private volatile boolean loaded;
 
-	private final Subscription subscription;
-
 	ConsulClients(ClientStates states) {
-		this.subscription = states.subscribe(this);
+		states.subscribe(this);
 	}
 
 	@Override
@@ -72,27 +74,42 @@ class ConsulClients implements ClientStates.Listener, AutoCloseable {
 		}
 		ClientState now = state.get();
 		ClientState before = (now != null) ? this.states.put(registrationId, now) : this.states.remove(registrationId);
+		List<List<String>> keys = keys(now);
+		keys.forEach((key) -> this.ids.add(key, registrationId));
+		keys(before).stream()
+			.filter((key) -> !keys.contains(key))
+			.forEach((key) -> this.ids.remove(key, registrationId));
 		synchronized (this.departed) {
-			if (now == null && before != null) {
-				this.departed.put(registrationId, before);
-			}
-			else {
-				this.departed.remove(registrationId);
+			this.departed.compute(registrationId, (id, old) -> (now == null) ? before : null);
+			if (this.departed.size() > MOST_DEPARTED) {
+				this.departed.remove(this.departed.keySet().iterator().next());
 			}
 		}
 		if (now != null && (before == null || !says(now).equals(says(before)))) {
-			this.listeners.forEach((listener) -> listener.accept(service(now)));
+			this.listeners.forEach((listener) -> listener.accept(Field.SERVICE.of(now)));
 		}
+	}
+
+	/** A registration is found by its agent, and by an agent with the id of a check. */
+	private static List<List<String>> keys(@Nullable ClientState state) {
+		if (state == null) {
+			return List.of();
+		}
+		if (ConsulRegistration.isReplicated(state)) {
+			return List.of(List.of(PEER));
+		}
+		String agent = Field.AGENT.of(state);
+		List<List<String>> keys = new ArrayList<>(List.of(List.of(agent)));
+		for (HealthCheck check : state.checks()) {
+			keys.addAll(List.of(List.of(agent, check.id()), List.of(ANYWHERE, check.id())));
+		}
+		return keys;
 	}
 
 	/** A heartbeat says nothing new. */
 	private static Object says(ClientState state) {
 		return List.of(state.fields(), state.checks().stream().map((check) -> check.id() + check.state()).toList(),
 				Optional.ofNullable(state.override()));
-	}
-
-	static String service(ClientState state) {
-		return state.fields().path(ConsulRegistration.SERVICE).asString("");
 	}
 
 	/**
@@ -105,28 +122,21 @@ class ConsulClients implements ClientStates.Listener, AutoCloseable {
 
 	/** What the client of an instance has said; {@code null} if that is not known. */
 	@Nullable ClientState state(Instance instance) {
-		String id = instance.registrationId();
-		ClientState state = (id != null) ? this.states.get(id) : null;
-		if (state != null || id == null) {
-			return state;
-		}
+		String id = String.valueOf(instance.registrationId());
+		ClientState state = this.states.get(id);
 		synchronized (this.departed) {
-			return this.departed.get(id);
+			return (state != null) ? state : this.departed.get(id);
 		}
 	}
 
-	/** The registrations from one address, by their ids. */
-	Map<String, ClientState> of(String agent) {
-		return matching((state) -> agent(state).equals(agent));
+	/** The registrations from one address. */
+	Stream<ClientState> of(String agent) {
+		return this.ids.get(List.of(agent)).map(this.states::get).filter(Objects::nonNull);
 	}
 
 	/** What was registered for a Consul agent. */
 	Set<RegistrationKey> replicated() {
-		return this.states.values()
-			.stream()
-			.filter(ConsulRegistration::isReplicated)
-			.map((state) -> ConsulRegistration.replicatedKey(state.fields().path(ConsulRegistration.AGENT).asString(""),
-					state.fields().path(ConsulRegistration.ID).asString("")))
+		return of(PEER).map((state) -> ConsulRegistration.replicatedKey(Field.AGENT.of(state), Field.ID.of(state)))
 			.collect(Collectors.toSet());
 	}
 
@@ -144,37 +154,19 @@ class ConsulClients implements ClientStates.Listener, AutoCloseable {
 	 * @throws InvalidRequestException if it may be the check of several services
 	 */
 	Optional<String> withCheck(String scope, String check, String caller) {
-		Map<String, ClientState> found = matching((state) -> !ConsulRegistration.isReplicated(state)
-				&& (scope.isEmpty() || agent(state).equals(scope)) && hasCheck(state, check));
-		if (found.size() > 1) {
-			found.values().removeIf((state) -> !agent(state).equals(caller));
-			if (found.size() != 1) {
-				throw new InvalidRequestException("CheckID", "Several services have a check '" + check
-						+ "', and it is not clear which one is meant: give each check an id of its own.");
-			}
+		List<String> found = this.ids.get(List.of(caller, check)).limit(2).toList();
+		if (found.isEmpty() && scope.isEmpty()) {
+			found = this.ids.get(List.of(ANYWHERE, check)).limit(2).toList();
 		}
-		return found.keySet().stream().findFirst();
+		if (found.size() > 1) {
+			throw new InvalidRequestException("CheckID", "Several services have a check '" + check
+					+ "', and it is not clear which one is meant: give each check an id of its own.");
+		}
+		return found.stream().findFirst();
 	}
 
 	static boolean hasCheck(@Nullable ClientState state, String check) {
 		return state != null && state.checks().stream().map(HealthCheck::id).anyMatch(check::equals);
-	}
-
-	/** The address of its client; that of a Consul agent has no clients here. */
-	private static String agent(ClientState state) {
-		return ConsulRegistration.isReplicated(state) ? "" : state.fields().path(ConsulRegistration.AGENT).asString("");
-	}
-
-	@Override
-	public void close() {
-		this.subscription.close();
-	}
-
-	private Map<String, ClientState> matching(Predicate<ClientState> wanted) {
-		return this.states.entrySet()
-			.stream()
-			.filter((each) -> wanted.test(each.getValue()))
-			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, same) -> same, LinkedHashMap::new));
 	}
 
 }

@@ -29,32 +29,28 @@ abstract class ConsulErrors {
 
 	@ExceptionHandler
 	ResponseEntity<String> onInvalidRequest(InvalidRequestException ex, HttpServletRequest request) {
-		return reject(ex.fact(), request);
+		return reject(HttpStatus.BAD_REQUEST, ex.fact(), request);
 	}
 
 	@ExceptionHandler
 	ResponseEntity<String> onTooLarge(InstanceTooLargeException ex, HttpServletRequest request) {
-		return reject("This cannot be: " + ex.getMessage() + ".", request);
+		return reject(HttpStatus.BAD_REQUEST, "This cannot be: " + ex.getMessage() + ".", request);
 	}
 
-	private static ResponseEntity<String> reject(String fact, HttpServletRequest request) {
-		log(fact, request);
-		return answer(HttpStatus.BAD_REQUEST, fact);
-	}
-
-	private static void log(String fact, HttpServletRequest request) {
+	private static ResponseEntity<String> reject(HttpStatus status, String fact, HttpServletRequest request) {
 		if (!request.getMethod().equals("GET")) {
 			// What a client has sent must not look like a line of its own.
 			log.warn("A client of Consul at {} was rejected: {}", request.getRemoteAddr(),
 					fact.replaceAll("\\p{Cntrl}", "?"));
 		}
+		return answer(status, fact);
 	}
 
 	@ExceptionHandler
 	ResponseEntity<String> onProblem(ProblemException ex, HttpServletRequest request) {
 		HttpStatus status = HttpStatus.valueOf(ex.getStatusCode().value());
 		if (status == HttpStatus.TOO_MANY_REQUESTS) {
-			log(String.valueOf(ex.getBody().getDetail()), request);
+			return reject(status, String.valueOf(ex.getBody().getDetail()), request);
 		}
 		HttpStatusCode shown = MISSING.contains(status) ? HttpStatus.NOT_FOUND
 				: (status == HttpStatus.SERVICE_UNAVAILABLE) ? HttpStatus.INTERNAL_SERVER_ERROR : status;
@@ -63,9 +59,7 @@ abstract class ConsulErrors {
 
 	@ExceptionHandler
 	ResponseEntity<String> onFullQuota(KeeperException.QuotaExceededException ex, HttpServletRequest request) {
-		String fact = String.valueOf(Problem.quotaExceeded(ex).getDetail());
-		log(fact, request);
-		return answer(HttpStatus.TOO_MANY_REQUESTS, fact);
+		return reject(HttpStatus.TOO_MANY_REQUESTS, String.valueOf(Problem.quotaExceeded(ex).getDetail()), request);
 	}
 
 	@ExceptionHandler({ KeeperException.class, TimeoutException.class })

@@ -1,15 +1,16 @@
 package io.roster.registry.consul;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceEvent;
+import io.roster.registry.SetMap;
 
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
@@ -21,7 +22,7 @@ import org.springframework.stereotype.Component;
  * while, gets the next number. Thread-safe.
  */
 @Component
-class ConsulIndex implements AutoCloseable {
+class ConsulIndex {
 
 	/** In the place of a service, it means all of them. */
 	static final String ALL = "";
@@ -36,9 +37,13 @@ class ConsulIndex implements AutoCloseable {
 	 */
 	private final Map<String, Long> services = new HashMap<>();
 
-	private final Map<String, Set<Runnable>> waiting = new ConcurrentHashMap<>();
+	/**
+	 * By a name in lower case, the services that have instances and this name in any
+	 * case.
+	 */
+	private final SetMap<String, String> names = new SetMap<>();
 
-	private final Subscription subscription;
+	private final SetMap<String, Runnable> waiting = new SetMap<>();
 
 	/** Where this replica has begun to see changes; 0 before that. */
 	private long begin;
@@ -55,8 +60,11 @@ class ConsulIndex implements AutoCloseable {
 		this.directory = directory;
 		this.instances = instances;
 		clients.subscribe(this::changed);
-		this.subscription = directory.subscribe((event) -> {
-			if (!(event instanceof ServiceEvent.Snapshot)) {
+		directory.subscribe((event) -> {
+			if (event instanceof ServiceEvent.Snapshot) {
+				updateName(event.service());
+			}
+			else {
 				changed(event.service());
 			}
 		});
@@ -68,7 +76,8 @@ class ConsulIndex implements AutoCloseable {
 			begin();
 			this.newest = Math.max(this.newest + 1, this.instances.snapshot().revision());
 			this.services.put(ALL, this.newest);
-			if (this.directory.instances(name).instances().isEmpty()) {
+			updateName(name);
+			if (names(service).isEmpty()) {
 				this.services.remove(service);
 				this.newestWithoutInstances = this.newest;
 			}
@@ -76,12 +85,22 @@ class ConsulIndex implements AutoCloseable {
 				this.services.put(service, this.newest);
 			}
 		}
-		wake(service);
-		wake(ALL);
+		Stream.of(service, ALL).flatMap(this.waiting::get).forEach(Runnable::run);
 	}
 
-	private void wake(String service) {
-		this.waiting.getOrDefault(service, Set.of()).forEach(Runnable::run);
+	private synchronized void updateName(String name) {
+		if (this.directory.instances(name).instances().isEmpty()) {
+			this.names.remove(name.toLowerCase(Locale.ROOT), name);
+		}
+		else {
+			this.names.add(name.toLowerCase(Locale.ROOT), name);
+		}
+	}
+
+	/** The services that have this name in upper or lower case. */
+	synchronized List<String> names(String name) {
+		begin();
+		return this.names.get(name.toLowerCase(Locale.ROOT)).sorted().toList();
 	}
 
 	/** What changed before this replica has started may have changed just then. */
@@ -89,6 +108,8 @@ class ConsulIndex implements AutoCloseable {
 		if (this.begin == 0 && this.directory.loaded()) {
 			this.begin = Math.max(1, this.instances.snapshot().revision());
 			this.newest = Math.max(this.newest, this.begin);
+			// The first events of the directory may still be on their way.
+			this.directory.services().services().forEach((service) -> updateName(service.name()));
 		}
 		return Math.max(1, this.begin);
 	}
@@ -111,22 +132,8 @@ class ConsulIndex implements AutoCloseable {
 	 * @return ends the subscription when it is closed
 	 */
 	Subscription subscribe(String service, Runnable listener) {
-		// Another object for each call, whatever it is made of.
-		Runnable entry = () -> listener.run();
-		this.waiting.compute(service, (name, others) -> {
-			Set<Runnable> all = (others != null) ? others : ConcurrentHashMap.newKeySet();
-			all.add(entry);
-			return all;
-		});
-		return () -> this.waiting.computeIfPresent(service, (name, all) -> {
-			all.remove(entry);
-			return all.isEmpty() ? null : all;
-		});
-	}
-
-	@Override
-	public void close() {
-		this.subscription.close();
+		this.waiting.add(service, listener);
+		return () -> this.waiting.remove(service, listener);
 	}
 
 }

@@ -11,17 +11,15 @@ import java.util.regex.Pattern;
 
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.directory.Directory;
-import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
-import io.roster.registry.instance.Registrations;
 import io.roster.registry.instance.HealthCheck;
 import io.roster.registry.instance.ImportedInstances;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.RegistrationOwner;
+import io.roster.registry.instance.Registrations;
 import lombok.extern.slf4j.Slf4j;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
@@ -75,8 +73,6 @@ class ConsulPeerSync implements AutoCloseable {
 	/** In one round alone, the connection to ZooKeeper may be lost just then. */
 	private static final int HANDED_OVER = 2;
 
-	private final @Nullable ConsulPeer peer;
-
 	private final Directory directory;
 
 	private final ConsulViews views;
@@ -109,7 +105,6 @@ class ConsulPeerSync implements AutoCloseable {
 
 	ConsulPeerSync(Directory directory, ConsulViews views, ConsulClients clients, Registrations registrations,
 			CheckingReplicas replicas, ConsulProperties properties) {
-		this.peer = (properties.peer() != null) ? new ConsulPeer(properties.peer()) : null;
 		this.directory = directory;
 		this.views = views;
 		this.clients = clients;
@@ -121,22 +116,22 @@ class ConsulPeerSync implements AutoCloseable {
 
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
-		if (this.peer != null) {
-			ConsulPeer agent = this.peer;
+		if (this.properties.peer() != null) {
+			ConsulPeer agent = new ConsulPeer(this.properties.peer());
 			this.thread.repeat(() -> sync(agent), PAUSE);
 		}
 	}
 
 	private void sync(ConsulPeer agent) {
-		ServiceCatalog catalog = this.directory.services();
+		boolean stale = this.directory.stale();
 		boolean holds = this.replicas.hold("consul-peer");
 		if (holds) {
 			this.roundsOfOthers = 0;
 		}
-		else if (!catalog.stale() && this.roundsOfOthers < HANDED_OVER) {
+		else if (!stale && this.roundsOfOthers < HANDED_OVER) {
 			this.roundsOfOthers++;
 		}
-		if (!catalog.loaded() || !this.clients.isLoaded() || this.roundsOfOthers == HANDED_OVER) {
+		if (!this.directory.loaded() || !this.clients.isLoaded() || this.roundsOfOthers == HANDED_OVER) {
 			this.told.clear();
 			this.rejected.clear();
 			this.imported.forget(this.clients.replicated());
@@ -154,7 +149,7 @@ class ConsulPeerSync implements AutoCloseable {
 		try {
 			this.behind = true;
 			if (renews) {
-				compare(agent, holds && !catalog.stale());
+				compare(agent, holds && !stale);
 			}
 			tell(agent, renews);
 			Map<RegistrationKey, ClientRegistration> there = holds ? read(agent) : Map.of();
@@ -198,8 +193,8 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private void tell(ConsulPeer agent, boolean renews) throws IOException {
 		Map<String, ConsulViews.Entry> here = new LinkedHashMap<>();
-		for (ConsulViews.Entry entry : this.views.entriesOf((service) -> true)) {
-			if (!entry.replicated() && entry.state() != HealthCheck.State.CRITICAL) {
+		for (ConsulViews.Entry entry : this.views.all()) {
+			if (!entry.replicated() && entry.checks().stream().noneMatch(HealthCheck::fails)) {
 				here.put(PREFIX + entry.instance().id(), entry);
 			}
 		}
@@ -227,7 +222,7 @@ class ConsulPeerSync implements AutoCloseable {
 			.put("Warning", 1);
 		body.putObject("Check").put("TTL", "30s").put("Status", "passing").put("DeregisterCriticalServiceAfter", "1m");
 		boolean news = !body.equals(this.told.get(id));
-		if (news && this.directory.services().stale()) {
+		if (news && this.directory.stale()) {
 			// Perhaps another replica knows that the instance has gone.
 			return;
 		}

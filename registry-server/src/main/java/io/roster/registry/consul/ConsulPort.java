@@ -1,12 +1,9 @@
 package io.roster.registry.consul;
 
+import io.roster.http.access.PlainPort;
 import lombok.RequiredArgsConstructor;
-import org.apache.catalina.connector.Connector;
-import org.apache.coyote.AbstractProtocol;
-import org.apache.coyote.ProtocolHandler;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.tomcat.TomcatProtocolHandlerCustomizer;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -32,23 +29,7 @@ class ConsulPort implements WebServerFactoryCustomizer<TomcatServletWebServerFac
 			throw new IllegalStateException("roster.consul.port would be open without TLS, but server.ssl is set: "
 					+ "remove roster.consul.port, and let clients of Consul use server.port");
 		}
-		Connector connector = new Connector(factory.getProtocol());
-		connector.setThrowOnFailure(true);
-		connector.setPort(this.properties.port());
-		if (connector.getProtocolHandler() instanceof AbstractProtocol<?> protocol && factory.getAddress() != null) {
-			protocol.setAddress(factory.getAddress());
-		}
-		factory.getConnectorCustomizers().forEach((customizer) -> customizer.customize(connector));
-		factory.getProtocolHandlerCustomizers()
-			.forEach((customizer) -> customize(customizer, connector.getProtocolHandler()));
-		factory.addAdditionalConnectors(connector);
-	}
-
-	/** Both ports have the same kind of handler. */
-	@SuppressWarnings("unchecked")
-	private static <T extends ProtocolHandler> void customize(TomcatProtocolHandlerCustomizer<T> customizer,
-			ProtocolHandler handler) {
-		customizer.customize((T) handler);
+		PlainPort.open(factory, this.properties.port());
 	}
 
 	/** When the first port has all its settings. */

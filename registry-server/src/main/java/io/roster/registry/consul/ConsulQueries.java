@@ -21,7 +21,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
-import org.springframework.web.context.request.async.DeferredResult;
 
 /**
  * Answers questions about instances, at once or when something has changed. No thread
@@ -56,18 +55,17 @@ class ConsulQueries {
 	 * @param name about which service, in upper or lower case, or {@link ConsulIndex#ALL}
 	 * @param question what is asked about the service
 	 * @param request the request
-	 * @return the answer
+	 * @return a {@code ResponseEntity}, or a {@code DeferredResult} of it if the client
+	 * waits
 	 */
-	DeferredResult<ResponseEntity<Resource>> answer(String name, Question<?> question, HttpServletRequest request) {
+	Object answer(String name, Question<?> question, HttpServletRequest request) {
 		String service = name.toLowerCase(Locale.ROOT);
 		requireKnown(request);
 		requireDatacenter(request);
 		long asked = index(request);
 		Duration wait = wait(request);
 		if (asked == 0 || this.index.of(service) > asked) {
-			DeferredResult<ResponseEntity<Resource>> result = new DeferredResult<>();
-			result.setResult(now(service, question, asked));
-			return result;
+			return now(service, question, asked);
 		}
 		Duration bound = (asked > this.index.newest() && wait.compareTo(BEHIND) > 0) ? BEHIND : wait;
 		return this.longPolls.answer(request, bound, (changed) -> {

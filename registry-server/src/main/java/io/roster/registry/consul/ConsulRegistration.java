@@ -33,18 +33,6 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	/** The kind of client, as the API names it. */
 	static final String CLIENT = "consul";
 
-	/** The field with the client's id. */
-	static final String ID = "id";
-
-	/** The field with the service. */
-	static final String SERVICE = "service";
-
-	/** The field with the address from which the client has called. */
-	static final String AGENT = "agent";
-
-	/** The field with the address of an instance that has no port. */
-	static final String ADDRESS = "address";
-
 	/** Whether a Consul agent has told it. */
 	private static final String REPLICATED = "replicated";
 
@@ -80,7 +68,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 					"Address is '" + address + "', which is no address that others can call.");
 		}
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
-		fields.put(ID, id).put(SERVICE, name).put(AGENT, caller).put(ADDRESS, address);
+		fields.put(Field.ID.key, id).put(Field.SERVICE.key, name);
+		fields.put(Field.AGENT.key, caller).put(Field.ADDRESS.key, address);
 		Map<String, String> metadata = metadata(body);
 		InstanceData data = data(address, body.number("Port", 0)).withMetadata(metadata)
 			.withSecure("true".equals(metadata.get("secure")));
@@ -179,6 +168,22 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 			case "critical", "fail" -> HealthCheck.State.CRITICAL;
 			default -> null;
 		};
+	}
+
+	/**
+	 * The texts that are stored with a registration. The agent is the address from which
+	 * the client has called.
+	 */
+	enum Field {
+
+		ID, SERVICE, AGENT, ADDRESS;
+
+		final String key = name().toLowerCase(Locale.ROOT);
+
+		String of(ClientState state) {
+			return state.fields().path(this.key).asString("");
+		}
+
 	}
 
 }

@@ -4,18 +4,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.registry.catalog.ServiceCache;
+import io.roster.registry.consul.ConsulRegistration.Field;
 import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.HealthCheck;
 import io.roster.registry.instance.Probe;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.StatusSetting;
-import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -28,7 +31,6 @@ import org.springframework.stereotype.Component;
  * registered is a node of its own, because the ids of services are unique there.
  */
 @Component
-@RequiredArgsConstructor
 class ConsulViews {
 
 	private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -37,41 +39,70 @@ class ConsulViews {
 
 	private final ConsulClients clients;
 
+	private final ConsulIndex index;
+
 	private final ConsulProperties properties;
+
+	private final ServiceCache<ArrayNode> tags;
+
+	ConsulViews(Directory directory, ConsulClients clients, ConsulIndex index, ConsulProperties properties) {
+		this.directory = directory;
+		this.clients = clients;
+		this.index = index;
+		this.properties = properties;
+		this.tags = new ServiceCache<>(directory, (all) -> array(
+				all.stream().flatMap((each) -> ConsulTags.read(each.metadata()).stream()).distinct().sorted()));
+	}
+
+	/** The answer to {@code /v1/catalog/services}. */
+	ObjectNode tagsOfServices() {
+		ObjectNode services = JSON.objectNode();
+		services().forEach((name) -> services.set(name, this.tags.of(this.directory.instances(name))));
+		return services;
+	}
+
+	private Stream<String> services() {
+		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
+	}
 
 	/** The instances of all services that have this name in upper or lower case. */
 	List<Entry> entriesInAnyCase(String service) {
-		return entriesOf(service::equalsIgnoreCase);
+		return entries(this.index.names(service).stream());
 	}
 
-	List<Entry> entriesOf(Predicate<String> services) {
-		return this.directory.services()
-			.services()
-			.stream()
-			.filter((each) -> services.test(each.name()))
-			.flatMap((each) -> entries(each.name()).stream())
+	List<Entry> all() {
+		return entries(services());
+	}
+
+	/** The instances that were registered from one address. */
+	List<Entry> entriesOfAgent(String agent) {
+		return entries(this.clients.of(agent).map(Field.SERVICE::of).distinct()).stream()
+			.filter((entry) -> !entry.replicated() && entry.node().equals(agent))
+			.filter((entry) -> this.clients.state(String.valueOf(entry.instance().registrationId())) != null)
 			.toList();
 	}
 
-	/** The instances of a service that have an address, in the order of the directory. */
-	List<Entry> entries(String service) {
-		List<Entry> entries = new ArrayList<>();
-		for (Instance instance : this.directory.instances(service).instances()) {
-			boolean own = RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT);
-			ClientState state = own ? this.clients.state(instance) : null;
-			if (state != null) {
-				entries.add(new Entry(instance, state.fields().path(ConsulRegistration.ID).asString(""),
-						state.fields().path(ConsulRegistration.AGENT).asString(""),
-						state.fields().path(ConsulRegistration.ADDRESS).asString(""), checks(instance, state),
-						ConsulTags.read(instance.metadata()), ConsulRegistration.isReplicated(state)));
-			}
-			else if (!own && instance.address() != null) {
-				entries.add(new Entry(instance, instance.id(), instance.address(), instance.address(),
-						checks(instance, null), ConsulTags.read(instance.metadata()), false));
-			}
-			// Else, the instance is known a moment before what its client has said.
+	/**
+	 * The instances of some services that have an address, in the order of the directory.
+	 */
+	private List<Entry> entries(Stream<String> services) {
+		return services.flatMap((service) -> this.directory.instances(service).instances().stream())
+			.map(this::entry)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	private @Nullable Entry entry(Instance instance) {
+		List<String> tags = ConsulTags.read(instance.metadata());
+		if (!RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT)) {
+			String address = instance.address();
+			return (address != null)
+					? new Entry(instance, instance.id(), address, address, checks(instance, null), tags, false) : null;
 		}
-		return entries;
+		// The instance is known a moment before what its client has said.
+		ClientState state = this.clients.state(instance);
+		return (state != null) ? new Entry(instance, Field.ID.of(state), Field.AGENT.of(state), Field.ADDRESS.of(state),
+				checks(instance, state), tags, ConsulRegistration.isReplicated(state)) : null;
 	}
 
 	/** Who is not UP for another reason than its checks is in maintenance. */
@@ -114,7 +145,7 @@ class ConsulViews {
 	ObjectNode service(Entry entry) {
 		ObjectNode service = JSON.objectNode();
 		service.put("ID", entry.id()).put("Service", entry.instance().name());
-		service.set("Tags", tags(entry));
+		service.set("Tags", array(entry.tags().stream()));
 		service.put("Address", entry.address()).set("Meta", metadata(entry));
 		service.put("Port", port(entry)).set("Weights", weights(entry));
 		return service.put("EnableTagOverride", false).put("Datacenter", this.properties.datacenter());
@@ -124,7 +155,7 @@ class ConsulViews {
 	ObjectNode catalog(Entry entry) {
 		ObjectNode shown = node(entry, "NodeMeta");
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
-		shown.set("ServiceTags", tags(entry));
+		shown.set("ServiceTags", array(entry.tags().stream()));
 		shown.put("ServiceAddress", entry.address()).put("ServicePort", port(entry));
 		shown.set("ServiceMeta", metadata(entry));
 		shown.set("ServiceWeights", weights(entry));
@@ -140,16 +171,14 @@ class ConsulViews {
 			.put("Notes", "")
 			.put("Output", check.output());
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
-		shown.set("ServiceTags", tags(entry));
+		shown.set("ServiceTags", array(entry.tags().stream()));
 		Probe probe = check.probe();
 		String type = (probe == null) ? "maintenance" : (probe.path() != null) ? "http" : "tcp";
 		return shown.put("Type", (check.ttlMs() > 0) ? "ttl" : type);
 	}
 
-	private static ArrayNode tags(Entry entry) {
-		ArrayNode tags = JSON.arrayNode();
-		entry.tags().forEach(tags::add);
-		return tags;
+	private static ArrayNode array(Stream<String> texts) {
+		return JSON.arrayNode().addAll(texts.map(JSON::stringNode).toList());
 	}
 
 	/** Spring's client looks there for https. */
@@ -184,14 +213,6 @@ class ConsulViews {
 
 		boolean passes() {
 			return this.checks.stream().allMatch((check) -> check.state() == HealthCheck.State.PASSING);
-		}
-
-		/** The worst of all checks. */
-		HealthCheck.State state() {
-			return this.checks.stream()
-				.map(HealthCheck::state)
-				.max(HealthCheck.State::compareTo)
-				.orElse(HealthCheck.State.PASSING);
 		}
 
 	}
