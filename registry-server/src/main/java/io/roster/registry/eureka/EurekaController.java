@@ -1,7 +1,9 @@
 package io.roster.registry.eureka;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -13,6 +15,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.eureka.EurekaDocument.Format;
 import io.roster.registry.instance.RegistrationKey;
 import io.roster.registry.instance.RegistrationOwner;
 import io.roster.registry.instance.RegistrationProperties;
@@ -39,9 +42,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -77,55 +80,69 @@ class EurekaController {
 	private final RegistrationProperties properties;
 
 	@GetMapping({ "/apps", "/apps/" })
-	ResponseEntity<byte[]> all(@RequestHeader HttpHeaders headers, HttpServletResponse response) {
-		return present(this.applications.list().all(), headers, response);
+	void all(HttpServletRequest request, HttpServletResponse response) throws IOException {
+		EurekaDocument all = this.applications.list().all();
+		response.addCookie(asOf());
+		answer(all, request, response);
 	}
 
-	/** With this answer the client has the present list. */
-	private ResponseEntity<byte[]> present(EurekaDocument document, HttpHeaders headers, HttpServletResponse response) {
+	/** For an answer with which the client has the present list. */
+	private Cookie asOf() {
 		Cookie cookie = new Cookie(AS_OF, String.valueOf(this.applications.asOf()));
 		cookie.setPath("/eureka");
 		cookie.setHttpOnly(true);
-		response.addCookie(cookie);
-		return answer(document, headers);
+		return cookie;
 	}
 
 	@GetMapping("/apps/{app}")
-	ResponseEntity<byte[]> application(@PathVariable String app,
-			@CookieValue(name = AS_OF, required = false) @Nullable Long asOf, @RequestHeader HttpHeaders headers,
-			HttpServletResponse response) {
-		if (!app.equals(DELTA)) {
-			return answer(this.applications.list().application(app), headers);
+	void application(@PathVariable String app, @CookieValue(name = AS_OF, required = false) @Nullable Long asOf,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		EurekaDocument document = app.equals(DELTA) ? this.applications.changes(asOf)
+				: this.applications.list().application(app);
+		if (app.equals(DELTA) && document != EurekaList.UNKNOWN_CHANGES) {
+			response.addCookie(asOf());
 		}
-		EurekaDocument changes = this.applications.changes(asOf);
-		return (changes != EurekaList.UNKNOWN_CHANGES) ? present(changes, headers, response) : answer(changes, headers);
+		answer(document, request, response);
 	}
 
-	@GetMapping("/apps/{app}/{id}")
-	ResponseEntity<byte[]> instance(@PathVariable String app, @PathVariable String id,
-			@RequestHeader HttpHeaders headers) {
-		return answer(this.applications.instance(app, id), headers);
-	}
-
-	@GetMapping("/instances/{id}")
-	ResponseEntity<byte[]> instance(@PathVariable String id, @RequestHeader HttpHeaders headers) {
-		return answer(this.applications.instance(null, id), headers);
+	@GetMapping({ "/apps/{app}/{id}", "/instances/{id}" })
+	void instance(@PathVariable(required = false) @Nullable String app, @PathVariable String id,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		answer(this.applications.instance(app, id), request, response);
 	}
 
 	@GetMapping("/vips/{address}")
-	ResponseEntity<byte[]> withAddress(@PathVariable String address, @RequestHeader HttpHeaders headers) {
-		return answer(this.applications.list().withAddress("vipAddress", address), headers);
+	void withAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		answer(this.applications.list().withAddress("vipAddress", address), request, response);
 	}
 
 	@GetMapping("/svips/{address}")
-	ResponseEntity<byte[]> withSecureAddress(@PathVariable String address, @RequestHeader HttpHeaders headers) {
-		return answer(this.applications.list().withAddress("secureVipAddress", address), headers);
+	void withSecureAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		answer(this.applications.list().withAddress("secureVipAddress", address), request, response);
 	}
 
-	private static ResponseEntity<byte[]> answer(@Nullable EurekaDocument document, HttpHeaders headers) {
-		return (document != null)
-				? document.answer(headers.getFirst(HttpHeaders.ACCEPT), headers.getFirst(HttpHeaders.ACCEPT_ENCODING))
-				: ResponseEntity.notFound().build();
+	/**
+	 * A client that does not ask for JSON gets XML. The bytes are ready, and need no
+	 * converter.
+	 */
+	private static void answer(@Nullable EurekaDocument document, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		if (document == null) {
+			response.setStatus(HttpStatus.NOT_FOUND.value());
+			return;
+		}
+		boolean json = Objects.toString(request.getHeader(HttpHeaders.ACCEPT), "").contains("json");
+		boolean gzip = Objects.toString(request.getHeader(HttpHeaders.ACCEPT_ENCODING), "").contains("gzip");
+		byte[] body = document.bytes(json ? Format.JSON : Format.XML, gzip);
+		if (gzip) {
+			response.setHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+		}
+		response.addHeader(HttpHeaders.VARY, "Accept, Accept-Encoding");
+		response.setContentType(json ? MediaType.APPLICATION_JSON_VALUE : MediaType.APPLICATION_XML_VALUE);
+		response.setContentLength(body.length);
+		response.getOutputStream().write(body);
 	}
 
 	/** The client itself takes the place of what a Eureka server has said of it. */
@@ -147,25 +164,25 @@ class EurekaController {
 	 * a Eureka server has not registered itself yet.
 	 */
 	@PutMapping("/apps/{app}/{id}")
-	Object heartbeat(@PathVariable String app, @PathVariable String id,
+	@ResponseStatus(HttpStatus.OK)
+	@Nullable CompletableFuture<Void> heartbeat(@PathVariable String app, @PathVariable String id,
 			@RequestParam(defaultValue = "0") long lastDirtyTimestamp, HttpServletRequest request) {
 		Predicate<JsonNode> isCurrent = (fields) -> EurekaRegistration.changedAt(fields) >= lastDirtyTimestamp
 				&& !EurekaRegistration.isReplicated(fields);
 		RegistrationKey key = EurekaRegistration.key(app, id);
-		return promptly(this.registrations.heartbeat(key, isCurrent, RegistrationOwner.of(request))
-			.thenApply((done) -> ResponseEntity.ok().build()));
+		return promptly(this.registrations.heartbeat(key, isCurrent, RegistrationOwner.of(request)));
 	}
 
 	/**
 	 * Half of all calls are heartbeats, and most are answered within milliseconds. To
 	 * wait for that on the thread of the call costs less than to go through the filters
 	 * and Spring MVC a second time.
-	 * @return the answer, or the future if it takes longer or fails
+	 * @return {@code null} if it is done; the future if it takes longer or fails
 	 */
-	@SuppressWarnings("FutureReturnValueIgnored") // Spring MVC waits for it.
-	private static Object promptly(CompletableFuture<?> answer) {
+	private static @Nullable CompletableFuture<Void> promptly(CompletableFuture<Void> answer) {
 		try {
-			return answer.get(MOMENT.toNanos(), TimeUnit.NANOSECONDS);
+			answer.get(MOMENT.toNanos(), TimeUnit.NANOSECONDS);
+			return null;
 		}
 		catch (TimeoutException | ExecutionException ex) {
 			return answer;
@@ -184,34 +201,29 @@ class EurekaController {
 	}
 
 	@PutMapping("/apps/{app}/{id}/status")
-	CompletableFuture<ResponseEntity<@Nullable Void>> override(@PathVariable String app, @PathVariable String id,
-			@RequestParam String value, HttpServletRequest request) {
+	CompletableFuture<Void> override(@PathVariable String app, @PathVariable String id, @RequestParam String value,
+			HttpServletRequest request) {
 		if (!EurekaRegistration.STATUSES.contains(value)) {
 			throw new InvalidRequestException("value",
 					"value is UP, OUT_OF_SERVICE, DOWN, STARTING or UNKNOWN, and not '" + value + "'.");
 		}
-		return this.registrations
-			.overrideStatus(EurekaRegistration.key(app, id), EurekaRegistration.status(value),
-					EurekaRegistration.overrideText(value), null, RegistrationOwner.of(request))
-			.thenApply((done) -> ResponseEntity.ok().build());
+		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), EurekaRegistration.status(value),
+				EurekaRegistration.overrideText(value), null, RegistrationOwner.of(request));
 	}
 
 	@DeleteMapping("/apps/{app}/{id}/status")
-	CompletableFuture<ResponseEntity<@Nullable Void>> endOverride(@PathVariable String app, @PathVariable String id,
-			HttpServletRequest request) {
-		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), null, RegistrationOwner.of(request))
-			.thenApply((done) -> ResponseEntity.ok().build());
+	CompletableFuture<Void> endOverride(@PathVariable String app, @PathVariable String id, HttpServletRequest request) {
+		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), null, RegistrationOwner.of(request));
 	}
 
 	@PutMapping("/apps/{app}/{id}/metadata")
-	CompletableFuture<ResponseEntity<@Nullable Void>> describe(@PathVariable String app, @PathVariable String id,
+	CompletableFuture<Void> describe(@PathVariable String app, @PathVariable String id,
 			@RequestParam Map<String, String> metadata, HttpServletRequest request) {
 		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
 			throw new InvalidRequestException(InstanceData.STATUS_KEY,
 					InstanceData.STATUS_KEY + " is no entry of metadata: PUT …/status changes the status.");
 		}
-		return this.registrations.addMetadata(EurekaRegistration.key(app, id), metadata, RegistrationOwner.of(request))
-			.thenApply((done) -> ResponseEntity.ok().build());
+		return this.registrations.addMetadata(EurekaRegistration.key(app, id), metadata, RegistrationOwner.of(request));
 	}
 
 	@ExceptionHandler

@@ -8,14 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import lombok.RequiredArgsConstructor;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
-
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 
 /**
  * An answer in each form that clients ask for. Each form is made once, when it is asked
@@ -36,21 +31,9 @@ final class EurekaDocument {
 				+ format.value(root, content) + format.either("}", ""))));
 	}
 
-	/**
-	 * Answers a request.
-	 * @param accept the header Accept. Whoever does not ask for JSON gets XML
-	 * @param encodings the header Accept-Encoding
-	 * @return the answer
-	 */
-	ResponseEntity<byte[]> answer(@Nullable String accept, @Nullable String encodings) {
-		Format format = (accept != null && accept.contains("json")) ? Format.JSON : Format.XML;
-		ResponseEntity.BodyBuilder answer = ResponseEntity.ok()
-			.contentType(format.either(MediaType.APPLICATION_JSON, MediaType.APPLICATION_XML))
-			.varyBy(HttpHeaders.ACCEPT, HttpHeaders.ACCEPT_ENCODING);
-		return (encodings != null && encodings.contains("gzip"))
-				? answer.header(HttpHeaders.CONTENT_ENCODING, "gzip")
-					.body(this.compressed.computeIfAbsent(format, this::compress))
-				: answer.body(this.plain.computeIfAbsent(format, this::write));
+	byte[] bytes(Format format, boolean gzip) {
+		return gzip ? this.compressed.computeIfAbsent(format, this::compress)
+				: this.plain.computeIfAbsent(format, this::write);
 	}
 
 	private byte[] write(Format format) {

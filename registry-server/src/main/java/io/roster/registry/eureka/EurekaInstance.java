@@ -7,6 +7,7 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instance.StatusSetting;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -76,16 +77,11 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		fields.put("instanceId", instance.id()).put("hostName", host).put("app", app);
 		fields.put("ipAddr", address).put("status", "UP");
-		fields.putObject("port")
-			.put("$", instance.secure() ? USUAL_PORT : port)
-			.put("@enabled", String.valueOf(!instance.secure()));
-		fields.putObject("securePort")
-			.put("$", instance.secure() ? port : USUAL_SECURE_PORT)
-			.put("@enabled", String.valueOf(instance.secure()));
-		fields.putObject("dataCenterInfo")
-			.put("@class", "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo")
-			.put("name", "MyOwn");
-		fields.put("homePageUrl", (instance.secure() ? "https" : "http") + "://" + host + ":" + port + "/");
+		boolean secure = instance.secure();
+		fields.set("port", EurekaRegistration.port(secure ? USUAL_PORT : port, !secure));
+		fields.set("securePort", EurekaRegistration.port(secure ? port : USUAL_SECURE_PORT, secure));
+		fields.set("dataCenterInfo", EurekaRegistration.dataCenter(MissingNode.getInstance()));
+		fields.put("homePageUrl", (secure ? "https" : "http") + "://" + host + ":" + port + "/");
 		fields.put("vipAddress", instance.name()).put("secureVipAddress", instance.name());
 		return fields;
 	}

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import io.roster.coordination.znode.TaskThread;
 import io.roster.http.problem.ProblemException;
+import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import tools.jackson.databind.JsonNode;
 
@@ -23,29 +24,26 @@ import org.springframework.stereotype.Component;
  */
 @Slf4j
 @Component
+@RequiredArgsConstructor
 class EurekaPeers implements AutoCloseable {
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
 	private final EurekaApplications applications;
 
-	private final List<EurekaPeer> peers;
+	private final EurekaProperties properties;
 
 	private final TaskThread thread = new TaskThread("roster-eureka-peers");
 
-	EurekaPeers(EurekaApplications applications, EurekaProperties properties) {
-		this.applications = applications;
-		this.peers = properties.peers().stream().map(EurekaPeer::new).toList();
-	}
-
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
-		if (!this.peers.isEmpty()) {
-			this.thread.repeat(this::tell, PAUSE);
+		List<EurekaPeer> peers = this.properties.peers().stream().map(EurekaPeer::new).toList();
+		if (!peers.isEmpty()) {
+			this.thread.repeat(() -> tell(peers), PAUSE);
 		}
 	}
 
-	private void tell() {
+	private void tell(List<EurekaPeer> peers) {
 		try {
 			Map<String, JsonNode> instances = new HashMap<>();
 			Set<String> replicated = new HashSet<>();
@@ -57,7 +55,7 @@ class EurekaPeers implements AutoCloseable {
 					instances.put(each.name(), each.shown());
 				}
 			}
-			this.peers.forEach((peer) -> peer.tell(instances, replicated));
+			peers.forEach((peer) -> peer.tell(instances, replicated));
 		}
 		catch (ProblemException ex) {
 			log.debug("nothing is known yet", ex);

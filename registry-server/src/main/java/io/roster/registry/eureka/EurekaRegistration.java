@@ -209,6 +209,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	private static ObjectNode port(JsonNode node, boolean enabledByDefault) {
 		int number = number(node.isObject() ? node.path("$") : node, 0);
 		boolean enabled = number > 0 && node.path("@enabled").asBoolean(enabledByDefault);
+		return port(number, enabled);
+	}
+
+	static ObjectNode port(int number, boolean enabled) {
 		return JsonNodeFactory.instance.objectNode().put("$", number).put("@enabled", String.valueOf(enabled));
 	}
 
@@ -218,7 +222,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/** Without a class that they know, clients reject the whole list. */
-	private static ObjectNode dataCenter(JsonNode node) {
+	static ObjectNode dataCenter(JsonNode node) {
 		ObjectNode info = JsonNodeFactory.instance.objectNode();
 		if (!node.path("name").asString("").equals(AMAZON) || !node.path("metadata").isObject()) {
 			return info.put("@class", "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo").put("name", "MyOwn");
@@ -256,10 +260,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return (asked.compareTo(properties.maxTtl()) > 0) ? properties.maxTtl() : asked;
 	}
 
-	private static String text(JsonNode node, String field, @Nullable String byDefault) {
+	private static String text(JsonNode node, String field, String byDefault) {
 		JsonNode value = node.path(field);
 		String text = value.isValueNode() && !value.isNull() ? value.asString() : "";
-		return text.isBlank() ? String.valueOf(byDefault) : text.strip();
+		return text.isBlank() ? byDefault : text.strip();
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.roster.registry.eureka;
 
 import java.io.StringWriter;
+import java.util.regex.Pattern;
 
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -21,6 +22,9 @@ final class EurekaXml {
 
 	/** Java rejects a document with a longer one ({@code jdk.xml.maxXMLNameLimit}). */
 	private static final int LONGEST_NAME = 1_000;
+
+	private static final Pattern NO_CHARACTER = Pattern
+		.compile("[^\\t\\n\\r -\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
 
 	private final XMLStreamWriter writer;
 
@@ -90,7 +94,7 @@ final class EurekaXml {
 		StringBuilder result = new StringBuilder();
 		for (int i = 0; i < name.length(); i++) {
 			char each = name.charAt(i);
-			boolean isPlain = isLetter(each) || (i > 0 && "0123456789-.".indexOf(each) >= 0);
+			boolean isPlain = (each < 0x80 && Character.isLetter(each)) || (i > 0 && "0123456789-.".indexOf(each) >= 0);
 			switch (each) {
 				case '_' -> result.append("__");
 				case '$' -> result.append("_-");
@@ -100,22 +104,9 @@ final class EurekaXml {
 		return result.toString();
 	}
 
-	private static boolean isLetter(char each) {
-		return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z');
-	}
-
 	/** XML has no place for most control characters, not even escaped. */
 	private static String characters(String text) {
-		return text.codePoints().allMatch(EurekaXml::isCharacter) ? text
-				: text.codePoints()
-					.map((each) -> isCharacter(each) ? each : '\uFFFD')
-					.collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-					.toString();
-	}
-
-	private static boolean isCharacter(int each) {
-		return each == '\t' || each == '\n' || each == '\r' || (each >= ' ' && each <= 0xD7FF)
-				|| (each >= 0xE000 && each <= 0xFFFD) || each >= 0x10000;
+		return NO_CHARACTER.matcher(text).replaceAll("\uFFFD");
 	}
 
 }

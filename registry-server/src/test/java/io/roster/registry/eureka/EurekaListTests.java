@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPInputStream;
@@ -17,6 +16,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
+import io.roster.registry.eureka.EurekaDocument.Format;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,8 +114,8 @@ class EurekaListTests {
 		this.kept.change(this.listed, this.listed, 2 * START);
 		for (int i = 0; i <= 10; i++) {
 			this.kept.change(List.of(), List.of(instance("app-0", "id-" + i + "a", i, InstanceStatus.UP)), 2 * START);
-			this.kept.all().answer("json", "gzip");
-			this.kept.changes(null, 2 * START).answer("json", "gzip");
+			this.kept.all().bytes(Format.JSON, true);
+			this.kept.changes(null, 2 * START).bytes(Format.JSON, true);
 			assertThat(written.getAndSet(0)).isBetween((i == 0) ? 4_000 : 0, (i == 0) ? 4_000 : 400);
 		}
 	}
@@ -141,12 +141,12 @@ class EurekaListTests {
 
 	private static void apply(EurekaDocument document, Map<String, JsonNode> client) throws IOException {
 		JsonNode json = JsonMapper.shared().readTree(text(document)).get("applications");
-		for (String form : List.of("json", "xml")) {
+		for (Format form : Format.values()) {
 			// The stream checks the length and the checksum.
-			assertThat(new GZIPInputStream(new ByteArrayInputStream(document.answer(form, "gzip").getBody()))
-				.readAllBytes()).isEqualTo(document.answer(form, null).getBody());
+			assertThat(new GZIPInputStream(new ByteArrayInputStream(document.bytes(form, true))).readAllBytes())
+				.isEqualTo(document.bytes(form, false));
 		}
-		assertThat(document.answer("xml", null).getBody()).asString(StandardCharsets.UTF_8)
+		assertThat(document.bytes(Format.XML, false)).asString(StandardCharsets.UTF_8)
 			.isEqualTo(EurekaXml.of("applications", json));
 		assertThat(json.get("application").values()).extracting((each) -> each.get("name")).doesNotHaveDuplicates();
 		for (JsonNode application : json.get("application")) {
@@ -179,7 +179,7 @@ class EurekaListTests {
 	}
 
 	private static String text(EurekaDocument document) {
-		return new String(Objects.requireNonNull(document.answer("json", null).getBody()), StandardCharsets.UTF_8);
+		return new String(document.bytes(Format.JSON, false), StandardCharsets.UTF_8);
 	}
 
 	/** Counts how often it is written. */

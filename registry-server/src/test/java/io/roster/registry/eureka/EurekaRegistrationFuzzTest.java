@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -17,6 +16,7 @@ import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.discovery.Layout;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.eureka.EurekaDocument.Format;
 import io.roster.registry.instance.ClientRegistration;
 import io.roster.registry.instance.RegistrationProperties;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -74,12 +74,11 @@ class EurekaRegistrationFuzzTest {
 		EurekaList list = new EurekaList();
 		list.change(List.of(), List.of(shown), 0);
 		EurekaDocument all = list.all();
-		assertThat(EurekaRegistration.parse(Objects.requireNonNull(all.answer("json", null).getBody()))
-			.path("applications")
-			.path("application")).hasSize(1);
+		assertThat(EurekaRegistration.parse(all.bytes(Format.JSON, false)).path("applications").path("application"))
+			.hasSize(1);
 		DocumentBuilderFactory.newInstance()
 			.newDocumentBuilder()
-			.parse(new ByteArrayInputStream(Objects.requireNonNull(all.answer("application/xml", null).getBody())));
+			.parse(new ByteArrayInputStream(all.bytes(Format.XML, false)));
 	}
 
 }
