@@ -7,12 +7,12 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
@@ -27,7 +27,6 @@ import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.NameTooLongException;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
@@ -216,10 +215,11 @@ final class DnsAnswers {
 			return;
 		}
 		if (type == Type.A || type == Type.AAAA || any) {
-			Map<String, Record> distinct = new LinkedHashMap<>();
-			up.forEach((instance) -> address(name, instance).filter((record) -> any || record.getType() == type)
-				.ifPresent((record) -> distinct.putIfAbsent(record.rdataToString(), record)));
-			distinct.values().forEach((record) -> answer.addRecord(record, Section.ANSWER));
+			up.stream()
+				.flatMap((instance) -> address(name, instance).stream())
+				.filter((record) -> any || record.getType() == type)
+				.distinct()
+				.forEach((record) -> answer.addRecord(record, Section.ANSWER));
 		}
 		if ((type == Type.SRV || any) && found.service()) {
 			up.forEach((instance) -> service(answer, name, instance));
@@ -249,12 +249,10 @@ final class DnsAnswers {
 			if (literal(address).isEmpty()) {
 				return Name.fromString(address.endsWith(".") ? address : address + ".");
 			}
-			Name service = this.zone;
-			String[] labels = instance.name().split("\\.", -1);
-			for (int i = labels.length - 1; i >= 0; i--) {
-				service = prepend(labels[i], service);
-			}
-			return prepend(DnsQuestion.label(instance), service);
+			String service = Stream.of(instance.name().split("\\.", -1))
+				.map(DnsAnswers::escape)
+				.collect(Collectors.joining("."));
+			return Name.fromString(escape(DnsQuestion.label(instance)) + "." + service + "." + this.zone);
 		}
 		catch (TextParseException ex) {
 			// A service whose name does not fit into DNS is not in it.
@@ -263,19 +261,14 @@ final class DnsAnswers {
 		}
 	}
 
-	private static Name prepend(String label, Name above) throws TextParseException {
+	private static String escape(String label) {
 		StringBuilder escaped = new StringBuilder();
 		for (byte each : label.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8)) {
 			int code = each & 0xff;
 			boolean plain = (code < 0x80 && Character.isLetterOrDigit(code)) || code == '-' || code == '_';
 			escaped.append(plain ? Character.toString(code) : "\\%03d".formatted(code));
 		}
-		try {
-			return Name.concatenate(Name.fromString(escaped.toString()), above);
-		}
-		catch (NameTooLongException ex) {
-			throw new TextParseException(label, "too long");
-		}
+		return escaped.toString();
 	}
 
 	private Optional<Record> address(Name name, Instance instance) {

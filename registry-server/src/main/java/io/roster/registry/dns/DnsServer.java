@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Map;
@@ -16,10 +15,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
+import io.roster.discovery.directory.Directory;
+import jakarta.annotation.PostConstruct;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Takes queries by UDP on one thread, and by TCP on one for each connection, up to a
@@ -29,6 +32,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * reading an answer.
  */
 @Slf4j
+@Component
+@ConditionalOnProperty("roster.dns.port")
 final class DnsServer implements AutoCloseable {
 
 	private static final int TRIES = 20;
@@ -48,8 +53,8 @@ final class DnsServer implements AutoCloseable {
 
 	private volatile boolean closed;
 
-	DnsServer(DnsAnswers answers, DnsProperties properties) {
-		this.answers = answers;
+	DnsServer(Directory directory, DnsProperties properties) {
+		this.answers = new DnsAnswers(directory, properties);
 		this.properties = properties;
 		CustomizableThreadFactory factory = new CustomizableThreadFactory("roster-dns-");
 		factory.setDaemon(true);
@@ -57,13 +62,17 @@ final class DnsServer implements AutoCloseable {
 	}
 
 	/**
-	 * Binds both ports, which have the same number.
+	 * Binds both ports, which have the same number. The port -1 turns the server off.
 	 * @throws IllegalStateException if they cannot be bound
 	 */
+	@PostConstruct
 	void start() {
-		ServerSocket listening = bind(TRIES);
-		this.threads.execute(() -> accept(listening));
-		log.info("DNS for {} on {}, port {}, UDP and TCP", this.properties.zone(), this.properties.address(), port());
+		if (this.properties.port() >= 0) {
+			ServerSocket listening = bind(TRIES);
+			this.threads.execute(() -> accept(listening));
+			log.info("DNS for {} on {}, port {}, UDP and TCP", this.properties.zone(), this.properties.address(),
+					port());
+		}
 	}
 
 	private ServerSocket bind(int tries) {
@@ -159,14 +168,10 @@ final class DnsServer implements AutoCloseable {
 					return;
 				}
 				out.write(ByteBuffer.allocate(answer.length + 2).putShort((short) answer.length).put(answer).array());
-				out.flush();
 			}
 		}
-		catch (SocketTimeoutException ex) {
-			log.debug("a connection was silent for too long", ex);
-		}
 		catch (IOException ex) {
-			log.debug("a connection has ended", ex);
+			log.debug("a connection has ended, or was silent for too long", ex);
 		}
 		catch (RuntimeException | Error ex) {
 			failed("a query by TCP", ex);

@@ -64,7 +64,7 @@ class DnsProgramsTests {
 	private static final DnsProperties properties = new DnsProperties(0, "127.0.0.1", "roster.", Duration.ofSeconds(1),
 			100, Duration.ofSeconds(20));
 
-	private static final DnsServer server = new DnsServer(new DnsAnswers(directory, properties), properties);
+	private static final DnsServer server = new DnsServer(directory, properties);
 
 	@TempDir
 	private Path folder;

@@ -55,6 +55,8 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -93,7 +95,7 @@ class DnsServerTests {
 	private static DnsServer server(Directory directory, String address, int connections) {
 		DnsProperties properties = new DnsProperties(0, address, "roster.", Duration.ofSeconds(5), connections,
 				Duration.ofSeconds(20));
-		return new DnsServer(new DnsAnswers(directory, properties), properties);
+		return new DnsServer(directory, properties);
 	}
 
 	@Test
@@ -420,10 +422,23 @@ class DnsServerTests {
 	}
 
 	@Test
+	void theApplicationStartsTheServerUnlessThePortIsMinusOne() {
+		for (int port : List.of(0, -1)) {
+			new ApplicationContextRunner().withPropertyValues("roster.dns.port=" + port)
+				.withInitializer((context) -> context.getBeanFactory().registerSingleton("directory", directory))
+				.withBean(DnsProperties.class,
+						() -> new DnsProperties(port, "127.0.0.1", "roster.", Duration.ofSeconds(5), 1,
+								Duration.ofSeconds(1)))
+				.withUserConfiguration(DnsServer.class)
+				.run((context) -> assertThat(context.getBean(DnsServer.class).port() > 0).isEqualTo(port == 0));
+		}
+	}
+
+	@Test
 	void aPortThatIsTakenIsNamed() {
 		DnsProperties taken = new DnsProperties(server.port(), "127.0.0.1", "roster.", Duration.ofSeconds(5), 1,
 				Duration.ofSeconds(1));
-		try (DnsServer second = new DnsServer(new DnsAnswers(directory, taken), taken)) {
+		try (DnsServer second = new DnsServer(directory, taken)) {
 			assertThatThrownBy(second::start).isInstanceOf(IllegalStateException.class)
 				.hasMessageContaining(String.valueOf(server.port()))
 				.hasMessageContaining("roster.dns.port");
