@@ -98,7 +98,6 @@ class ArchitectureTests {
 			entry("lockservice.QuickReconnects", "the client's pause before a reconnect has no setting"),
 			entry("quickstart.DemoTether", "starts a main class by its name, and handles signals"),
 			entry("registry.backup.MemberArchive", "reads a member's snapshots with the server's own code"),
-			entry("registry.consul.ConsulPort", "a second connector has no setter for its address"),
 			entry("registry.embedded.MemberLogin", "names the server's login module"));
 
 	private static JavaClasses product;
