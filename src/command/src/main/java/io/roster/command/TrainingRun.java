@@ -26,7 +26,7 @@ final class TrainingRun {
 	private static final String ANSWER = """
 			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
-			"locks":[{"name":"training","holders":1,"waiters":0}],
+			"locks":[{"name":"training","holders":1,"waiters":0}],"near":[],"unknown":[],
 			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";
 
 	private static final int SWITCHING_PROTOCOLS = 101;
