@@ -50,7 +50,7 @@ class StatusCommandTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """
-					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk2','role':'unreachable'}]}
+					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'}]}
 					1 | fill 83%. See | /ensemble/limits | {'near':['The names fill 83%.'],'unknown':[]}
 					2 | no quorum | /ensemble | {'quorum':false,'members':[]}
 					2 | no member answers a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}
