@@ -69,7 +69,8 @@ class ConnectionController extends GracefulLifecycle {
 	@Hidden
 	@GetMapping(PATH)
 	void connect(HttpServletRequest request, HttpServletResponse response) throws IOException, DeploymentException {
-		if (!this.calls.available()) {
+		// Spring stops this bean before the calls, because it depends on them.
+		if (isStopping() || !this.calls.available()) {
 			throw LocksUnavailableException.because("this replica stops, or does not reach ZooKeeper");
 		}
 		ServerContainer container = (ServerContainer) request.getServletContext()
@@ -88,8 +89,7 @@ class ConnectionController extends GracefulLifecycle {
 		return connections.stream().map(CallConnection::ended);
 	}
 
-	// After the port is closed, so that no client comes back.
-	// Before the web server stops.
+	// At the latest before the web server stops.
 	@Override
 	public int getPhase() {
 		return WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 1;
