@@ -89,7 +89,8 @@ class ProtectedPaths {
 	 */
 	void requireDeletable(String path, boolean force) {
 		requireMutable(path, force);
-		requireUntouched(path, force, (root) -> ZnodeRoots.isIn(root, path));
+		requireUntouched(path, force,
+				(root) -> ZnodeRoots.isIn(/* path= */ root, /* root= */ path));
 	}
 
 	private void requireUntouched(String path, boolean force, Predicate<String> touches) {
