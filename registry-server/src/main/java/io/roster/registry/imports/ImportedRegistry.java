@@ -234,7 +234,7 @@ final class ImportedRegistry implements AutoCloseable {
 				reasons.put(service, missing + " of its instances do not fit into the 500 KB of a reserve");
 			}
 		}
-		byService(this.instances.getRefused()).forEach((service, keys) -> reasons.put(service,
+		byService(this.instances.refused()).forEach((service, keys) -> reasons.put(service,
 				keys.size() + " of its instances cannot be registered here, " + SEE_LOG));
 		this.remote.failures()
 			.forEach((service, why) -> reasons.put(service, why.matches("its? [\\w ]+") ? why : SEE_LOG));

@@ -17,7 +17,6 @@ import java.util.function.Function;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.ProblemException;
-import lombok.Getter;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +44,12 @@ public final class ImportedInstances {
 	/** What cannot be registered here, as far as this round has come. */
 	private final Set<RegistrationKey> refusedNow = new HashSet<>();
 
-	/** What the last round could not register. Any thread may read it. */
-	@Getter
 	private volatile Set<RegistrationKey> refused = Set.of();
+
+	/** Returns what the last round could not register. Thread-safe. */
+	public Set<RegistrationKey> refused() {
+		return this.refused;
+	}
 
 	/**
 	 * Writes what differs, and ends a round. What fails is written by the next round.
