@@ -22,6 +22,8 @@
     <benchmark.only>all</benchmark.only>
     <!-- Sizes of the ensemble. -->
     <benchmark.members>1,3</benchmark.members>
+    <!-- From 1 to 10: multiplies the sizes of the parts, and divides their repetitions (class Factor). -->
+    <benchmark.factor>1</benchmark.factor>
     <!-- For the part "mutex": the path of etcd, or its name on the PATH. -->
     <benchmark.etcd>etcd</benchmark.etcd>
     <!-- true: only the three main loads, with LockClient, REST, Curator and etcd, in about six minutes for each ensemble. -->
@@ -167,6 +169,7 @@
                 <argument>${java.home}/bin/java</argument>
                 <argument>-Xmx1g</argument>
                 <argument>-Dconsole.browser=${console.browser}</argument>
+                <argument>-Dbenchmark.factor=${benchmark.factor}</argument>
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
                 <argument>-Dbenchmark.mutex.short=${benchmark.mutex.short}</argument>
                 <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>

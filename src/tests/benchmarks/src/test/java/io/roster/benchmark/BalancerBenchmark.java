@@ -31,7 +31,10 @@ final class BalancerBenchmark {
 
 	private static final int FIRST_PORT = 20_000;
 
-	private static final int OTHERS = 20;
+	private static final int OTHERS = Factor.multiply(20);
+
+	/** What the rows add to the name of a load balancer. */
+	static final String SIZE = Factor.ENLARGED ? ", " + OTHERS + " instances" : "";
 
 	private static final String ROOT_OF_REGISTERING = "/servers-registering";
 
@@ -41,10 +44,10 @@ final class BalancerBenchmark {
 	private static final int WARM_UP = 10_000;
 
 	/** With new connections each: which member they are to, and whom that tells first. */
-	private static final int SCENES = 5;
+	private static final int SCENES = Factor.divide(5);
 
 	/** At the beginning of each scene. */
-	private static final int UNCOUNTED = 1_500;
+	private static final int UNCOUNTED = Factor.divide(1_500);
 
 	private static final int KILLED_PROCESSES = 3;
 
@@ -69,20 +72,23 @@ final class BalancerBenchmark {
 		Figures curator = Figures.empty();
 		Figures registering = Figures.empty();
 		Figures lone = Figures.empty();
-		try (Scene scene = new Scene(Figures.empty(), Figures.empty(), Figures.empty(), Figures.empty())) {
-			startAndStop(scene.sides(), WARM_UP);
+		// A large scene takes long to fill, so its uncounted rounds are the only warm-up.
+		if (!Factor.ENLARGED) {
+			try (Scene scene = new Scene(Figures.empty(), Figures.empty(), Figures.empty(), Figures.empty())) {
+				startAndStop(scene.sides(), WARM_UP);
+			}
 		}
 		for (int i = 0; i < SCENES; i++) {
 			try (Scene scene = new Scene(roster, curator, registering, lone)) {
 				startAndStop(scene.sides().stream().map(Side::unmeasured).toList(), UNCOUNTED);
 				startAndStop(scene.sides(), rounds / SCENES);
-				if (i == SCENES - 1) {
+				if (i == SCENES - 1 && !Factor.ENLARGED) {
 					kill(scene.roster, scene.curator);
 				}
 			}
 		}
-		roster.report(this.report, "starter", "ServiceCache", curator);
-		registering.reportCalls(this.report, "starter, follow=false at the provider",
+		roster.report(this.report, "starter" + SIZE, "ServiceCache", curator);
+		registering.reportCalls(this.report, "starter, follow=false at the provider" + SIZE,
 				"ServiceCache, none at the provider", lone);
 		return roster;
 	}

@@ -25,6 +25,10 @@ import org.springframework.util.FileSystemUtils;
  * {@code idle}, {@code scale}, {@code sick}, {@code reports}, {@code mutex},
  * {@code leader}, {@code waiters}, {@code start} and {@code tls}, {@code discovery} being
  * those before {@code console}, and {@code -Dbenchmark.members=1} or {@code 3}.
+ * <p>
+ * The {@link Factor} enlarges {@code balancer}, {@code fanout}, {@code propagation},
+ * {@code grpc}, {@code registry}, {@code console}, {@code sick}, {@code mutex},
+ * {@code leader} and {@code waiters}.
  */
 public final class Benchmarks {
 
@@ -40,8 +44,9 @@ public final class Benchmarks {
 		PARTS.put("change", Benchmarks::change);
 		PARTS.put("fanout", Benchmarks::fanOut);
 		PARTS.put("memory", Benchmarks::memory);
-		PARTS.put("propagation", (target, report) -> new PropagationBenchmark(target.connectString(), report).run(300));
-		PARTS.put("grpc", (target, report) -> GrpcBenchmark.run(target.connectString(), report, 300));
+		PARTS.put("propagation",
+				(target, report) -> new PropagationBenchmark(target.connectString(), report).run(Factor.divide(300)));
+		PARTS.put("grpc", (target, report) -> GrpcBenchmark.run(target.connectString(), report, Factor.divide(300)));
 		PARTS.put("registry",
 				(target, report) -> new RegistryBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("reserve", (target, report) -> ReserveBenchmark.run(target.connectString(), target.folder(), report));
@@ -126,12 +131,12 @@ public final class Benchmarks {
 	}
 
 	private static Figures balancer(Target target, Report report) throws Exception {
-		return new BalancerBenchmark(target.connectString(), report).run(1_000);
+		return new BalancerBenchmark(target.connectString(), report).run(Factor.divide(1_000));
 	}
 
 	private static void plain(Target target, Report report) throws Exception {
 		Figures roster = balancer(target, report);
-		roster.report(report, "starter", "Spring Cloud ZooKeeper",
+		roster.report(report, "starter" + BalancerBenchmark.SIZE, "Spring Cloud ZooKeeper",
 				new PlainBenchmark(target.connectString()).run(6, 3));
 	}
 
@@ -151,7 +156,13 @@ public final class Benchmarks {
 	}
 
 	private static void fanOut(Target target, Report report) throws Exception {
-		new ChangeBenchmark(target.connectString(), report).run(1_000, 100, 100);
+		ChangeBenchmark benchmark = new ChangeBenchmark(target.connectString(), report);
+		// Each follower reads all instances, and keeps them in this process.
+		int instances = Factor.ENLARGED ? 10 : 1_000;
+		benchmark.run(instances, 100, 100);
+		if (Factor.ENLARGED) {
+			benchmark.run(instances, Factor.multiply(100), Factor.divide(100));
+		}
 	}
 
 	private static void memory(Target target, Report report) throws Exception {
@@ -191,7 +202,7 @@ public final class Benchmarks {
 		// Its members are processes, which can be killed.
 		target.ensemble().close();
 		if (members > 1) {
-			new LeaderBenchmark(members, target.folder(), report).run(5);
+			new LeaderBenchmark(members, target.folder(), report).run(Factor.divide(5));
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
 
@@ -40,7 +41,7 @@ final class ChangeBenchmark {
 				Side curator = new Side("curator", writer, instances)) {
 			roster.follow(this.connectString, Follower::directory, followers);
 			curator.follow(this.connectString, Follower::cache, followers);
-			for (int round = -WARM_UP; round < rounds; round++) {
+			for (int round = -Math.min(WARM_UP, rounds); round < rounds; round++) {
 				// what comes second in a round may be the warmer or the more disturbed
 				((round % 2 == 0) ? roster : curator).change(round);
 				((round % 2 == 0) ? curator : roster).change(round);
@@ -61,7 +62,9 @@ final class ChangeBenchmark {
 
 		private final int instances;
 
-		private final List<AutoCloseable> open = new ArrayList<>();
+		private final List<Follower> open = new ArrayList<>();
+
+		private final List<Coordination> connections = new ArrayList<>();
 
 		private final Semaphore seen = new Semaphore(0);
 
@@ -80,7 +83,7 @@ final class ChangeBenchmark {
 			this.followers = count;
 			for (int i = 0; i < count; i++) {
 				Coordination coordination = Fixtures.connect(connectString);
-				this.open.add(coordination);
+				this.connections.add(coordination);
 				this.open.add(kind.follow(coordination, this.root, this.seen::release));
 			}
 		}
@@ -100,10 +103,10 @@ final class ChangeBenchmark {
 		}
 
 		@Override
-		public void close() throws Exception {
-			for (int i = this.open.size() - 1; i >= 0; i--) {
-				this.open.get(i).close();
-			}
+		public void close() {
+			this.open.forEach(Follower::close);
+			// ZooKeeper's client sleeps for 100 ms when it closes its socket.
+			Parallel.forEach(IntStream.range(0, this.connections.size()), (i) -> this.connections.get(i).close());
 		}
 
 	}

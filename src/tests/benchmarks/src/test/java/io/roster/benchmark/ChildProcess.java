@@ -99,6 +99,7 @@ final class ChildProcess implements AutoCloseable {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.add("-Xmx128m");
+		command.add(Factor.OPTION);
 		command.addAll(jvm);
 		command.addAll(List.of("-classpath", classPath, program.getName()));
 		command.addAll(List.of(arguments));

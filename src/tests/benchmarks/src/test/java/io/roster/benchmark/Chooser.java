@@ -13,7 +13,7 @@ import java.time.Duration;
 interface Chooser extends AutoCloseable {
 
 	/** As many as a consumer of the benchmarks knows, so that each gets its turn. */
-	int TURNS = 64;
+	int TURNS = Factor.multiply(64);
 
 	/**
 	 * Chooses an instance for a request.

@@ -32,20 +32,21 @@ final class ConsoleBenchmark {
 
 	private static final String ROOT = "/servers";
 
-	private static final int INSTANCES = 10_000;
-
 	/** So many of the instances belong to one service. */
-	private static final int LARGE = 1_000;
+	private static final int LARGE = Factor.multiply(1_000);
 
-	private static final int SERVICES = 100;
+	/** The others do not grow: ZooKeeper lists about 40,000 names in one answer. */
+	private static final int INSTANCES = LARGE + 9_000;
 
-	private static final int LOCKS = 1_000;
+	private static final int SERVICES = Factor.multiply(100);
 
-	private static final int WAITERS = 100;
+	private static final int LOCKS = Factor.multiply(1_000);
+
+	private static final int WAITERS = Factor.multiply(100);
 
 	private static final String QUEUE = "queue";
 
-	private static final int ROUNDS = 5;
+	private static final int ROUNDS = Factor.divide(5);
 
 	private static final int WATCHED_MILLIS = 2_000;
 
@@ -59,12 +60,16 @@ final class ConsoleBenchmark {
 	private static final List<View> VIEWS = List.of(new View("overview", "overview", ".overview-card .figures", 3),
 			new View("what happened to services", "overview?kind=services", "ol.events li", 2),
 			new View("services", "services", "tbody tr", 100),
-			new View("a service with 1,000 instances", "services/" + Fixtures.SERVICE, "tr[data-instance]", 100),
+			new View(String.format(Locale.ROOT, "a service with %,d instances", LARGE), "services/" + Fixtures.SERVICE,
+					"tr[data-instance]", 100),
 			new View("locks", "locks", "tbody tr", 100),
-			new View("a lock with 100 waiters", "locks/" + QUEUE, ".queue .place", 100),
+			new View("a lock with " + WAITERS + " waiters", "locks/" + QUEUE, ".queue .place", 100),
 			new View("ensemble", "ensemble", ".member", 1),
 			new View("tree", "tree/servers/" + Fixtures.SERVICE + "0000000000", "[role=treeitem]", 200),
 			new View("audit trail", "audit?show=all", "tbody tr", 100));
+
+	/** The addresses of the views that the factor does not enlarge. */
+	private static final Set<String> WITHOUT_SIZE = Set.of("overview?kind=services", "ensemble", "audit?show=all");
 
 	/** What the page sees of itself. */
 	private static final String OBSERVER = """
@@ -109,7 +114,9 @@ final class ConsoleBenchmark {
 				// The server compiles its code.
 				measure(chromium.browser(), server.uri("/"), VIEWS.get(0));
 				for (View view : VIEWS) {
-					measure(chromium.browser(), server.uri("/"), view).report(this.report, view);
+					if (!Factor.ENLARGED || !WITHOUT_SIZE.contains(view.address())) {
+						measure(chromium.browser(), server.uri("/"), view).report(this.report, view);
+					}
 				}
 			}
 		}
@@ -119,13 +126,13 @@ final class ConsoleBenchmark {
 	private static List<String> fill(CuratorFramework client, DemoLocks locks) throws Exception {
 		Fixtures.fill(client, ROOT, LARGE);
 		List<String> others = IntStream.range(0, SERVICES).mapToObj("service-%02d"::formatted).toList();
-		int each = (INSTANCES - LARGE) / SERVICES;
+		int rest = INSTANCES - LARGE;
 		for (int i = 0; i < SERVICES; i++) {
-			Fixtures.fill(client, ROOT, others.get(i), LARGE + i * each, LARGE + (i + 1) * each);
+			Fixtures.fill(client, ROOT, others.get(i), LARGE + i * rest / SERVICES, LARGE + (i + 1) * rest / SERVICES);
 		}
-		IntStream.range(1, LOCKS).parallel().forEach((number) -> locks.queue("lock-" + number, "owner-" + number % 50));
-		IntStream.rangeClosed(0, WAITERS).parallel().forEach((number) -> locks.queue(QUEUE, "waiter-" + number));
-		IntStream.rangeClosed(1, WAITERS).parallel().forEach((number) -> locks.queue("lock-" + number, "waiter"));
+		Parallel.forEach(IntStream.range(1, LOCKS), (number) -> locks.queue("lock-" + number, "owner-" + number % 50));
+		Parallel.forEach(IntStream.rangeClosed(0, WAITERS), (number) -> locks.queue(QUEUE, "waiter-" + number));
+		Parallel.forEach(IntStream.rangeClosed(1, WAITERS), (number) -> locks.queue("lock-" + number, "waiter"));
 		return Stream.concat(Stream.of(Fixtures.SERVICE), others.stream()).toList();
 	}
 
@@ -211,7 +218,9 @@ final class ConsoleBenchmark {
 	private record Seen(Samples paint, Samples data, Samples watched, Samples scrolled, Samples longestTask) {
 
 		void report(Report report, View view) {
-			report.row("console, " + view.name(),
+			String size = Factor.ENLARGED ? String.format(Locale.ROOT, " (%,d instances, %,d services, %,d locks)",
+					INSTANCES, SERVICES + 1, LOCKS) : "";
+			report.row("console" + size + ", " + view.name(),
 					String.format(Locale.ROOT,
 							"first paint %s; data %s; frame to frame %s; while scrolling %s; longest task %s",
 							this.paint, this.data, this.watched, this.scrolled, this.longestTask),

@@ -16,7 +16,9 @@ record Figures(Samples starts, Samples stops, Samples kills) {
 	/** Prints how these compare with a peer's. */
 	void report(Report report, String mine, String peer, Figures theirs) {
 		reportCalls(report, mine, peer, theirs);
-		report.times("`kill -9` until it can choose it no more", mine, this.kills, peer, theirs.kills);
+		if (this.kills.count() > 0) {
+			report.times("`kill -9` until it can choose it no more", mine, this.kills, peer, theirs.kills);
+		}
 	}
 
 	/** The same without the kills. */

@@ -8,7 +8,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -32,7 +35,9 @@ import org.springframework.grpc.client.GrpcChannelFactory;
  */
 final class GrpcBenchmark {
 
-	private static final int WARM_UP = 300;
+	private static final int WARM_UP = Factor.divide(300);
+
+	private static final int CHANNELS = Factor.multiply(1);
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
@@ -51,32 +56,32 @@ final class GrpcBenchmark {
 		try (ConfigurableApplicationContext caller = SpringChooser.application(connectString);
 				Coordination coordination = Fixtures.connect(connectString);
 				RosterProvider provider = RosterProvider.registering(coordination, RosterProvider.ROOT)) {
-			Channel channel = caller.getBean(GrpcChannelFactory.class)
-				.createChannel("discovery:///" + Fixtures.SERVICE);
+			GrpcChannelFactory factory = caller.getBean(GrpcChannelFactory.class);
+			List<ManagedChannel> named = channels(() -> factory.createChannel("discovery:///" + Fixtures.SERVICE));
 			for (int round = -WARM_UP; round < rounds; round++) {
 				Server server = serve(round);
 				try {
 					long start = System.nanoTime();
 					provider.start(server.getPort());
-					awaitAnswer(channel, round);
+					awaitAnswers(named, round);
 					((round >= 0) ? byName : new Samples()).add(System.nanoTime() - start);
 					provider.stop(server.getPort());
 
 					start = System.nanoTime();
-					ManagedChannel direct = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
-						.usePlaintext()
-						.build();
-					awaitAnswer(direct, round);
+					List<ManagedChannel> direct = channels(
+							() -> NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()).usePlaintext().build());
+					awaitAnswers(direct, round);
 					((round >= 0) ? byAddress : new Samples()).add(System.nanoTime() - start);
-					direct.shutdown();
+					direct.forEach(ManagedChannel::shutdown);
 				}
 				finally {
 					server.shutdown().awaitTermination();
 				}
 			}
 		}
-		report.times("a gRPC server registers, until its first answer", "discovery:///", byName, "its known address",
-				byAddress);
+		String size = Factor.ENLARGED ? " on each of " + CHANNELS + " channels" : "";
+		report.times("a gRPC server registers, until its first answer" + size, "discovery:///", byName,
+				"its known address", byAddress);
 	}
 
 	private static Server serve(int answer) throws IOException {
@@ -89,6 +94,14 @@ final class GrpcBenchmark {
 				.build())
 			.build()
 			.start();
+	}
+
+	private static List<ManagedChannel> channels(Supplier<ManagedChannel> factory) {
+		return Stream.generate(factory).limit(CHANNELS).toList();
+	}
+
+	private static void awaitAnswers(List<ManagedChannel> channels, int expected) {
+		channels.forEach((channel) -> awaitAnswer(channel, expected));
 	}
 
 	private static void awaitAnswer(Channel channel, int expected) {

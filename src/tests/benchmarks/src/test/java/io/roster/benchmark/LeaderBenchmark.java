@@ -21,15 +21,17 @@ import io.roster.benchmark.Outcomes.Told;
  */
 final class LeaderBenchmark {
 
-	private static final Load LOAD = new Load(20, "own*", 50);
+	private static final int CLIENTS = Factor.multiply(20);
 
-	private static final Load WARM_UP_LOAD = new Load(20, "own*", 0);
+	private static final Load LOAD = new Load(CLIENTS, "own*", 50);
+
+	private static final Load WARM_UP_LOAD = new Load(CLIENTS, "own*", 0);
 
 	private static final Duration WARM_UP = Duration.ofSeconds(2);
 
 	private static final Duration BEFORE = Duration.ofSeconds(3);
 
-	private static final Duration ROUND = Duration.ofSeconds(15);
+	private static final Duration ROUND = Duration.ofSeconds(Factor.ENLARGED ? 8 : 15);
 
 	private final int members;
 
@@ -61,7 +63,7 @@ final class LeaderBenchmark {
 	}
 
 	private void report(String clients, List<Told> roster, List<Told> etcd) {
-		String name = "the leader is killed, " + clients + ": ";
+		String name = "the leader is killed, " + clients + (Factor.ENLARGED ? ", " + CLIENTS + " clients: " : ": ");
 		row(name + "the longest time without an answer", roster, etcd, Told::longestGap);
 		row(name + "the longest pair of acquire and release", roster, etcd, Told::longest);
 		this.report.row(name + "failed calls", "Roster " + failed(roster), "etcd " + failed(etcd), "");

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class MutexBenchmark implements AutoCloseable {
 
-	/** Only the first three loads, and one kind of HTTP client. */
-	private static final boolean SHORT = Boolean.getBoolean("benchmark.mutex.short");
+	/** Only the main loads, and one kind of HTTP client. */
+	private static final boolean SHORT = Factor.ENLARGED || Boolean.getBoolean("benchmark.mutex.short");
 
-	private static final int ROUNDS = 7;
+	private static final int ROUNDS = Factor.divide(7);
 
 	private static final Duration ROUND = Duration.ofMillis(SHORT ? 1_500 : 3_000);
 
-	private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(SHORT ? 220 : 900);
+	private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(Factor.divide(SHORT ? 220 : 900));
 
 	private static final int PERMITS = 8;
 
@@ -54,9 +54,16 @@ final class MutexBenchmark implements AutoCloseable {
 	private static final Map<String, Load> LOADS = new LinkedHashMap<>();
 
 	static {
-		LOADS.put("1 client", ALONE);
+		if (!Factor.ENLARGED) {
+			LOADS.put("1 client", ALONE);
+		}
 		LOADS.put("64 clients, own locks", OWN_LOCKS);
 		LOADS.put("64 clients, one lock", ONE_LOCK);
+		if (Factor.ENLARGED) {
+			int clients = Factor.multiply(64);
+			LOADS.put(clients + " clients, own locks", new Load(clients, "own*", 0));
+			LOADS.put(clients + " clients, one lock", new Load(clients, "one", 0));
+		}
 		if (!SHORT) {
 			LOADS.put("512 clients, own locks", new Load(512, "own*", 0));
 			LOADS.put("64 clients, own locks, held for 5 ms", new Load(64, "own*", 0, 5));

@@ -24,14 +24,14 @@ import org.apache.curator.x.discovery.details.ServiceCacheListener;
 /**
  * From the call that registers an instance, or takes it away, until a consumer over
  * another connection has the new list: Roster's directory against Curator's
- * {@code ServiceCache}, in turn, among a hundred other instances.
+ * {@code ServiceCache}, in turn, among other instances.
  */
 final class PropagationBenchmark {
 
-	private static final int OTHERS = 100;
+	private static final int OTHERS = Factor.multiply(100);
 
 	/** With fewer, what a change runs through is not all compiled. */
-	private static final int WARM_UP = 5_000;
+	private static final int WARM_UP = Factor.divide(5_000);
 
 	private final String connectString;
 
@@ -58,9 +58,10 @@ final class PropagationBenchmark {
 					measure(roster, (round < 0) ? new Both() : ours);
 				}
 			}
-			this.report.times("an instance joins until another's list has it", "Directory", ours.joins, "ServiceCache",
-					theirs.joins);
-			this.report.times("an instance leaves", "Directory", ours.leaves, "ServiceCache", theirs.leaves);
+			String size = Factor.ENLARGED ? ", among " + OTHERS : "";
+			this.report.times("an instance joins until another's list has it" + size, "Directory", ours.joins,
+					"ServiceCache", theirs.joins);
+			this.report.times("an instance leaves" + size, "Directory", ours.leaves, "ServiceCache", theirs.leaves);
 		}
 	}
 

@@ -31,17 +31,22 @@ final class RegistryBenchmark {
 
 	private static final int CONNECTIONS = 16;
 
-	private static final int ROUNDS = 5;
+	private static final int ROUNDS = Factor.divide(5);
 
 	private static final Duration ROUND = Duration.ofSeconds(4);
 
-	private static final Duration WARM_UP = Duration.ofSeconds(30);
+	private static final Duration WARM_UP = Duration.ofSeconds(Factor.divide(30));
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
-	private static final int STREAMS = 1_000;
+	private static final int STREAMS = Factor.multiply(1_000);
 
-	private static final int CHANGES = 200;
+	/** The server allows 4,096 open streams for each gigabyte. */
+	private static final String HEAP = Factor.multiply(1) + "g";
+
+	private static final int LISTED = Factor.multiply(1_000);
+
+	private static final int CHANGES = Factor.divide(200);
 
 	private final String connectString;
 
@@ -58,14 +63,16 @@ final class RegistryBenchmark {
 	void run() throws Exception {
 		Path nothing = NothingEndpoint.copyTo(this.folder.resolve("nothing-endpoint"));
 		try (Coordination coordination = Fixtures.connect(this.connectString);
-				RunningApplication server = RunningApplication.launchWithClasses("registry-server", "1g", nothing,
+				RunningApplication server = RunningApplication.launchWithClasses("registry-server", HEAP, nothing,
 						this.folder, "spring.cloud.zookeeper.connect-string=" + this.connectString,
 						"nothing.folder=" + this.folder)) {
 			CuratorFramework client = coordination.client();
 			server.awaitReady();
 			long empty = LiveHeap.bytes(server.pid());
 			Fixtures.fill(client, ROOT, 10);
-			lists(server, 10);
+			if (!Factor.ENLARGED) {
+				lists(server, 10);
+			}
 			streams(server, client, empty);
 		}
 	}
@@ -135,9 +142,9 @@ final class RegistryBenchmark {
 	}
 
 	private void streams(RunningApplication server, CuratorFramework client, long empty) throws Exception {
-		try (EventStreams streams = new EventStreams(server.uri("/api/v1/services/" + Fixtures.SERVICE + "/stream"),
-				STREAMS)) {
-			streams.awaitAll("\"version\":\"0\"", BOUND.toNanos());
+		try (EventStreams streams = new EventStreams()) {
+			streams.open(server.uri("/api/v1/services/" + Fixtures.SERVICE + "/stream"), STREAMS, "\"version\":\"0\"",
+					BOUND.toNanos());
 			Samples last = new Samples();
 			for (int version = 1; version <= CHANGES; version++) {
 				long begin = System.nanoTime();
@@ -149,26 +156,19 @@ final class RegistryBenchmark {
 			}
 			this.report.row(String.format(Locale.ROOT, "one change until the last of %,d open streams has it", STREAMS),
 					last.toString(), "", "");
-			add(client, 10, 1_000);
-			awaitInstances(server.uri("/api/v1/services/" + Fixtures.SERVICE), 1_000);
 		}
-		lists(server, 1_000);
-		add(client, 1_000, 10_000);
+		Fixtures.fill(client, ROOT, Fixtures.SERVICE, 10, LISTED);
+		lists(server, LISTED);
+		Fixtures.fill(client, ROOT, Fixtures.SERVICE, LISTED, 10_000);
 		awaitInstances(server.uri("/api/v1/services/" + Fixtures.SERVICE), 10_000);
 		long instances = LiveHeap.bytes(server.pid());
-		try (EventStreams streams = new EventStreams(server.uri("/api/v1/services/none/stream"), STREAMS)) {
-			streams.awaitAll("snapshot", BOUND.toNanos());
+		try (EventStreams streams = new EventStreams()) {
+			streams.open(server.uri("/api/v1/services/none/stream"), STREAMS, "snapshot", BOUND.toNanos());
 			long all = LiveHeap.bytes(server.pid());
 			this.report.row(String.format(Locale.ROOT, "heap with 10,000 instances and %,d open streams", STREAMS),
 					String.format(Locale.ROOT, "%,d MB, of which %,d bytes for each instance and %,d for each stream",
 							all >> 20, (instances - empty) / 10_000, (all - instances) / STREAMS),
 					"", "");
-		}
-	}
-
-	private static void add(CuratorFramework client, int from, int to) throws Exception {
-		for (int i = from; i < to; i++) {
-			client.create().forPath(Fixtures.path(ROOT, i), Fixtures.data(i, 0));
 		}
 	}
 

@@ -29,11 +29,12 @@ final class Report {
 
 	/** Begins the results with what they are measured on. */
 	static void machine() throws IOException {
+		String factor = Factor.ENLARGED ? "; " + Factor.OPTION : "";
 		Files.deleteIfExists(FILE);
 		long memory = Runtime.getRuntime().maxMemory() >> 20;
-		print("%s, %d processors (%s), JDK %s, heap %,d MB; everything on this machine%n",
+		print("%s, %d processors (%s), JDK %s, heap %,d MB; everything on this machine%s%n",
 				System.getProperty("os.name"), Runtime.getRuntime().availableProcessors(), processor(),
-				Runtime.version(), memory);
+				Runtime.version(), memory, factor);
 	}
 
 	private static String processor() {

@@ -28,6 +28,9 @@ import org.apache.curator.framework.CuratorFramework;
  * no settings, beside Spring Cloud LoadBalancer, HAProxy and nginx. All contenders run at
  * the same time, with the same arrivals, and each has instances of its own.
  * {@code -Dbenchmark.sick.seconds} sets the time of a row.
+ * <p>
+ * With a {@link Factor}, each service has more instances. Only Roster and HAProxy run, so
+ * that all rows fit into one round.
  */
 final class SickBenchmark {
 
@@ -43,6 +46,11 @@ final class SickBenchmark {
 			SickRow.DEAD_BY_COOKIE, SickRow.DEAD_PREFERRED);
 
 	private static final Set<SickRow> SECOND_ROUND = EnumSet.of(SickRow.SHEDDING, SickRow.FROZEN);
+
+	/** Among many instances, rare requests would hardly reach the sick instance. */
+	private static final List<SickRow> ROWS = Arrays.stream(SickRow.values())
+		.filter((row) -> !Factor.ENLARGED || row.perSecond() >= 10)
+		.toList();
 
 	private final String connectString;
 
@@ -71,12 +79,9 @@ final class SickBenchmark {
 				runs.addAll(start(contender, "column" + contenders.indexOf(contender), outside));
 			}
 			load(runs, Duration.ZERO);
-			measure(runs.stream().filter((run) -> FIRST_ROUND.contains(run.service.row())).toList());
-			measure(runs.stream().filter((run) -> SECOND_ROUND.contains(run.service.row())).toList());
-			// The last round has the calls that may never end.
-			measure(runs.stream()
-				.filter((run) -> !FIRST_ROUND.contains(run.service.row()) && !SECOND_ROUND.contains(run.service.row()))
-				.toList());
+			for (Set<SickRow> round : rounds()) {
+				measure(runs.stream().filter((run) -> round.contains(run.service.row())).toList());
+			}
 			report(contenders);
 		}
 		finally {
@@ -86,13 +91,27 @@ final class SickBenchmark {
 		}
 	}
 
+	private static List<Set<SickRow>> rounds() {
+		Set<SickRow> rows = EnumSet.copyOf(ROWS);
+		if (Factor.ENLARGED) {
+			return List.of(rows);
+		}
+		// The last round has the calls that may never end.
+		rows.removeAll(FIRST_ROUND);
+		rows.removeAll(SECOND_ROUND);
+		return List.of(FIRST_ROUND, SECOND_ROUND, rows);
+	}
+
 	private List<Contender> contenders() throws InterruptedException {
 		CuratorFramework client = open(Fixtures.connect(this.connectString)).client();
-		List<Contender> contenders = new ArrayList<>(List.of(SpringContender.roster(client),
-				SpringContender.plain(client), SpringContender.retrying(client)));
-		for (ProxyContender proxy : List.of(new HaproxyContender(false, this.folder),
-				new HaproxyContender(true, this.folder), new NginxContender(false, this.folder),
-				new NginxContender(true, this.folder))) {
+		List<Contender> contenders = new ArrayList<>(List.of(SpringContender.roster(client)));
+		List<ProxyContender> proxies = new ArrayList<>(List.of(new HaproxyContender(false, this.folder)));
+		if (!Factor.ENLARGED) {
+			contenders.addAll(List.of(SpringContender.plain(client), SpringContender.retrying(client)));
+			proxies.addAll(List.of(new HaproxyContender(true, this.folder), new NginxContender(false, this.folder),
+					new NginxContender(true, this.folder)));
+		}
+		for (ProxyContender proxy : proxies) {
 			if (proxy.installed()) {
 				contenders.add(proxy);
 			}
@@ -104,7 +123,7 @@ final class SickBenchmark {
 	}
 
 	private List<Run> start(Contender contender, String prefix, CallerProcess outside) throws Exception {
-		List<SickService> services = Arrays.stream(SickRow.values())
+		List<SickService> services = ROWS.stream()
 			.filter(contender::appliesTo)
 			.map((row) -> open(new SickService(prefix + "-row" + row.number(), row, TIME)))
 			.toList();
@@ -161,8 +180,9 @@ final class SickBenchmark {
 	}
 
 	private void report(List<Contender> contenders) {
-		String corner = "one of four instances, for " + TIME.toSeconds() + " s: failed (how many), p99";
-		List<List<String>> rows = Arrays.stream(SickRow.values())
+		String corner = "one of " + SickService.INSTANCES + " instances, for " + TIME.toSeconds()
+				+ " s: failed (how many), p99";
+		List<List<String>> rows = ROWS.stream()
 			.map((row) -> line(row.toString(),
 					contenders.stream().map((each) -> this.figures.getOrDefault(new Cell(each, row), "-"))))
 			.toList();

@@ -1,8 +1,7 @@
 package io.roster.benchmark;
 
 /**
- * The situations of {@link SickBenchmark}. In each, a service has four instances, and one
- * of them is special.
+ * The situations of {@link SickBenchmark}. In each, one instance of a service is special.
  */
 enum SickRow {
 
@@ -12,9 +11,9 @@ enum SickRow {
 
 	HALF_ERRORS("3", "fails every second request", 10),
 
-	LIGHT("4", "is healthy, with the weight 1 beside 33, 33, 33", 20),
+	LIGHT("4", "is healthy, with the weight 1 beside weights of 33", 20),
 
-	LIGHT_ERRORS("5", "answers 500, with the weight 1 beside 33, 33, 33", 10),
+	LIGHT_ERRORS("5", "answers 500, with the weight 1 beside weights of 33", 10),
 
 	SILENT("6", "answers no packet", 10),
 

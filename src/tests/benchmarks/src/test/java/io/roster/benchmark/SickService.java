@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
 import io.roster.benchmark.SickInstance.Answer;
 
 /**
- * The four instances of one row and one contender, and the requests that reach them. All
+ * The instances of one row and one contender, and the requests that reach them. All
  * instances are healthy until {@link #begin()}.
  */
 final class SickService implements Closeable {
 
-	static final int INSTANCES = 4;
+	static final int INSTANCES = Factor.multiply(4);
 
 	/** The index of the special instance. */
 	static final int SPECIAL = 3;

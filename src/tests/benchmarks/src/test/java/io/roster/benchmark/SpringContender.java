@@ -97,7 +97,7 @@ final class SpringContender implements Contender {
 				}
 			}
 		}
-		for (Kind kind : Kind.values()) {
+		for (Kind kind : services.stream().map(Kind::of).distinct().sorted().toList()) {
 			List<String> properties = new ArrayList<>(this.settings);
 			properties.add("spring.cloud.zookeeper.connect-string="
 					+ this.client.getZookeeperClient().getCurrentConnectionString());

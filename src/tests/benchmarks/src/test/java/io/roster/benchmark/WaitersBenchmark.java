@@ -24,6 +24,9 @@ final class WaitersBenchmark {
 
 	private static final int WARM_UP = 3_000;
 
+	/** Only the short queue grows: the long queue is at the limit of one lock. */
+	private static final int FEW = Factor.multiply(100);
+
 	private final RunningApplication service;
 
 	private final Report report;
@@ -41,7 +44,7 @@ final class WaitersBenchmark {
 	void run(int waiters, Witness witness) throws Exception {
 		pass("warm-up", WARM_UP, null);
 		awaitWaiting("warm-up", 0);
-		Samples few = pass("few", 100, null);
+		Samples few = pass("few", FEW, null);
 		long empty = LiveHeap.bytes(this.service.pid());
 		int threads = threads();
 		Samples handovers;
@@ -57,9 +60,12 @@ final class WaitersBenchmark {
 							(double) Math.max(0, more) / waiters),
 					"", "");
 		}
-		this.report.row("the lock is passed on from each to the next", handovers.toString(), "among 100: " + few, "");
-		this.report.row("the same with the history checker watching", pass("watched", waiters, witness).toString(), "",
-				"");
+		this.report.row("the lock is passed on from each to the next", handovers.toString(),
+				"among " + FEW + ": " + few, "");
+		int watched = Factor.divide(waiters);
+		String size = Factor.ENLARGED ? ", among " + watched : "";
+		this.report.row("the same with the history checker watching" + size,
+				pass("watched", watched, witness).toString(), "", "");
 	}
 
 	private Samples pass(String lock, int waiters, @Nullable Witness witness) throws Exception {
