@@ -95,10 +95,7 @@ class EurekaApplications {
 	private Service read(String name, List<EurekaInstance> gone, List<EurekaInstance> added) {
 		List<Instance> instances = this.directory.instances(name).instances();
 		// A new record has the greatest version, and a lost record changes nothing.
-		long version = 0;
-		for (Instance instance : instances) {
-			version = Math.max(version, this.states.version(instance));
-		}
+		long version = instances.stream().mapToLong(this.states::version).max().orElse(0);
 		Service before = this.services.get(name);
 		if (before != null && before.instances() == instances && before.version() == version) {
 			return before;
@@ -159,10 +156,7 @@ class EurekaApplications {
 	 * @return the document; {@code null} if there is none
 	 */
 	@Nullable EurekaDocument instance(@Nullable String app, String id) {
-		return list().instances(app)
-			.stream()
-			.filter((each) -> each.id().equals(id))
-			.findFirst()
+		return list().newest(app, id)
 			.map((each) -> EurekaDocument.of("instance", each.renewed(renewedAt(each.instance()))))
 			.orElse(null);
 	}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -43,10 +44,11 @@ final class EurekaList {
 	private static final long STEP = Duration.ofSeconds(10).toMillis();
 
 	/**
-	 * By name. Clients keep one instance of a name, so only the newest is listed. A
-	 * client that has registered again may still be there as a suspect.
+	 * By id, of all applications. Clients keep one instance for an application and an id,
+	 * so only the newest is listed. A client that has registered again may still be there
+	 * as a suspect.
 	 */
-	private final Map<String, List<EurekaInstance>> named = new HashMap<>();
+	private final Map<String, List<EurekaInstance>> byId = new HashMap<>();
 
 	/** By {@link #position}, what is listed and what was deleted lately. */
 	private final NavigableMap<String, Entry> entries = new TreeMap<>();
@@ -73,8 +75,8 @@ final class EurekaList {
 	 * before
 	 */
 	synchronized void change(Collection<EurekaInstance> gone, Collection<EurekaInstance> added, long now) {
-		gone.forEach((each) -> namesakes(each).remove(each));
-		added.forEach((each) -> namesakes(each).add(each));
+		gone.forEach((each) -> withSameId(each).remove(each));
+		added.forEach((each) -> withSameId(each).add(each));
 		Stream.concat(gone.stream(), added.stream()).forEach((each) -> listNewest(each, now));
 		if (now / STEP != this.madeAt / STEP) {
 			this.entries.values().removeIf((each) -> each.deleted && each.changedAt < now - KEPT);
@@ -84,8 +86,8 @@ final class EurekaList {
 		this.answers.clear();
 	}
 
-	private List<EurekaInstance> namesakes(EurekaInstance instance) {
-		return this.named.computeIfAbsent(instance.name(), (name) -> new ArrayList<>(1));
+	private List<EurekaInstance> withSameId(EurekaInstance instance) {
+		return this.byId.computeIfAbsent(instance.id(), (id) -> new ArrayList<>(1));
 	}
 
 	private void listNewest(EurekaInstance changed, long now) {
@@ -93,16 +95,24 @@ final class EurekaList {
 		if (before != null) {
 			this.statuses.computeIfPresent(before.instance.status(), (status, count) -> (count > 1) ? count - 1 : null);
 		}
-		namesakes(changed).stream()
-			.max(Comparator.comparingLong((each) -> each.instance().czxid()))
-			.ifPresentOrElse((newest) -> {
-				this.statuses.merge(newest.status(), 1, Integer::sum);
-				this.entries.remove(position(newest, true));
-				this.entries.put(position(newest, false), new Entry(newest, false, now));
-			}, () -> {
-				this.named.remove(changed.name());
-				this.entries.put(position(changed, true), new Entry(changed, true, now));
-			});
+		newest(changed.app(), changed.id()).ifPresentOrElse((newest) -> {
+			this.statuses.merge(newest.status(), 1, Integer::sum);
+			this.entries.remove(position(newest, true));
+			this.entries.put(position(newest, false), new Entry(newest, false, now));
+		}, () -> this.entries.put(position(changed, true), new Entry(changed, true, now)));
+		this.byId.remove(changed.id(), List.of());
+	}
+
+	/**
+	 * The instance that is listed with an id.
+	 * @param app its application in any case; {@code null} for the first application that
+	 * has the id
+	 */
+	synchronized Optional<EurekaInstance> newest(@Nullable String app, String id) {
+		return this.byId.getOrDefault(id, List.of())
+			.stream()
+			.filter((each) -> app == null || each.app().equals(app.toUpperCase(Locale.ROOT)))
+			.min(Comparator.comparing(EurekaInstance::app).thenComparingLong((each) -> -each.instance().czxid()));
 	}
 
 	/**

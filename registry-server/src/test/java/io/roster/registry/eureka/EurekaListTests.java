@@ -101,6 +101,22 @@ class EurekaListTests {
 			.doesNotContain("DELETED");
 	}
 
+	@Test
+	void twoApplicationsMayHaveTheSameId() {
+		EurekaInstance ride = instance("rides", "one", 2, InstanceStatus.UP);
+		EurekaInstance bike = instance("bikes", "one", 1, InstanceStatus.UP);
+		this.kept.change(List.of(), List.of(ride, bike), START);
+		assertThat(this.kept.instances(null)).containsExactly(bike, ride);
+		assertThat(this.kept.newest(null, "one")).containsSame(bike);
+		assertThat(this.kept.newest("Rides", "one")).containsSame(ride);
+		assertThat(this.kept.newest(null, "two")).isEmpty();
+
+		this.kept.change(List.of(bike), List.of(), START);
+		assertThat(this.kept.instances(null)).containsExactly(ride);
+		assertThat(this.kept.newest("bikes", "one")).isEmpty();
+		assertThat(this.kept.newest(null, "one")).containsSame(ride);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 400 })
 	void aChangeWritesFewInstancesAgain(int applications) {
