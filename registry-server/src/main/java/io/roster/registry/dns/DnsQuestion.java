@@ -2,6 +2,7 @@ package io.roster.registry.dns;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,11 +32,13 @@ final class DnsQuestion {
 	/** In bytes, see <a href="https://www.rfc-editor.org/rfc/rfc1035">RFC 1035</a>. */
 	private static final int LONGEST_LABEL = 63;
 
+	private static final int LONGEST_NAME = 255;
+
 	private final Directory directory;
 
 	private final Name zone;
 
-	private volatile Names names = new Names("", Map.of());
+	private volatile Names names = new Names("", Map.of(), Set.of());
 
 	/**
 	 * Looks a name up.
@@ -53,15 +56,11 @@ final class DnsQuestion {
 	 * <a href="https://www.rfc-editor.org/rfc/rfc8020">RFC 8020</a>.
 	 */
 	private boolean isAboveOthers(List<String> labels) {
-		if (labels.isEmpty()) {
+		if (labels.isEmpty() || names().parents().contains(String.join(".", labels))) {
 			return true;
 		}
-		if (PROTOCOLS.contains(labels.get(0))
-				&& (labels.size() == 1 || service(labels.subList(1, labels.size())).isPresent())) {
-			return true;
-		}
-		String below = "." + String.join(".", labels);
-		return services().keySet().stream().anyMatch((service) -> service.toLowerCase(Locale.ROOT).endsWith(below));
+		return PROTOCOLS.contains(labels.get(0))
+				&& (labels.size() == 1 || service(labels.subList(1, labels.size())).isPresent());
 	}
 
 	private Optional<Found> withRecords(List<String> labels) {
@@ -93,25 +92,31 @@ final class DnsQuestion {
 	}
 
 	private Optional<List<Instance>> service(List<String> labels) {
-		String name = String.join(".", labels);
-		return services().getOrDefault(name, List.of())
-			.stream()
+		List<String> services = names().services().getOrDefault(String.join(".", labels), List.of());
+		return services.stream()
 			.map((each) -> this.directory.instances(each).instances())
 			.reduce((one, other) -> Stream.concat(one.stream(), other.stream()).toList());
 	}
 
-	/** By a name in any case, the services with this name. */
-	private Map<String, List<String>> services() {
+	private Names names() {
 		Names known = this.names;
 		if (!known.revision().equals(this.directory.revision())) {
 			ServiceCatalog catalog = this.directory.services();
 			Map<String, List<String>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-			catalog.services()
-				.forEach((each) -> all.computeIfAbsent(each.name(), (name) -> new ArrayList<>()).add(each.name()));
-			known = new Names(catalog.revision(), all);
+			Set<String> parents = new HashSet<>();
+			for (ServiceCatalog.Entry service : catalog.services()) {
+				String name = service.name();
+				all.computeIfAbsent(name, (same) -> new ArrayList<>()).add(name);
+				// The name of a znode may be far longer than any question.
+				int from = name.length() - LONGEST_NAME;
+				for (int dot = name.indexOf('.', from); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+					parents.add(name.substring(dot + 1).toLowerCase(Locale.ROOT));
+				}
+			}
+			known = new Names(catalog.revision(), all, parents);
 			this.names = known;
 		}
-		return known.services();
+		return known;
 	}
 
 	/** In lower case, without those of the zone. */
@@ -133,7 +138,13 @@ final class DnsQuestion {
 	record Found(List<Instance> instances, boolean service) {
 	}
 
-	private record Names(String revision, Map<String, List<String>> services) {
+	/**
+	 * The names of one revision of the directory.
+	 *
+	 * @param services by a name in any case, the services with this name
+	 * @param parents in lower case, the names that have services below them
+	 */
+	private record Names(String revision, Map<String, List<String>> services, Set<String> parents) {
 	}
 
 }
