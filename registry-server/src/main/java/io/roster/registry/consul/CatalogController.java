@@ -106,14 +106,15 @@ class CatalogController extends ConsulErrors {
 		return this.queries.answer(ConsulIndex.ALL, checks(this.views::all, only), request);
 	}
 
+	/** Writes only the checks in the state: few of all checks are critical. */
 	private Question<CheckOf> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State only) {
-		return new Question<>("checks", true,
-				() -> entries.get()
-					.stream()
-					.flatMap((entry) -> entry.checks().stream().map((check) -> new CheckOf(entry, check)))
-					.toList(),
-				(each) -> this.views.check(each.entry(), each.check()),
-				(each) -> only == null || each.check().state() == only);
+		Supplier<List<CheckOf>> found = () -> entries.get()
+			.stream()
+			.flatMap((entry) -> entry.checks().stream().map((check) -> new CheckOf(entry, check)))
+			.filter((each) -> only == null || each.check().state() == only)
+			.toList();
+		return new Question<>("checks " + only, true, found, (each) -> this.views.check(each.entry(), each.check()),
+				(all) -> true);
 	}
 
 	private static Predicate<Entry> hasTags(@Nullable List<String> tags) {
