@@ -112,6 +112,11 @@
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
+    <!-- The trust manager for checks of instances. ZooKeeper's client needs the library anyway. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+    </dependency>
     <!-- Certificates from a shared secret: the JDK reads certificates, and cannot make any. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>

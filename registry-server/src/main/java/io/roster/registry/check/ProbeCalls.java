@@ -8,8 +8,6 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +21,8 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.roster.registry.instance.HealthCheck.State;
 import io.roster.registry.instance.Probe;
 import lombok.RequiredArgsConstructor;
@@ -159,52 +156,18 @@ final class ProbeCalls {
 	}
 
 	/**
-	 * Instances have certificates of their own authorities. Nothing secret depends on the
-	 * answer.
+	 * Accepts every certificate, because instances have their own authorities. Nothing
+	 * secret depends on the answer.
 	 */
 	private static SSLSocketFactory trusting() {
 		try {
 			SSLContext context = SSLContext.getInstance("TLS");
-			context.init(null, new TrustManager[] { new AnyCertificate() }, new SecureRandom());
+			context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
 			return context.getSocketFactory();
 		}
 		catch (GeneralSecurityException ex) {
 			throw new IllegalStateException("Every Java platform has TLS", ex);
 		}
-	}
-
-	/** Accepts every certificate. */
-	private static final class AnyCertificate extends X509ExtendedTrustManager {
-
-		@Override
-		public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {
-		}
-
-		@Override
-		public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {
-		}
-
-		@Override
-		public void checkClientTrusted(X509Certificate[] chain, String authType, javax.net.ssl.SSLEngine engine) {
-		}
-
-		@Override
-		public void checkServerTrusted(X509Certificate[] chain, String authType, javax.net.ssl.SSLEngine engine) {
-		}
-
-		@Override
-		public void checkClientTrusted(X509Certificate[] chain, String authType) {
-		}
-
-		@Override
-		public void checkServerTrusted(X509Certificate[] chain, String authType) {
-		}
-
-		@Override
-		public X509Certificate[] getAcceptedIssuers() {
-			return new X509Certificate[0];
-		}
-
 	}
 
 }
