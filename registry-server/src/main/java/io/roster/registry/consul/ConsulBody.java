@@ -58,8 +58,7 @@ record ConsulBody(Map<String, JsonNode> fields) {
 
 	/** The text of a field, {@code ""} if it is missing. */
 	String text(String field) {
-		JsonNode value = get(field);
-		return value.isValueNode() ? value.asString("").strip() : "";
+		return get(field).asString("").strip();
 	}
 
 	String text(String field, String byDefault) {

@@ -1,6 +1,5 @@
 package io.roster.registry.consul;
 
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
 import io.roster.discovery.InstanceTooLargeException;
@@ -25,8 +24,6 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 @Slf4j
 abstract class ConsulErrors {
 
-	private static final Set<HttpStatus> MISSING = Set.of(HttpStatus.GONE, HttpStatus.CONFLICT);
-
 	@ExceptionHandler
 	ResponseEntity<String> onInvalidRequest(InvalidRequestException ex, HttpServletRequest request) {
 		return reject(HttpStatus.BAD_REQUEST, ex.fact(), request);
@@ -49,12 +46,13 @@ abstract class ConsulErrors {
 	@ExceptionHandler
 	ResponseEntity<String> onProblem(ProblemException ex, HttpServletRequest request) {
 		HttpStatus status = HttpStatus.valueOf(ex.getStatusCode().value());
-		if (status == HttpStatus.TOO_MANY_REQUESTS) {
-			return reject(status, String.valueOf(ex.getBody().getDetail()), request);
-		}
-		HttpStatusCode shown = MISSING.contains(status) ? HttpStatus.NOT_FOUND
-				: (status == HttpStatus.SERVICE_UNAVAILABLE) ? HttpStatus.INTERNAL_SERVER_ERROR : status;
-		return answer(shown, String.valueOf(ex.getBody().getDetail()));
+		String detail = String.valueOf(ex.getBody().getDetail());
+		return switch (status) {
+			case TOO_MANY_REQUESTS -> reject(status, detail, request);
+			case GONE, CONFLICT -> answer(HttpStatus.NOT_FOUND, detail);
+			case SERVICE_UNAVAILABLE -> answer(HttpStatus.INTERNAL_SERVER_ERROR, detail);
+			default -> answer(status, detail);
+		};
 	}
 
 	@ExceptionHandler

@@ -7,16 +7,16 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import org.springframework.core.Ordered;
 import org.springframework.stereotype.Component;
 
 /**
- * Opens another port, with the address and the limits of the first one.
+ * Opens another port, with the address and the limits of the first one. A customizer
+ * without an order runs last, when the first port has all its settings.
  */
 @Component
 @ConditionalOnProperty("roster.consul.port")
 @RequiredArgsConstructor
-class ConsulPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
+class ConsulPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
 	private final ConsulProperties properties;
 
@@ -30,12 +30,6 @@ class ConsulPort implements WebServerFactoryCustomizer<TomcatServletWebServerFac
 					+ "remove roster.consul.port, and let clients of Consul use server.port");
 		}
 		PlainPort.open(factory, this.properties.port());
-	}
-
-	/** When the first port has all its settings. */
-	@Override
-	public int getOrder() {
-		return Ordered.LOWEST_PRECEDENCE;
 	}
 
 }

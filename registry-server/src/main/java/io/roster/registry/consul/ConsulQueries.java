@@ -100,7 +100,7 @@ class ConsulQueries {
 
 	private void requireDatacenter(HttpServletRequest request) {
 		String datacenter = request.getParameter("dc");
-		if (datacenter != null && !datacenter.isEmpty() && !datacenter.equals(this.properties.datacenter())) {
+		if (StringUtils.hasLength(datacenter) && !datacenter.equals(this.properties.datacenter())) {
 			throw new InvalidRequestException("dc", "There is no datacenter '" + datacenter + "', only '"
 					+ this.properties.datacenter() + "': roster.consul.datacenter names it.");
 		}
@@ -115,14 +115,11 @@ class ConsulQueries {
 	}
 
 	private static long index(HttpServletRequest request) {
-		String text = request.getParameter("index");
-		if (text == null || text.isEmpty()) {
-			return 0;
-		}
-		if (!text.matches("\\d{1,18}")) {
+		String text = Objects.requireNonNullElse(request.getParameter("index"), "");
+		if (!text.matches("\\d{0,18}")) {
 			throw new InvalidRequestException("index", "index is a number, and not '" + text + "'.");
 		}
-		return Long.parseLong(text);
+		return text.isEmpty() ? 0 : Long.parseLong(text);
 	}
 
 	/** As in Consul: 0 is the usual time, and any other number needs a unit. */

@@ -150,9 +150,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		if (replace) {
 			merged.keySet().retainAll(next.stream().map(HealthCheck::id).toList());
 		}
-		for (HealthCheck check : next) {
-			merged.merge(check.id(), check, (old, now) -> now.continuing(old));
-		}
+		next.forEach((check) -> merged.merge(check.id(), check, (old, now) -> now.continuing(old)));
 		return List.copyOf(merged.values());
 	}
 

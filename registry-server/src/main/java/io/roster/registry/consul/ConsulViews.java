@@ -120,9 +120,7 @@ class ConsulViews {
 
 	/** An entry of {@code /v1/health/service}. */
 	ObjectNode health(Entry entry) {
-		ObjectNode shown = JSON.objectNode();
-		shown.set("Node", node(entry));
-		shown.set("Service", service(entry));
+		ObjectNode shown = JSON.objectNode().set("Node", node(entry)).set("Service", service(entry));
 		ArrayNode checks = shown.putArray("Checks");
 		entry.checks().forEach((check) -> checks.add(check(entry, check)));
 		return shown;
@@ -146,8 +144,15 @@ class ConsulViews {
 		ObjectNode service = JSON.objectNode();
 		service.put("ID", entry.id()).put("Service", entry.instance().name());
 		service.set("Tags", array(entry.tags().stream()));
-		service.put("Address", entry.address()).set("Meta", metadata(entry));
-		service.put("Port", port(entry)).set("Weights", weights(entry));
+		ObjectNode metadata = service.put("Address", entry.address()).putObject("Meta");
+		StatusSetting.metadataOf(entry.instance()).forEach(metadata::put);
+		metadata.remove(ConsulTags.KEY);
+		if (entry.instance().secure()) {
+			// Spring's client looks there for https.
+			metadata.put("secure", "true");
+		}
+		service.put("Port", Objects.requireNonNullElse(entry.instance().port(), 0));
+		service.putObject("Weights").put("Passing", entry.instance().weight()).put("Warning", 1);
 		return service.put("EnableTagOverride", false).put("Datacenter", this.properties.datacenter());
 	}
 
@@ -155,11 +160,10 @@ class ConsulViews {
 	ObjectNode catalog(Entry entry) {
 		ObjectNode shown = node(entry, "NodeMeta");
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
-		shown.set("ServiceTags", array(entry.tags().stream()));
-		shown.put("ServiceAddress", entry.address()).put("ServicePort", port(entry));
-		shown.set("ServiceMeta", metadata(entry));
-		shown.set("ServiceWeights", weights(entry));
-		return shown.put("ServiceEnableTagOverride", false);
+		ObjectNode service = service(entry);
+		Stream.of("Tags", "Address", "Port", "Meta", "Weights", "EnableTagOverride")
+			.forEach((field) -> shown.set("Service" + field, service.get(field)));
+		return shown;
 	}
 
 	ObjectNode check(Entry entry, HealthCheck check) {
@@ -167,9 +171,8 @@ class ConsulViews {
 		// Its id is unique at the node.
 		String id = check.id().startsWith("_") ? check.id() + ":" + entry.id() : check.id();
 		shown.put("Node", entry.node()).put("CheckID", id).put("Name", check.name());
-		shown.put("Status", check.state().name().toLowerCase(Locale.ROOT))
-			.put("Notes", "")
-			.put("Output", check.output());
+		shown.put("Status", check.state().name().toLowerCase(Locale.ROOT));
+		shown.put("Notes", "").put("Output", check.output());
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
 		shown.set("ServiceTags", array(entry.tags().stream()));
 		Probe probe = check.probe();
@@ -179,22 +182,6 @@ class ConsulViews {
 
 	private static ArrayNode array(Stream<String> texts) {
 		return JSON.arrayNode().addAll(texts.map(JSON::stringNode).toList());
-	}
-
-	/** Spring's client looks there for https. */
-	private static ObjectNode metadata(Entry entry) {
-		ObjectNode metadata = JSON.objectNode();
-		StatusSetting.metadataOf(entry.instance()).forEach(metadata::put);
-		metadata.remove(ConsulTags.KEY);
-		return entry.instance().secure() ? metadata.put("secure", "true") : metadata;
-	}
-
-	private static int port(Entry entry) {
-		return (entry.instance().port() != null) ? entry.instance().port() : 0;
-	}
-
-	private static ObjectNode weights(Entry entry) {
-		return JSON.objectNode().put("Passing", entry.instance().weight()).put("Warning", 1);
 	}
 
 	/**
