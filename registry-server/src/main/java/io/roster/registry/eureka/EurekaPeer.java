@@ -50,7 +50,7 @@ final class EurekaPeer {
 
 	private long renewed;
 
-	private boolean silent;
+	private boolean failing;
 
 	EurekaPeer(URI url) {
 		String user = url.getUserInfo();
@@ -66,12 +66,11 @@ final class EurekaPeer {
 	 * @param others the names of those that the server has told
 	 */
 	void tell(Map<String, JsonNode> instances, Set<String> others) {
-		// After a failure the server may know nothing.
-		boolean anew = this.silent;
 		boolean renews = System.nanoTime() - this.renewed >= RENEWAL_NANOS;
 		List<ObjectNode> changes = new ArrayList<>();
 		instances.forEach((name, instance) -> {
-			if (anew || !instance.equals(this.told.get(name))) {
+			// After a failure the server may know nothing.
+			if (this.failing || !instance.equals(this.told.get(name))) {
 				changes.add(change("Register", instance));
 			}
 			else if (renews) {
@@ -127,8 +126,8 @@ final class EurekaPeer {
 			for (int i = 0; i < changes.size(); i++) {
 				took(changes.get(i), answers.path(i).path("statusCode").asInt(0), instances);
 			}
-			if (this.silent) {
-				this.silent = false;
+			if (this.failing) {
+				this.failing = false;
 				log.info("The Eureka server at {} learns of the instances here again", this.address);
 			}
 			return true;
@@ -137,8 +136,8 @@ final class EurekaPeer {
 			Thread.currentThread().interrupt();
 		}
 		catch (IOException | RuntimeException ex) {
-			if (!this.silent) {
-				this.silent = true;
+			if (!this.failing) {
+				this.failing = true;
 				log.warn("The Eureka server at {} does not learn of the instances here: {}", this.address,
 						String.valueOf(ex.getMessage()));
 			}
@@ -150,7 +149,7 @@ final class EurekaPeer {
 	private void took(ObjectNode change, int status, Map<String, JsonNode> instances) {
 		String name = change.get("appName").asString() + "/" + change.get("id").asString();
 		JsonNode instance = instances.get(name);
-		if (instance != null && status >= HttpStatus.OK.value() && status < HttpStatus.MULTIPLE_CHOICES.value()) {
+		if (instance != null && HttpStatus.Series.resolve(status) == HttpStatus.Series.SUCCESSFUL) {
 			this.told.put(name, instance);
 		}
 		else {

@@ -1,6 +1,7 @@
 package io.roster.registry.eureka;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.discovery.InstanceStatus;
@@ -17,9 +18,6 @@ import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.KeeperException.QuotaExceededException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -52,12 +50,10 @@ class EurekaPeerController {
 		}
 		List<CompletableFuture<Integer>> answers = changes.valueStream().map(this::answer).toList();
 		return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply((done) -> {
-			ObjectNode answer = JsonNodeFactory.instance.objectNode();
-			ArrayNode list = answer.putArray("responseList");
-			answers.forEach((each) -> list.addObject().put("statusCode", each.join()));
+			List<?> list = answers.stream().map((each) -> Map.of("statusCode", each.join())).toList();
 			return ResponseEntity.ok()
 				.contentType(MediaType.APPLICATION_JSON)
-				.body(JsonMapper.shared().writeValueAsBytes(answer));
+				.body(JsonMapper.shared().writeValueAsBytes(Map.of("responseList", list)));
 		});
 	}
 

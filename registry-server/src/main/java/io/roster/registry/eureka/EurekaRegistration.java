@@ -90,17 +90,16 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		boolean secure = securePort.get("@enabled").asString().equals("true");
 		String status = text(instance, "status", "UP").toUpperCase(Locale.ROOT);
 		String word = STATUSES.contains(status) ? status : "UNKNOWN";
-		int duration = number(instance.path("leaseInfo").path("durationInSecs"), DEFAULT_DURATION);
+		JsonNode lease = instance.path("leaseInfo");
+		int duration = number(lease.path("durationInSecs"), DEFAULT_DURATION);
 
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		fields.put("instanceId", id).put("hostName", host).put("app", name);
 		fields.put("ipAddr", text(instance, "ipAddr", host)).put("status", word);
-		fields.set("port", port);
-		fields.set("securePort", securePort);
+		fields.set("port", port).set("securePort", securePort);
 		fields.set("dataCenterInfo", dataCenter(instance.path("dataCenterInfo")));
 		fields.putObject("leaseInfo")
-			.put("renewalIntervalInSecs",
-					number(instance.path("leaseInfo").path("renewalIntervalInSecs"), DEFAULT_RENEWAL))
+			.put("renewalIntervalInSecs", number(lease.path("renewalIntervalInSecs"), DEFAULT_RENEWAL))
 			.put("durationInSecs", duration);
 		fields.put("vipAddress", text(instance, "vipAddress", service));
 		TEXTS.forEach((field) -> {
@@ -261,8 +260,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	private static String text(JsonNode node, String field, String byDefault) {
-		JsonNode value = node.path(field);
-		String text = value.isValueNode() && !value.isNull() ? value.asString() : "";
+		String text = node.path(field).asString("");
 		return text.isBlank() ? byDefault : text.strip();
 	}
 

@@ -50,24 +50,16 @@ final class EurekaXmlReader {
 	 * @throws XMLStreamException if it is no XML, or has a document type
 	 */
 	static JsonNode read(byte[] xml) throws XMLStreamException {
+		// A reader of bytes in memory has nothing to close.
 		XMLStreamReader reader = factory().createXMLStreamReader(new ByteArrayInputStream(xml));
-		try {
-			while (reader.next() != XMLStreamConstants.START_ELEMENT) {
-				if (reader.getEventType() == XMLStreamConstants.DTD) {
-					throw new XMLStreamException("A document type is not supported", reader.getLocation());
-				}
-			}
-			ObjectNode document = JsonNodeFactory.instance.objectNode();
-			String root = name(reader.getLocalName());
-			document.set(root, new EurekaXmlReader(reader).element(1));
-			while (reader.hasNext()) {
-				reader.next();
-			}
-			return document;
+		// Rejects a document type.
+		reader.nextTag();
+		ObjectNode document = JsonNodeFactory.instance.objectNode();
+		document.set(name(reader.getLocalName()), new EurekaXmlReader(reader).element(1));
+		while (reader.hasNext()) {
+			reader.next();
 		}
-		finally {
-			reader.close();
-		}
+		return document;
 	}
 
 	/** Reads from the start of an element to its end. */
@@ -84,8 +76,7 @@ final class EurekaXmlReader {
 		while (this.reader.next() != XMLStreamConstants.END_ELEMENT) {
 			if (this.reader.isStartElement()) {
 				parent = true;
-				String name = name(this.reader.getLocalName());
-				fields.set(name, element(depth + 1));
+				fields.set(name(this.reader.getLocalName()), element(depth + 1));
 			}
 			else if (this.reader.isCharacters()) {
 				text.append(this.reader.getText());
