@@ -1,6 +1,5 @@
 package io.roster.registry.check;
 
-import java.time.Duration;
 import java.util.List;
 
 import io.roster.http.access.AccessMode;
@@ -17,9 +16,6 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 class CheckConfiguration {
 
-	/** As long as lost instances are doubted, by default. */
-	private static final Duration GRACE = Duration.ofSeconds(30);
-
 	/** The first two are known when the web servers run. */
 	private static final List<String> OWN_PORTS = List.of("local.server.port", "local.management.port",
 			"roster.access.plain-port", "roster.consul.port", "roster.dns.port");
@@ -28,10 +24,9 @@ class CheckConfiguration {
 	CheckRounds checkRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas,
 			AccessMode access, CheckProperties properties, Environment environment) {
 		// Without credentials, only programs on this machine can register instances.
-		return new CheckRounds(states, registrations, replicas, new ProbeAddresses(
-				access.isOpen() || properties.allowLoopback(),
-				(port) -> OWN_PORTS.stream().map(environment::getProperty).anyMatch(String.valueOf(port)::equals)),
-				GRACE);
+		ProbeAddresses addresses = new ProbeAddresses(access.isOpen() || properties.allowLoopback(),
+				(port) -> OWN_PORTS.stream().map(environment::getProperty).anyMatch(String.valueOf(port)::equals));
+		return new CheckRounds(states, registrations, replicas, addresses);
 	}
 
 }

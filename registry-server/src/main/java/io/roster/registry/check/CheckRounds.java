@@ -38,15 +38,19 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * among the principals, and between two calls of a check is at least as much time as the
  * first one took.
  * <p>
- * <b>Mass failure is doubted.</b> If more than a quarter of the healthy instances fail
- * within the grace period, and more than two, the cause may be this replica, its network,
- * or something that all instances ask for their health, such as another replica of
- * registry-server. Each further one is written when it has failed for the grace period.
+ * <b>Mass failure is written late.</b> If more than a quarter of the healthy instances
+ * fail within the grace period, and more than two, the cause may be this replica, its
+ * network, or something that all instances ask for their health, such as another replica
+ * of registry-server. Each further one is written when it has failed for the grace
+ * period.
  */
 @Slf4j
 final class CheckRounds implements SmartLifecycle {
 
 	private static final Duration QUICK = Duration.ofSeconds(1);
+
+	/** As long as lost instances stay suspects, by default. */
+	private static final Duration GRACE = Duration.ofSeconds(30);
 
 	/** So many may fail at once, and such a part of the healthy ones. */
 	private static final int MOST_FAILURES = 2;
@@ -67,8 +71,6 @@ final class CheckRounds implements SmartLifecycle {
 
 	private final CheckingReplicas replicas;
 
-	private final Duration grace;
-
 	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, threads("roster-checks-"));
 
 	private final CallThreads quick = new CallThreads(threads("roster-check-"), this.timer);
@@ -82,12 +84,10 @@ final class CheckRounds implements SmartLifecycle {
 
 	private volatile @Nullable Subscription subscription;
 
-	CheckRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas, ProbeAddresses addresses,
-			Duration grace) {
+	CheckRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas, ProbeAddresses addresses) {
 		this.states = states;
 		this.registrations = registrations;
 		this.replicas = replicas;
-		this.grace = grace;
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.calls = new ProbeCalls(addresses, this.timer);
 	}
@@ -153,7 +153,7 @@ final class CheckRounds implements SmartLifecycle {
 	}
 
 	/** Whether too many fail at once. */
-	private boolean isDoubtful() {
+	private boolean isMassFailure() {
 		List<Round> all = this.rounds.values().stream().flatMap((checks) -> checks.values().stream()).toList();
 		long healthy = all.stream().filter(Round::passes).count();
 		long failed = all.stream().filter(Round::hasJustFailed).count();
@@ -301,26 +301,26 @@ final class CheckRounds implements SmartLifecycle {
 				return;
 			}
 			this.late = took.compareTo(QUICK) > 0;
+			boolean critical = result.state() == HealthCheck.State.CRITICAL;
 			if (result.state() == this.last) {
 				this.row++;
 			}
 			else {
 				this.row = 1;
 				this.since = System.nanoTime();
-				this.fell = result.state() == HealthCheck.State.CRITICAL && !this.check.fails();
+				this.fell = critical && !this.check.fails();
 			}
 			this.last = result.state();
-			boolean fails = result.state() == HealthCheck.State.CRITICAL && this.check.fails();
+			boolean fails = critical && this.check.fails();
 			boolean starts = fails && System.nanoTime() - this.begun < START.toNanos();
 			this.rests = fails && this.late && !starts;
 			long rest = this.rests ? rest(Duration.ofNanos(System.nanoTime() - this.since)).toMillis() : 0;
 			long interval = starts ? Probe.SHORTEST.toMillis() : this.probe.intervalMs();
 			long since = Duration.ofNanos(System.nanoTime() - due).toMillis();
 			this.next = schedule(Math.max(rest, Math.max(interval - since, took.toMillis())));
-			int needed = (result.state() == HealthCheck.State.CRITICAL) ? this.probe.failures()
-					: this.probe.successes();
+			int needed = critical ? this.probe.failures() : this.probe.successes();
 			boolean news = this.check.state() != result.state() || this.check.reports() == 0;
-			if (this.row >= needed && news && !(hasJustFailed() && isDoubtful())) {
+			if (this.row >= needed && news && !(hasJustFailed() && isMassFailure())) {
 				write(result);
 			}
 		}
@@ -331,7 +331,7 @@ final class CheckRounds implements SmartLifecycle {
 
 		boolean hasJustFailed() {
 			return this.last == HealthCheck.State.CRITICAL && this.fell
-					&& System.nanoTime() - this.since < CheckRounds.this.grace.toNanos();
+					&& System.nanoTime() - this.since < GRACE.toNanos();
 		}
 
 		/** What cannot be written now is found again. */

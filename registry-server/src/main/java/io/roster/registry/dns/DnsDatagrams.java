@@ -7,11 +7,11 @@ import java.net.NetworkInterface;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,9 +129,6 @@ final class DnsDatagrams implements AutoCloseable {
 					}
 				}
 			}
-			catch (ClosedSelectorException ex) {
-				return;
-			}
 			catch (IOException | RuntimeException | Error ex) {
 				// One query that cannot be answered must not be the last one.
 				if (this.selector.isOpen()) {
@@ -142,14 +139,11 @@ final class DnsDatagrams implements AutoCloseable {
 	}
 
 	private void answer(DatagramChannel channel) throws IOException {
-		this.buffer.clear();
-		SocketAddress client = channel.receive(this.buffer);
+		SocketAddress client = channel.receive(this.buffer.clear());
 		if (client == null) {
 			return;
 		}
-		byte[] query = new byte[this.buffer.flip().remaining()];
-		this.buffer.get(query);
-		byte[] answer = this.answers.udp(query);
+		byte[] answer = this.answers.udp(Arrays.copyOf(this.buffer.array(), this.buffer.position()));
 		if (answer != null) {
 			channel.send(ByteBuffer.wrap(answer), client);
 		}

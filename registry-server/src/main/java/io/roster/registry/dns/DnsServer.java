@@ -68,32 +68,29 @@ final class DnsServer implements AutoCloseable {
 	@PostConstruct
 	void start() {
 		if (this.properties.port() >= 0) {
-			ServerSocket listening = bind(TRIES);
-			this.threads.execute(() -> accept(listening));
+			bind(TRIES);
 			log.info("DNS for {} on {}, port {}, UDP and TCP", this.properties.zone(), this.properties.address(),
 					port());
 		}
 	}
 
-	private ServerSocket bind(int tries) {
-		ServerSocket listening = null;
+	private void bind(int tries) {
 		try {
 			InetAddress address = InetAddress.getByName(this.properties.address());
-			listening = new ServerSocket();
+			ServerSocket listening = new ServerSocket();
+			this.tcp = listening;
 			listening.setReuseAddress(true);
 			listening.bind(new InetSocketAddress(address, this.properties.port()));
-			DnsDatagrams datagrams = new DnsDatagrams(this.answers,
-					new InetSocketAddress(address, listening.getLocalPort()));
-			this.tcp = listening;
-			this.udp = datagrams;
-			this.threads.execute(datagrams::run);
-			return listening;
+			this.udp = new DnsDatagrams(this.answers, new InetSocketAddress(address, listening.getLocalPort()));
+			this.threads.execute(this.udp::run);
+			this.threads.execute(() -> accept(listening));
 		}
 		catch (IOException ex) {
-			close(listening);
+			close(this.tcp);
 			if (this.properties.port() == 0 && tries > 1) {
 				// Free for TCP, and not for UDP.
-				return bind(tries - 1);
+				bind(tries - 1);
+				return;
 			}
 			throw new IllegalStateException("The DNS server cannot listen on " + this.properties.address() + ", port "
 					+ this.properties.port() + ", UDP and TCP: " + ex.getMessage()

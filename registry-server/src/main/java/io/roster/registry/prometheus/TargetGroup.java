@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import io.roster.discovery.Instance;
 import io.roster.discovery.lane.Lanes;
 import io.swagger.v3.oas.annotations.media.Schema;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
 
@@ -30,12 +29,6 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 
 	private static final String PREFIX = "__meta_roster_";
 
-	/** Prometheus takes this one for the scheme of the scrape. */
-	private static final String SCHEME = "__scheme__";
-
-	/** And this one for its path. */
-	private static final String METRICS_PATH = "__metrics_path__";
-
 	/** An actuator on a port of its own; the starter writes these into the metadata. */
 	private static final String MANAGEMENT_PORT = "management.port";
 
@@ -50,10 +43,10 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 	static TargetGroup of(Instance instance) {
 		Map<String, String> labels = new TreeMap<>();
 		Map<String, String> metadata = instance.metadata();
-		labels.put(SCHEME, scheme(instance));
+		labels.put("__scheme__", scheme(instance));
 		String path = metadata.get(MANAGEMENT_PATH);
 		if (path != null) {
-			labels.put(METRICS_PATH, StringUtils.trimTrailingCharacter(path, '/') + "/prometheus");
+			labels.put("__metrics_path__", StringUtils.trimTrailingCharacter(path, '/') + "/prometheus");
 		}
 		labels.put(PREFIX + "service", instance.name());
 		String lane = Lanes.laneOf(instance.name());
@@ -63,7 +56,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		labels.put(PREFIX + "instance", instance.id());
 		labels.put(PREFIX + "status", instance.status().name());
 		metadata.forEach((key, value) -> labels.put(PREFIX + "metadata_" + labelName(key), value));
-		return new TargetGroup(List.of(target(String.valueOf(instance.address()), port(instance))), labels);
+		return new TargetGroup(List.of(target(instance)), labels);
 	}
 
 	/**
@@ -75,14 +68,12 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		return SCHEMES.contains(scheme) ? scheme : instance.secure() ? "https" : "http";
 	}
 
-	private static @Nullable Integer port(Instance instance) {
+	/** The host and the port of the actuator. */
+	private static String target(Instance instance) {
 		String port = instance.metadata().getOrDefault(MANAGEMENT_PORT, "");
 		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= HIGHEST_PORT;
-		return valid ? Integer.valueOf(port) : instance.port();
-	}
-
-	private static String target(String address, @Nullable Integer port) {
-		return ((address.indexOf(':') >= 0) ? "[" + address + "]" : address) + ":" + port;
+		String host = String.valueOf(instance.address());
+		return (host.contains(":") ? "[" + host + "]" : host) + ":" + (valid ? port : instance.port());
 	}
 
 	private static String labelName(String key) {

@@ -62,8 +62,8 @@ public class ReportNodes {
 	final void createParents() {
 		Znodes znodes = Znodes.inStepWith(this.buckets, this.refusals);
 		List<String> missing = ReportChanges.PARENTS.stream()
-			.filter((
-					path) -> this.buckets.snapshot().node(path).or(() -> this.refusals.snapshot().node(path)).isEmpty())
+			.filter((path) -> this.buckets.snapshot().node(path).isEmpty())
+			.filter((path) -> this.refusals.snapshot().node(path).isEmpty())
 			.toList();
 		if (!missing.isEmpty()) {
 			create(znodes, ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE);
