@@ -35,8 +35,8 @@
  * {@code answerRefused}, and the client gets the status 409.</li>
  * <li>With {@code wait}, the request waits until the nodes before its own are gone. Then
  * {@code ReplicaState} wakes the lease, and {@code grant} applies. After a release at
- * this replica, this happens before ZooKeeper has committed the delete. {@code HandOver}
- * says why that is safe.</li>
+ * this replica, this happens before ZooKeeper has committed the delete.
+ * {@code LeaseDriver} says why that is safe.</li>
  * </ol>
  */
 @NullMarked

@@ -65,11 +65,8 @@ final class Declarations {
 
 	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries) {
 		if (!call.isDone()) {
-			this.replica.store()
-				.send(new StoreRequest.Sync(),
-						(synced) -> this.replica.store()
-							.send(new StoreRequest.Read(List.of(path(lock))),
-									(read) -> declare(lock, wanted, call, tries, read)));
+			this.replica.store.send(new StoreRequest.Sync(), (synced) -> this.replica.store
+				.send(new StoreRequest.Read(List.of(path(lock))), (read) -> declare(lock, wanted, call, tries, read)));
 		}
 	}
 
@@ -108,7 +105,7 @@ final class Declarations {
 	}
 
 	private void commit(List<Change> changes, Consumer<StoreReply> then) {
-		this.replica.store().send(new StoreRequest.Commit(changes, false), then);
+		this.replica.store.send(new StoreRequest.Commit(changes, false), then);
 	}
 
 	/** Made and written to at once, so that no replica takes it for an idle lock. */
@@ -183,7 +180,7 @@ final class Declarations {
 			call.complete(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
 		}
 		else if (reply.outcome() == Outcome.NOT_EMPTY && !mayBeUsed) {
-			this.replica.reader().read(List.of(), List.of(lock), (answered) -> {
+			this.replica.reader.read(List.of(), List.of(lock), (answered) -> {
 				LockQueue queue = this.replica.queues().find(lock);
 				call.complete((queue != null) ? new DeclareResult.InUse(queue.kind(), queue.permits())
 						: new DeclareResult.InUse(LockKind.MUTEX, 1));
@@ -230,7 +227,7 @@ final class Declarations {
 	}
 
 	private void startOver(String lock) {
-		this.replica.store().send(new StoreRequest.Read(List.of(path(lock))), (read) -> {
+		this.replica.store.send(new StoreRequest.Read(List.of(path(lock))), (read) -> {
 			LockQueue queue = this.replica.queues().find(lock);
 			StoredZnode znode = read.isDone() ? read.znodes().get(0) : null;
 			if (znode != null && !znode.isMissing() && queue != null && queue.isEmpty()) {

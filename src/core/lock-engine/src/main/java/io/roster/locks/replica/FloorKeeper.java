@@ -99,9 +99,9 @@ final class FloorKeeper {
 			return;
 		}
 		List<String> paths = known.raised(this.clock.instant(), this.zxid, known, this.zxidBefore)
-			.paths(this.replica.store().root());
+			.paths(this.replica.store.root());
 		List<StoreReply> replies = new ArrayList<>();
-		paths.forEach((path) -> this.replica.store().ensure(path, FencingFloor.data(), (reply) -> {
+		paths.forEach((path) -> this.replica.store.ensure(path, FencingFloor.data(), (reply) -> {
 			replies.add(reply);
 			if (replies.size() == paths.size()) {
 				written(replies.stream().filter((each) -> !each.isDone()).findFirst().orElse(reply));

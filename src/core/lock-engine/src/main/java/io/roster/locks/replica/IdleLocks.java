@@ -97,7 +97,7 @@ final class IdleLocks {
 		};
 		// Each by a request of its own: others may keep so much data in their znodes that
 		// one answer with all of it would cost the connection.
-		some.forEach((queue) -> this.replica.store().send(new StoreRequest.Read(List.of(path(queue))), (reply) -> {
+		some.forEach((queue) -> this.replica.store.send(new StoreRequest.Read(List.of(path(queue))), (reply) -> {
 			if (isRemovable(queue, reply)) {
 				delete(queue, ended);
 			}
@@ -112,7 +112,7 @@ final class IdleLocks {
 		if (znode == null || znode.isMissing()) {
 			return false;
 		}
-		this.replica.state().takeLockConfig(queue.lock(), znode.czxid(), LockConfig.parse(znode.data()));
+		this.replica.state.takeLockConfig(queue.lock(), znode.czxid(), LockConfig.parse(znode.data()));
 		boolean isOwn = znode.version() == StoreRequest.NEVER_WRITTEN
 				&& Arrays.equals(LockConfig.NONE.bytes(), znode.data());
 		if (!isOwn) {
@@ -124,7 +124,7 @@ final class IdleLocks {
 	/** Refused if somebody uses or declares the lock meanwhile. */
 	private void delete(LockQueue queue, Runnable then) {
 		Change delete = new Change.Remove(path(queue), StoreRequest.NEVER_WRITTEN);
-		this.replica.store().send(new StoreRequest.Commit(List.of(delete), true), (reply) -> {
+		this.replica.store.send(new StoreRequest.Commit(List.of(delete), true), (reply) -> {
 			if (!reply.isDone() && !reply.isLost()) {
 				keep(queue);
 			}

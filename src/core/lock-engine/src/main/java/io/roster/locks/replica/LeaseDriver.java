@@ -56,8 +56,6 @@ final class LeaseDriver {
 
 	private final Protocol protocol;
 
-	private final HandOver handOver;
-
 	private final LockQuota quota;
 
 	private final StateUpdates updates;
@@ -67,12 +65,11 @@ final class LeaseDriver {
 
 	LeaseDriver(Replica replica, StateUpdates updates, LockOptions options, AuditRecords records, Protocol protocol) {
 		this.replica = replica;
-		this.executor = replica.executor();
-		this.state = replica.state();
+		this.executor = replica.executor;
+		this.state = replica.state;
 		this.options = options;
 		this.records = records;
 		this.protocol = protocol;
-		this.handOver = new HandOver(options.handToHand());
 		this.quota = new LockQuota(options.limits().maxLocks(), options.limits().maxWaiters());
 		this.updates = updates;
 	}
@@ -88,7 +85,7 @@ final class LeaseDriver {
 	 */
 	CompletableFuture<EndResult> submit(NodeKey key, PendingRequest.End request) {
 		request.arrive(this.replica.now(), this.options.answerWithin());
-		return this.replica.reader().locate(key).thenCompose((node) -> {
+		return this.replica.reader.locate(key).thenCompose((node) -> {
 			UUID lease = node.map(QueueNode::lease).orElse(null);
 			if (lease != null) {
 				return add(lease, request);
@@ -102,7 +99,7 @@ final class LeaseDriver {
 	}
 
 	private <R> CompletableFuture<R> add(UUID lease, PendingRequest<R> request) {
-		this.executor.execute(() -> this.replica.delayed().take(() -> takeUp(lease, request)));
+		this.executor.execute(() -> this.replica.delayed.take(() -> takeUp(lease, request)));
 		CompletableFuture<R> unused = request.future().whenComplete((answer, failure) -> {
 			if (request.future().isCancelled()) {
 				this.executor.execute(() -> abandon(lease, request));
@@ -225,7 +222,7 @@ final class LeaseDriver {
 		request.beginWait(this.replica.resyncs());
 		if (request.request().onDeadlock() == OnDeadlock.REFUSE) {
 			QueueNode own = step.blocked().get(0);
-			this.replica.deadlocks().check(step.blocked(), (other) -> request.follows(own, other), (cycle) -> {
+			this.replica.deadlocks.check(step.blocked(), (other) -> request.follows(own, other), (cycle) -> {
 				request.searched(cycle);
 				this.state.wake(lease);
 			});
@@ -243,7 +240,7 @@ final class LeaseDriver {
 		}
 		int resyncs = this.replica.resyncs();
 		this.updates.sending(lease, step, resyncs);
-		this.replica.store().send(request, (reply) -> {
+		this.replica.store.send(request, (reply) -> {
 			if (step instanceof Step.Create create) {
 				this.quota.end(create);
 			}
@@ -256,9 +253,49 @@ final class LeaseDriver {
 				this.records.trim();
 			}
 		});
-		// The next waiter may hold the lock before the release has committed.
-		if (this.handOver.applies(step, this.replica.isInSync() && this.replica.store().connected())) {
-			this.state.handOver(((Step.Delete) step).nodes());
+		handOverIfReleased(step);
+	}
+
+	/**
+	 * Passes a lock from one node to the next before the delete has committed. Where a
+	 * client releases its lease at this replica, the node stops counting here as soon as
+	 * its delete has been given to the store: who comes next and waits at this replica is
+	 * granted at once, and the rate of a contended lock is not bound by one commit for
+	 * each handover.
+	 * <p>
+	 * Why that is safe: let a node X be granted. All nodes in front of it were made
+	 * before it, so the queues, which have reached X's creation, had shown each of them.
+	 * One that is not counted is gone, or its client has said that it is done, and a
+	 * client that has sent its release acts on the lease no more, and may only repeat the
+	 * release. So whoever is still at work in front of X was counted, at this replica as
+	 * at any other; and nothing new comes in front of X. Each replica leaves out its own
+	 * releases alone: a replica that does not know of one counts more nodes than there
+	 * are clients at work, and grants later, not wrongly. This holds whether the delete
+	 * ever arrives or not:
+	 * <ul>
+	 * <li>X releases at another replica before the delete has committed: that replica
+	 * still sees the released node in front of whoever comes third.
+	 * <li>This replica dies, and the delete with it: others see X behind the released
+	 * node until its client repeats the release, or the node expires. A renewal of X with
+	 * its token is answered as held wherever it stands; one without may be told to wait
+	 * that long.
+	 * <li>A renewal of the released node overtakes the delete: so the delete takes any
+	 * version.
+	 * <li>The delete is refused, or its reply lost: the node counts again at once, and
+	 * keeps out the nodes behind it, until another delete is sent.
+	 * </ul>
+	 * A release alone does this. An expiry may find that its node was renewed, and what
+	 * an operator forces, or what this replica deletes after a refusal, nobody has
+	 * promised to be done with. Without a good connection nothing is handed over.
+	 * <p>
+	 * The client of X may have sent the same acquire to another replica before. That
+	 * replica still sees the released node in front of X. It answers that X waits, and
+	 * cannot delete X: a call deletes only a node that no other call has written to.
+	 */
+	private void handOverIfReleased(Step.StoreStep step) {
+		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.RELEASED && this.options.handToHand()
+				&& this.replica.isInSync() && this.replica.store.connected()) {
+			this.state.handOver(delete.nodes());
 		}
 	}
 

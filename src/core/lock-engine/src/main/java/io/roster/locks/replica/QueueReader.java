@@ -1,5 +1,6 @@
 package io.roster.locks.replica;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.roster.coordination.znode.Outcome;
 import io.roster.locks.DeadlockList;
 import io.roster.locks.LockList;
 import io.roster.locks.LockView;
@@ -16,7 +18,6 @@ import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.NodeReader;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.QueueViews;
-import io.roster.locks.store.StoreReply;
 import io.roster.locks.store.StoreRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -32,34 +33,30 @@ final class QueueReader implements NodeReader {
 
 	QueueReader(Replica replica) {
 		this.replica = replica;
-		this.state = replica.state();
+		this.state = replica.state;
 	}
 
 	@Override
 	public void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> then) {
-		this.replica.executor().execute(() -> {
-			int[] unanswered = { (nodes.isEmpty() ? 0 : 1) + locks.size() };
-			boolean[] lost = { false };
-			Consumer<StoreReply> answered = (reply) -> {
-				this.state.takeZnodes(nodes, locks, reply.znodes());
-				lost[0] |= reply.isLost();
-				if (--unanswered[0] == 0) {
-					then.accept(!lost[0]);
-				}
-			};
-			if (unanswered[0] == 0) {
-				then.accept(true);
-			}
+		this.replica.executor.execute(() -> {
+			List<StoreRequest> reads = new ArrayList<>();
 			if (!nodes.isEmpty()) {
-				ask(nodes.stream().map(this.state.queues()::path).toList(), answered);
+				reads.add(new StoreRequest.Read(nodes.stream().map(this.state.queues()::path).toList()));
 			}
 			// Each by a request of its own: others may keep much data in their znodes.
-			locks.forEach((lock) -> ask(List.of(this.state.queues().path(lock)), answered));
+			locks.forEach((lock) -> reads.add(new StoreRequest.Read(List.of(this.state.queues().path(lock)))));
+			if (reads.isEmpty()) {
+				then.accept(true);
+			}
+			List<Outcome> outcomes = new ArrayList<>();
+			reads.forEach((read) -> this.replica.store.send(read, (reply) -> {
+				this.state.takeZnodes(nodes, locks, reply.znodes());
+				outcomes.add(reply.outcome());
+				if (outcomes.size() == reads.size()) {
+					then.accept(!outcomes.contains(Outcome.LOST));
+				}
+			}));
 		});
-	}
-
-	private void ask(List<String> paths, Consumer<StoreReply> answered) {
-		this.replica.store().send(new StoreRequest.Read(paths), answered);
 	}
 
 	/**
@@ -67,29 +64,23 @@ final class QueueReader implements NodeReader {
 	 * @return the node, if it is there
 	 */
 	CompletableFuture<Optional<QueueNode>> locate(NodeKey key) {
-		return this.replica.call((call) -> this.replica.store().send(new StoreRequest.Sync(), (synced) -> {
+		return this.replica.call((call) -> this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
+			Consumer<Boolean> complete = (answered) -> {
+				if (answered) {
+					call.complete(Optional.ofNullable(this.state.queues().find(key)));
+				}
+				else {
+					call.completeExceptionally(LocksUnavailableException.because("the ensemble could not be asked"));
+				}
+			};
 			QueueNode node = this.state.queues().find(key);
-			if (!synced.isDone()) {
-				call.completeExceptionally(unanswered());
-			}
-			else if (node == null || node.type() != QueueNode.Type.UNREAD) {
-				call.complete(Optional.ofNullable(node));
+			if (synced.isDone() && node != null && node.type() == QueueNode.Type.UNREAD) {
+				read(List.of(node), List.of(), complete);
 			}
 			else {
-				read(List.of(node), List.of(), (answered) -> {
-					if (answered) {
-						call.complete(Optional.ofNullable(this.state.queues().find(key)));
-					}
-					else {
-						call.completeExceptionally(unanswered());
-					}
-				});
+				complete.accept(synced.isDone());
 			}
 		}));
-	}
-
-	private static LocksUnavailableException unanswered() {
-		return LocksUnavailableException.because("the ensemble could not be asked");
 	}
 
 	CompletableFuture<LockView> view(String lock, int most) {
@@ -101,7 +92,7 @@ final class QueueReader implements NodeReader {
 	}
 
 	CompletableFuture<DeadlockList> deadlocks() {
-		return look((views) -> List.of(), "", (views) -> this.replica.deadlocks().found());
+		return look((views) -> List.of(), "", (views) -> this.replica.deadlocks.found());
 	}
 
 	private <T> CompletableFuture<T> look(Function<QueueViews, List<QueueNode>> outdated, @Nullable String lock,

@@ -33,35 +33,36 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replica {
 
-	private final LockStore store;
-
 	private final LockOptions options;
 
 	private final LongSupplier ticker;
 
-	private final SerialExecutor executor = new SerialExecutor(this::afterEachTask);
+	final LockStore store;
 
-	private final List<Consumer<LockEvent>> listeners = new CopyOnWriteArrayList<>();
+	final SerialExecutor executor = new SerialExecutor(this::afterEachTask);
 
-	private final LeaseEnds leaseEnds = new LeaseEnds();
+	/** Listeners to what this replica does for leases. Thread-safe. */
+	final List<Consumer<LockEvent>> listeners = new CopyOnWriteArrayList<>();
 
-	private final CompletableFuture<Void> started = new CompletableFuture<>();
+	final LeaseEnds leaseEnds = new LeaseEnds();
 
-	private final DelayedRequests delayed = new DelayedRequests(this);
+	final CompletableFuture<Void> started = new CompletableFuture<>();
 
-	private final ReplicaState state;
+	final DelayedRequests delayed = new DelayedRequests(this);
+
+	final ReplicaState state;
 
 	private final StateUpdates updates;
 
-	private final LeaseDriver driver;
+	final LeaseDriver driver;
 
-	private final QueueReader reader;
+	final QueueReader reader;
 
-	private final QueueWatches watches;
+	final QueueWatches watches;
 
-	private final DeadlockSearch deadlocks;
+	final DeadlockSearch deadlocks;
 
-	private final Declarations declarations;
+	final Declarations declarations;
 
 	private final FloorKeeper floor;
 
@@ -237,57 +238,8 @@ final class Replica {
 		return this.resyncs;
 	}
 
-	CompletableFuture<Void> started() {
-		return this.started;
-	}
-
-	LockStore store() {
-		return this.store;
-	}
-
 	FencingTokens tokens() {
 		return this.floor.tokens();
-	}
-
-	SerialExecutor executor() {
-		return this.executor;
-	}
-
-	/** Who is told what this replica does for leases. Thread-safe. */
-	List<Consumer<LockEvent>> listeners() {
-		return this.listeners;
-	}
-
-	DelayedRequests delayed() {
-		return this.delayed;
-	}
-
-	LeaseEnds leaseEnds() {
-		return this.leaseEnds;
-	}
-
-	ReplicaState state() {
-		return this.state;
-	}
-
-	LeaseDriver driver() {
-		return this.driver;
-	}
-
-	QueueReader reader() {
-		return this.reader;
-	}
-
-	Declarations declarations() {
-		return this.declarations;
-	}
-
-	DeadlockSearch deadlocks() {
-		return this.deadlocks;
-	}
-
-	QueueWatches watches() {
-		return this.watches;
 	}
 
 }

@@ -32,8 +32,8 @@ final class TimerThreads implements AutoCloseable {
 			replica.tick();
 			this.lastTick = System.nanoTime();
 		});
-		every(DeadlockSearch.EVERY, replica.deadlocks()::look);
-		every(IdleLocks.EVERY, () -> replica.executor().execute(idleLocks::remove));
+		every(DeadlockSearch.EVERY, replica.deadlocks::look);
+		every(IdleLocks.EVERY, () -> replica.executor.execute(idleLocks::remove));
 	}
 
 	/** The executor never runs a task again that has thrown. */

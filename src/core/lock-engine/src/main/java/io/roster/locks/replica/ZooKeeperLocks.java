@@ -6,7 +6,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -88,7 +87,7 @@ public final class ZooKeeperLocks implements Locks {
 		this.records = new AuditRecords(new Journal(records, znodes), clock);
 		this.trail = new AuditTrail(clock);
 		this.replica = new Replica(this.store, options, ticker, clock, this.records, highCounter, LeaseProtocol::next);
-		this.replica.listeners().add(this.trail);
+		this.replica.listeners.add(this.trail);
 		this.replica.open();
 		this.timer = new TimerThreads(this.replica);
 	}
@@ -134,7 +133,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * the locks are closed before
 	 */
 	public CompletableFuture<Void> started() {
-		return this.replica.started().copy();
+		return this.replica.started.copy();
 	}
 
 	/**
@@ -170,12 +169,15 @@ public final class ZooKeeperLocks implements Locks {
 	@Override
 	public CompletableFuture<AcquireResult> acquire(AcquireRequest request) {
 		this.limits.check(request);
-		if (request.fencingToken() != null) {
-			// Who has a token holds the lock already, and asks for a longer TTL.
-			return mapped(submit(request.lease(), new PendingRequest.Renew(request)),
-					(result) -> AcquireResult.of(result, request.mode()));
+		if (request.fencingToken() == null) {
+			return submit(request.lease(), new PendingRequest.Acquire(request));
 		}
-		return submit(request.lease(), new PendingRequest.Acquire(request));
+		// A client with a token holds the lock already, and asks for a longer TTL.
+		CompletableFuture<RenewResult> renewal = submit(request.lease(), new PendingRequest.Renew(request));
+		CompletableFuture<AcquireResult> result = renewal.thenApply((done) -> AcquireResult.of(done, request.mode()));
+		// If the caller cancels the result, the renewal ends too.
+		CompletableFuture<?> unused = result.whenComplete((answer, failure) -> renewal.cancel(false));
+		return result;
 	}
 
 	/**
@@ -193,21 +195,7 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	private <R> CompletableFuture<R> submit(UUID lease, PendingRequest<R> request) {
-		return this.replica.driver().submit(lease, request);
-	}
-
-	/**
-	 * Converts the result of a request. If the new future is cancelled, so is the
-	 * request.
-	 */
-	private static <T, R> CompletableFuture<R> mapped(CompletableFuture<T> request, Function<T, R> toResult) {
-		CompletableFuture<R> result = request.thenApply(toResult);
-		CompletableFuture<?> unused = result.whenComplete((answer, failure) -> {
-			if (result.isCancelled()) {
-				request.cancel(false);
-			}
-		});
-		return result;
+		return this.replica.driver.submit(lease, request);
 	}
 
 	@Override
@@ -250,7 +238,7 @@ public final class ZooKeeperLocks implements Locks {
 		String name = this.limits.checkNewLock(lock);
 		LockKind.checkDeclared(kind, permits);
 		return this.replica
-			.call((call) -> this.replica.declarations().declare(name, new LockConfig(kind, permits), call));
+			.call((call) -> this.replica.declarations.declare(name, new LockConfig(kind, permits), call));
 	}
 
 	@Override
@@ -305,7 +293,7 @@ public final class ZooKeeperLocks implements Locks {
 	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String by) {
 		PendingRequest.End end = end(lock, reason, by, true);
 		NodeName name = NodeName.parse(node);
-		return (name != null) ? this.replica.driver().submit(new NodeKey(LockNames.stored(lock), name), end)
+		return (name != null) ? this.replica.driver.submit(new NodeKey(LockNames.stored(lock), name), end)
 				: CompletableFuture.completedFuture(EndResult.GONE);
 	}
 
@@ -321,7 +309,7 @@ public final class ZooKeeperLocks implements Locks {
 		return this.replica.call((call) -> {
 			long before = this.trail.revision();
 			CompletableFuture<?> unused = this.records.read()
-				.whenComplete((stored, failure) -> this.replica.executor().execute(() -> {
+				.whenComplete((stored, failure) -> this.replica.executor.execute(() -> {
 					if (failure == null) {
 						call.complete(this.trail.page(stored, before, name, after, limit));
 					}
@@ -338,7 +326,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param listener must not block: it is called on the threads of the locks
 	 */
 	public void listen(Consumer<LockEvent> listener) {
-		this.replica.listeners().add(listener);
+		this.replica.listeners.add(listener);
 	}
 
 	/**
@@ -349,7 +337,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * locks. It replaces an earlier one
 	 */
 	public void onEnd(UUID lease, Consumer<UUID> listener) {
-		this.replica.leaseEnds().listen(lease, listener);
+		this.replica.leaseEnds.listen(lease, listener);
 	}
 
 	/**
@@ -357,7 +345,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param lease the id of the lease
 	 */
 	public void forget(UUID lease) {
-		this.replica.leaseEnds().forget(lease);
+		this.replica.leaseEnds.forget(lease);
 	}
 
 	/**
@@ -365,7 +353,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param listener what it listened with
 	 */
 	public void forget(Consumer<UUID> listener) {
-		this.replica.leaseEnds().forget(listener);
+		this.replica.leaseEnds.forget(listener);
 	}
 
 	@Override
@@ -381,7 +369,7 @@ public final class ZooKeeperLocks implements Locks {
 	 */
 	public CompletableFuture<LockView> view(String lock, int most) {
 		String name = this.limits.checkLock(lock);
-		return this.replica.reader().view(name, most);
+		return this.replica.reader.view(name, most);
 	}
 
 	@Override
@@ -398,7 +386,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return the locks, ordered by name
 	 */
 	public CompletableFuture<LockList> locks(@Nullable String owner, boolean orName, int most) {
-		return this.replica.reader().locks(owner, orName, most);
+		return this.replica.reader.locks(owner, orName, most);
 	}
 
 	/**
@@ -411,7 +399,7 @@ public final class ZooKeeperLocks implements Locks {
 
 	@Override
 	public CompletableFuture<DeadlockList> deadlocks() {
-		return this.replica.reader().deadlocks();
+		return this.replica.reader.deadlocks();
 	}
 
 	/**
@@ -419,7 +407,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return how many there are
 	 */
 	public int deadlockCount() {
-		return this.replica.deadlocks().found().deadlocks().size();
+		return this.replica.deadlocks.found().deadlocks().size();
 	}
 
 	/**
@@ -441,8 +429,8 @@ public final class ZooKeeperLocks implements Locks {
 			throw LocksUnavailableException.because("the queues have not been read yet");
 		}
 		Watcher watcher = new Watcher(name, listener);
-		this.replica.executor().execute(() -> this.replica.watches().add(watcher, seen, this.replica.isInSync()));
-		return () -> this.replica.executor().execute(() -> this.replica.watches().remove(watcher));
+		this.replica.executor.execute(() -> this.replica.watches.add(watcher, seen, this.replica.isInSync()));
+		return () -> this.replica.executor.execute(() -> this.replica.watches.remove(watcher));
 	}
 
 	/**

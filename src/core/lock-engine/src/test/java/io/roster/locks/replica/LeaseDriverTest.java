@@ -42,9 +42,9 @@ class LeaseDriverTest {
 		this.replica.open();
 		PendingRequest.Acquire broken = acquire("a", BROKEN);
 		PendingRequest.Acquire other = acquire("b", new UUID(0, 2));
-		this.replica.executor().execute(() -> {
-			this.replica.state().add(BROKEN, broken);
-			this.replica.state().add(new UUID(0, 2), other);
+		this.replica.executor.execute(() -> {
+			this.replica.state.add(BROKEN, broken);
+			this.replica.state.add(new UUID(0, 2), other);
 		});
 		assertThat(broken.future()).isCompletedExceptionally();
 		assertThat(other.future()).isCompletedWithValueMatching(AcquireResult.Held.class::isInstance);
@@ -58,11 +58,11 @@ class LeaseDriverTest {
 		this.replica.open();
 		this.isMended = true;
 		PendingRequest.Acquire held = acquire("a", BROKEN);
-		this.replica.executor().execute(() -> this.replica.state().add(BROKEN, held));
+		this.replica.executor.execute(() -> this.replica.state.add(BROKEN, held));
 		this.isMended = false;
 		logger.addAppender(log);
 		PendingRequest.Acquire broken = acquire("a", BROKEN);
-		this.replica.executor().execute(() -> this.replica.state().add(BROKEN, broken));
+		this.replica.executor.execute(() -> this.replica.state.add(BROKEN, broken));
 		this.time.advance(Duration.ofSeconds(30));
 		for (int i = 0; i < 3; i++) {
 			this.replica.tick();
@@ -72,10 +72,10 @@ class LeaseDriverTest {
 		assertThat(broken.future()).isCompletedExceptionally();
 		assertThat(log.list).filteredOn((line) -> line.getThreadName().equals(Thread.currentThread().getName()))
 			.hasSize(1);
-		assertThat(this.replica.state().find(BROKEN)).isNotNull();
+		assertThat(this.replica.state.find(BROKEN)).isNotNull();
 		this.isMended = true;
 		this.replica.tick();
-		assertThat(this.replica.state().find(BROKEN)).isNull();
+		assertThat(this.replica.state.find(BROKEN)).isNull();
 	}
 
 	/** Another replica knows that the id is in use. This one learns it too late. */
@@ -92,9 +92,10 @@ class LeaseDriverTest {
 		});
 		late.passAll();
 		UUID lease = new UUID(0, 3);
-		assertThat(replica(new MemoryConnection(ensemble, false), LeaseProtocol::next).driver()
-			.submit(lease, acquire("a", lease))).isCompletedWithValueMatching(AcquireResult.Held.class::isInstance);
-		CompletableFuture<AcquireResult> second = lagging.driver().submit(lease, acquire("b", lease));
+		assertThat(replica(new MemoryConnection(ensemble, false), LeaseProtocol::next).driver.submit(lease,
+				acquire("a", lease)))
+			.isCompletedWithValueMatching(AcquireResult.Held.class::isInstance);
+		CompletableFuture<AcquireResult> second = lagging.driver.submit(lease, acquire("b", lease));
 		late.passAll();
 		assertThatThrownBy(second::join).hasCauseInstanceOf(InvalidLockRequestException.class);
 		assertThat(steps).hasValueLessThan(100);

@@ -58,7 +58,7 @@ class LostRepliesTest {
 
 	@BeforeEach
 	void start() {
-		this.replica.listeners().add(this.events::add);
+		this.replica.listeners.add(this.events::add);
 		this.replica.open();
 		this.connection.passAll();
 	}
@@ -130,8 +130,8 @@ class LostRepliesTest {
 	void aReleaseIsToldOnceIfItsReplyIsLost(boolean isDone) {
 		acquire(Duration.ZERO);
 		this.connection.passAll();
-		CompletableFuture<ReleaseResult> released = this.replica.driver()
-			.submit(this.lease, new PendingRequest.Release(new Claim(LOCK, this.lease, null)));
+		CompletableFuture<ReleaseResult> released = this.replica.driver.submit(this.lease,
+				new PendingRequest.Release(new Claim(LOCK, this.lease, null)));
 		if (isDone) {
 			this.connection.passRequest();
 		}
@@ -190,7 +190,7 @@ class LostRepliesTest {
 
 	private CompletableFuture<EndResult> force(String place) {
 		NodeName name = Objects.requireNonNull(NodeName.parse(place));
-		return this.replica.driver().submit(new NodeKey(LOCK, name), new PendingRequest.End(LOCK, "hangs", null, true));
+		return this.replica.driver.submit(new NodeKey(LOCK, name), new PendingRequest.End(LOCK, "hangs", null, true));
 	}
 
 	private void passUntil(BooleanSupplier condition) {
@@ -210,9 +210,8 @@ class LostRepliesTest {
 	}
 
 	private CompletableFuture<AcquireResult> acquire(Duration wait) {
-		return this.replica.driver()
-			.submit(this.lease,
-					new PendingRequest.Acquire(AcquireRequest.exclusive(LOCK, this.lease, "alice", TTL, wait)));
+		return this.replica.driver.submit(this.lease,
+				new PendingRequest.Acquire(AcquireRequest.exclusive(LOCK, this.lease, "alice", TTL, wait)));
 	}
 
 	private List<String> places() {

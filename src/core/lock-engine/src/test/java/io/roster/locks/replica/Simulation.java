@@ -403,7 +403,7 @@ final class Simulation {
 
 		private void take(UUID lease, PendingRequest<?> request) {
 			note("%s asks replica %d: %s %s", lease, this.number, request.getClass().getSimpleName(), request.locks());
-			CompletableFuture<?> unused = this.replica.driver().submit(lease, request);
+			CompletableFuture<?> unused = this.replica.driver.submit(lease, request);
 		}
 
 	}

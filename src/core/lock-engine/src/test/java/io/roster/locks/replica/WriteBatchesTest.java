@@ -266,7 +266,7 @@ class WriteBatchesTest extends ReplicasTest {
 
 	/** Makes calls at the same time, so that none is sent before all are there. */
 	private void together(Runnable calls) {
-		this.a.locks.replica().executor().execute(calls);
+		this.a.locks.replica().executor.execute(calls);
 	}
 
 	private void acquireAll() {
