@@ -2,6 +2,7 @@ package io.roster.locks;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
@@ -40,12 +41,9 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 
 	/** Lists the first items, and counts the rest. */
 	private static <T> String abridged(List<T> items, Function<T, String> form, String separator, String beforeRest) {
-		StringBuilder text = new StringBuilder();
-		for (T item : items.subList(0, Math.min(DESCRIBED, items.size()))) {
-			text.append(text.isEmpty() ? "" : separator).append(form.apply(item));
-		}
+		String text = items.stream().limit(DESCRIBED).map(form).collect(Collectors.joining(separator));
 		int more = items.size() - DESCRIBED;
-		return (more > 0) ? text + beforeRest + more + " more" : text.toString();
+		return (more > 0) ? text + beforeRest + more + " more" : text;
 	}
 
 	private static String name(String text) {

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -37,9 +35,8 @@ public final class AuditRecords implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(AuditRecords.class);
 
-	private static final ObjectMapper JSON = JsonMapper.builder()
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-		.build();
+	/** By default, Jackson ignores the fields that a later version adds. */
+	private static final JsonMapper JSON = JsonMapper.shared();
 
 	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 

@@ -3,6 +3,7 @@ package io.roster.locks.deadlock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -88,7 +89,7 @@ final class StuckOwners {
 		return new Deadlock(names, locks(sorted), sorted);
 	}
 
-	private static List<String> locks(List<Deadlock.Wait> waits) {
+	private static List<String> locks(Collection<Deadlock.Wait> waits) {
 		return waits.stream().map(Deadlock.Wait::lock).distinct().sorted().toList();
 	}
 
@@ -124,19 +125,15 @@ final class StuckOwners {
 
 	private Deadlock cycle(int actor, Map<Integer, Step> reached) {
 		Deque<Deadlock.Wait> waits = new ArrayDeque<>();
-		Deque<String> names = new ArrayDeque<>();
 		int at = actor;
 		do {
 			Step step = reached.getOrDefault(at, new Step(actor, ""));
 			List<String> waitsFor = name(at).toList();
-			name(step.from).forEach((name) -> {
-				names.addFirst(name);
-				waits.addFirst(new Deadlock.Wait(name, step.lock, waitsFor));
-			});
+			name(step.from).forEach((name) -> waits.addFirst(new Deadlock.Wait(name, step.lock, waitsFor)));
 			at = step.from;
 		}
 		while (at != actor);
-		return new Deadlock(List.copyOf(names), locks(List.copyOf(waits)), List.copyOf(waits));
+		return new Deadlock(waits.stream().map(Deadlock.Wait::owner).toList(), locks(waits), List.copyOf(waits));
 	}
 
 	/** How somebody was reached. */

@@ -49,24 +49,17 @@ final class WaitGraph {
 	private Line line(WaitLine queue) {
 		Line line = new Line(queue);
 		for (int place = 0; place < line.actors.length; place++) {
-			line.actors[place] = actor(queue.places().get(place).owner());
+			Owner owner = queue.places().get(place).owner();
+			line.actors[place] = (owner != null) ? this.actors.computeIfAbsent(owner, this::newActor) : newActor(null);
 			this.linesOf.get(line.actors[place]).add(line);
 		}
 		return line;
 	}
 
-	private int actor(@Nullable Owner owner) {
-		Integer known = (owner != null) ? this.actors.get(owner) : null;
-		if (known != null) {
-			return known;
-		}
-		int actor = this.owners.size();
+	private int newActor(@Nullable Owner owner) {
 		this.owners.add(owner);
 		this.linesOf.add(new ArrayList<>(1));
-		if (owner != null) {
-			this.actors.put(owner, actor);
-		}
-		return actor;
+		return this.owners.size() - 1;
 	}
 
 	private void reduce() {

@@ -137,7 +137,7 @@ final class AcquireRules {
 		Map<String, String> prefixes = new LinkedHashMap<>();
 		for (String lock : first.locks()) {
 			LockQueue queue = input.queues().find(lock);
-			AcquireResult limit = input.conditions().quota().refusal(input.queues(), lock, first.principal());
+			AcquireResult limit = input.conditions().quota().refusal(input.queues(), lock, first.principal);
 			LockKind kind = (queue != null) ? queue.kindFor(mode) : LockKind.of(mode);
 			if (limit != null) {
 				return new Step.Answer<>(first, limit);
@@ -159,9 +159,8 @@ final class AcquireRules {
 	}
 
 	private static boolean isLike(PendingRequest.Acquire one, PendingRequest.Acquire other) {
-		return Objects.equals(one.principal(), other.principal())
-				&& Objects.equals(one.principalType(), other.principalType()) && one.locks().equals(other.locks())
-				&& one.request().mode() == other.request().mode();
+		return Objects.equals(one.principal, other.principal) && Objects.equals(one.principalType, other.principalType)
+				&& one.locks().equals(other.locks()) && one.request().mode() == other.request().mode();
 	}
 
 	/** A revoked lease is not granted any more. */

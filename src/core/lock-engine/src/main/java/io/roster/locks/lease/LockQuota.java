@@ -95,18 +95,14 @@ public final class LockQuota {
 	public void begin(Queues queues, Step.Create step) {
 		for (String lock : step.prefixes().keySet()) {
 			LockQueue queue = queues.find(lock);
-			Creates creates = this.underway.get(lock);
-			if (creates == null) {
-				creates = new Creates(step.data().principal(), queue == null || !queue.isUsed());
-				this.underway.put(lock, creates);
-				if (creates.isNew) {
-					this.added = this.added.plus(lock);
-					if (creates.principal != null) {
-						this.addedBy.put(creates.principal, addedBy(creates.principal).plus(lock));
-					}
+			Creates creates = this.underway.computeIfAbsent(lock,
+					(name) -> new Creates(step.data().principal(), queue == null || !queue.isUsed()));
+			if (++creates.count == 1 && creates.isNew) {
+				this.added = this.added.plus(lock);
+				if (creates.principal != null) {
+					this.addedBy.put(creates.principal, addedBy(creates.principal).plus(lock));
 				}
 			}
-			creates.count++;
 		}
 	}
 

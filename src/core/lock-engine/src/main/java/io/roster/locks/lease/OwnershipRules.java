@@ -81,8 +81,8 @@ final class OwnershipRules {
 		if (leaseNodes.first().principal() != null) {
 			for (PendingRequest<?> request : input.lease().requests()) {
 				if (!(request instanceof PendingRequest.End)
-						&& (Claim.isStranger(leaseNodes.first().principal(), request.principal())
-								|| Claim.isStranger(leaseNodes.first().principalType(), request.principalType()))) {
+						&& (Claim.isStranger(leaseNodes.first().principal(), request.principal)
+								|| Claim.isStranger(leaseNodes.first().principalType(), request.principalType))) {
 					return Step.Answer.notYours(request);
 				}
 			}

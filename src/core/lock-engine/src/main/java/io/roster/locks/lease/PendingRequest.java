@@ -36,9 +36,9 @@ public abstract sealed class PendingRequest<R> {
 
 	private final Set<String> locks;
 
-	private final @Nullable String principal;
+	final @Nullable String principal;
 
-	private final @Nullable String principalType;
+	final @Nullable String principalType;
 
 	private final Duration maxWait;
 
@@ -136,14 +136,6 @@ public abstract sealed class PendingRequest<R> {
 	 */
 	public long arrival() {
 		return this.arrival;
-	}
-
-	@Nullable String principal() {
-		return this.principal;
-	}
-
-	@Nullable String principalType() {
-		return this.principalType;
 	}
 
 	long deadline() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.roster.coordination.znode.Outcome;
 import io.roster.locks.LockEvent;
@@ -145,7 +146,7 @@ public final class StateUpdates {
 			this.ending.deletedLock(znode.lock());
 			this.undeletable.remove(znode.lock());
 			this.withHiddenNodes.remove(znode.lock());
-			removeHidden(znode.lock());
+			hiddenNodes(znode.lock()).forEach(this.state::remove);
 			LockQueue queue = queues().find(znode.lock());
 			if (queue != null && queue.isEmpty()) {
 				this.state.remove(znode.lock());
@@ -153,12 +154,10 @@ public final class StateUpdates {
 		}
 	}
 
-	/** No event has told that they are gone. */
-	private void removeHidden(String lock) {
+	/** No event reports that these nodes are gone. */
+	private Stream<QueueNode> hiddenNodes(String lock) {
 		LockQueue queue = queues().find(lock);
-		if (queue != null) {
-			queue.line().values().stream().filter(QueueNode::isHidden).toList().forEach(this.state::remove);
-		}
+		return (queue != null) ? queue.line().values().stream().filter(QueueNode::isHidden) : Stream.empty();
 	}
 
 	/** The same node, and not only the same path. */
@@ -191,13 +190,9 @@ public final class StateUpdates {
 	}
 
 	private static void resynced(TrackedLease lease, boolean isRebuilt) {
-		lease.requests().forEach((request) -> {
-			request.isSynced = true;
-			if (isRebuilt) {
-				request.forgetWrite();
-			}
-		});
+		lease.requests().forEach((request) -> request.isSynced = true);
 		if (isRebuilt) {
+			lease.requests().forEach(PendingRequest::forgetWrite);
 			lease.czxidMadeHere = TrackedLease.NEVER;
 			lease.czxidSynced = TrackedLease.NEVER;
 			lease.czxidOfToldGrant = TrackedLease.NEVER;
@@ -233,8 +228,9 @@ public final class StateUpdates {
 			lease.resyncsAtLostReply = sent.resyncs();
 			this.lost.add(step);
 		}
-		if (step instanceof Step.Sync sync) {
-			afterSync(lease, sync, reply);
+		if (step instanceof Step.Sync sync && reply.isDone()) {
+			sync.requests().forEach((request) -> request.isSynced = true);
+			lease.czxidSynced = (sync.czxid() != TrackedLease.NEVER) ? sync.czxid() : lease.czxidSynced;
 		}
 		else if (step instanceof Step.Read read) {
 			this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
@@ -321,13 +317,6 @@ public final class StateUpdates {
 		return nodes.stream().map(QueueNode::lock).toList();
 	}
 
-	private void afterSync(TrackedLease lease, Step.Sync step, StoreReply reply) {
-		if (reply.isDone()) {
-			step.requests().forEach((request) -> request.isSynced = true);
-			lease.czxidSynced = (step.czxid() != TrackedLease.NEVER) ? step.czxid() : lease.czxidSynced;
-		}
-	}
-
 	/**
 	 * Events of all nodes that this replica may read came before the reply. Nodes without
 	 * an event count in the queue, too. Nobody tells when they are gone: ExpiryRules
@@ -340,12 +329,7 @@ public final class StateUpdates {
 			return;
 		}
 		this.state.replaceAndWakeHolders(queue.withNumbering(queue.numbering().listed(true)));
-		List<QueueNode> gone = queue.line()
-			.values()
-			.stream()
-			.filter((node) -> node.isHidden() && !names.contains(node.name().text()))
-			.toList();
-		gone.forEach(this.state::remove);
+		hiddenNodes(lock).filter((node) -> !names.contains(node.name().text())).forEach(this.state::remove);
 		for (String text : names) {
 			NodeName name = NodeName.parse(text);
 			if (name != null && queue.find(name) == null) {

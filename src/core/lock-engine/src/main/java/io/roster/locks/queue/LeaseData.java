@@ -10,8 +10,6 @@ import io.roster.locks.Claim;
 import io.roster.locks.Mode;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,10 +44,8 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	/** Where the nanoseconds of 64 bits, and sums of them, are far from their end. */
 	public static final Duration LONGEST_TTL = Duration.ofDays(36_500);
 
-	private static final ObjectMapper JSON = JsonMapper.builder()
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-		.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-		.build();
+	/** By default, Jackson ignores the fields that a later version adds. */
+	private static final JsonMapper JSON = JsonMapper.shared();
 
 	private static final ObjectWriter WRITER = JSON.writerFor(LeaseData.class);
 

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.locks.LockKind;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -27,9 +25,8 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	/** Not declared. */
 	public static final LockConfig NONE = new LockConfig(null, null);
 
-	private static final ObjectMapper JSON = JsonMapper.builder()
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-		.build();
+	/** By default, Jackson ignores the fields that a later version adds. */
+	private static final JsonMapper JSON = JsonMapper.shared();
 
 	private static final byte[] NOTHING = JSON.writeValueAsBytes(NONE);
 

@@ -115,8 +115,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		if (node == null) {
 			return this;
 		}
-		LockQueue queue = outOfLine(name, this.released.minus(name), this.readWrites - readWrite(node), now);
-		return queue.isEmpty() ? queue.idle(now) : queue;
+		return outOfLine(name, this.released.minus(name), this.readWrites - readWrite(node), now);
 	}
 
 	/**
@@ -160,15 +159,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		boolean held = holds(name);
 		TreePMap<NodeName, QueueNode> rest = this.line.minus(name);
 		NodeName border = (held && name.equals(this.lastHolder)) ? rest.lowerKey(name) : this.lastHolder;
+		long idleSince = (rest.isEmpty() && released.isEmpty()) ? now : this.idleSince;
 		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, rest, released, 0, null,
-				readWrites, this.idleSince, this.numbering)
+				readWrites, idleSince, this.numbering)
 			.admitWaiters(held ? this.holders - 1 : this.holders, border, now);
-	}
-
-	/** Nobody uses it from now on. */
-	private LockQueue idle(long now) {
-		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line, this.released, 0,
-				null, this.readWrites, now, this.numbering);
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.roster.locks.queue;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
@@ -134,15 +133,6 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	public List<String> locks() {
 		List<String> several = (this.data != null) ? this.data.locks() : null;
 		return (several != null) ? several : List.of(this.lock);
-	}
-
-	/**
-	 * Whether renewals of its lease write to it: it is the node in the first lock by
-	 * name.
-	 * @return whether they do
-	 */
-	public boolean isFirst() {
-		return this.lock.equals(Collections.min(locks()));
 	}
 
 	/**

@@ -222,11 +222,11 @@ public final class QueueViews {
 
 	/** Renewals of a lease of several locks write to its first node alone. */
 	private long keptAt(QueueNode node) {
-		if (node.isFirst()) {
+		String firstLock = Collections.min(node.locks());
+		if (node.lock().equals(firstLock)) {
 			return node.ttlStart();
 		}
-		QueueNode first = this.firstNodes.computeIfAbsent(Collections.min(node.locks()), this::byTransaction)
-			.get(node.czxid());
+		QueueNode first = this.firstNodes.computeIfAbsent(firstLock, this::byTransaction).get(node.czxid());
 		return (first != null) ? first.ttlStart() : node.ttlStart();
 	}
 

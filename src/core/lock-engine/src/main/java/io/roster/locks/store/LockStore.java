@@ -15,10 +15,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 import io.roster.coordination.Mirror;
-import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
-import io.roster.coordination.NodeChange;
-import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Outcome;
@@ -30,7 +27,6 @@ import io.roster.locks.store.StoreRequest.Change;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -253,22 +249,24 @@ public final class LockStore implements AutoCloseable {
 		Map<String, ZnodeGrant> above = new HashMap<>();
 		int written = 0;
 		for (Change change : request.changes()) {
-			String path = change.path();
 			if (change instanceof Change.CreateLock create) {
-				ops.add(znodes.creation(path, create.data(), ZnodeGrant.SHARED, CreateMode.PERSISTENT));
+				ops.add(znodes.creation(create.path(), create.data(), ZnodeGrant.SHARED, CreateMode.PERSISTENT));
 				above.put(this.mirror.root(), ZnodeGrant.SHARED);
 			}
 			else if (change instanceof Change.CreateRecord create) {
+				String path = create.op().getPath();
 				ops.add(create.op());
 				above.put(path.substring(0, path.lastIndexOf('/')), ZnodeGrant.PRIVATE);
 			}
 			else if (change instanceof Change.Update update) {
-				ops.add(Op.setData(path, update.data(), update.version()));
+				ops.add(Op.setData(update.path(), update.data(), update.version()));
 				written = update.data().length;
 			}
-			else {
-				ops.add((change instanceof Change.Remove remove) ? Op.delete(path, remove.version())
-						: Op.check(path, ((Change.Check) change).version()));
+			else if (change instanceof Change.Remove remove) {
+				ops.add(Op.delete(remove.path(), remove.version()));
+			}
+			else if (change instanceof Change.Check check) {
+				ops.add(Op.check(check.path(), check.version()));
 			}
 		}
 		if (!above.isEmpty()) {
@@ -372,76 +370,6 @@ public final class LockStore implements AutoCloseable {
 		}
 		this.batches.close();
 		this.mirror.close();
-	}
-
-	/**
-	 * Translates the events of a mirror into those of its locks.
-	 *
-	 * @param mirror the mirror
-	 */
-	private record MirrorEvents(Mirror mirror) {
-
-		StoreEvent translate(MirrorEvent event) {
-			Snapshot snapshot = event.snapshot();
-			if (event instanceof MirrorEvent.Changed changed) {
-				return translate(snapshot.revision(), changed.change());
-			}
-			return (event instanceof MirrorEvent.Synced synced)
-					? new StoreEvent.Resynced(snapshot.revision(), znodes(snapshot), synced.rebuilt())
-					: new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
-		}
-
-		private StoreEvent translate(long revision, NodeChange change) {
-			StoreEvent.Znode znode = znode(change.node());
-			if (znode == null) {
-				return new StoreEvent.Other(revision);
-			}
-			if (change instanceof NodeChange.Updated) {
-				Stat stat = change.node().stat();
-				return new StoreEvent.Written(revision, znode, (stat != null) ? stat.getVersion() : null);
-			}
-			return (change instanceof NodeChange.Created) ? new StoreEvent.Created(revision, znode)
-					: new StoreEvent.Deleted(revision, znode);
-		}
-
-		private List<StoreEvent.Znode> znodes(Snapshot snapshot) {
-			List<StoreEvent.Znode> znodes = new ArrayList<>();
-			for (Node lock : snapshot.children(this.mirror.root())) {
-				znodes.add(Objects.requireNonNull(znode(lock)));
-			}
-			for (Node lock : snapshot.children(this.mirror.root())) {
-				snapshot.children(lock.path()).forEach((node) -> znodes.add(Objects.requireNonNull(znode(node))));
-			}
-			return znodes;
-		}
-
-		/**
-		 * The server shows changes of the children, which are creates and deletes. If
-		 * somebody has written to the lock, that may have been while the queues were
-		 * read. Then the lock was read again after the names of its nodes, and a hidden
-		 * node may have come between.
-		 */
-		private static @Nullable Long created(@Nullable Stat stat) {
-			return (stat != null && stat.getMzxid() == stat.getCzxid())
-					? (stat.getCversion() + (long) stat.getNumChildren()) / 2 : null;
-		}
-
-		/** A lock, or a node directly below one. */
-		private StoreEvent.@Nullable Znode znode(Node node) {
-			String path = node.path();
-			String root = this.mirror.root();
-			if (!path.startsWith(root + "/")) {
-				return null;
-			}
-			String below = path.substring(root.length() + 1);
-			int slash = below.indexOf('/');
-			if (slash < 0) {
-				return new StoreEvent.Znode(below, null, node.czxid(), created(node.stat()));
-			}
-			String name = below.substring(slash + 1);
-			return (name.indexOf('/') < 0) ? new StoreEvent.Znode(below.substring(0, slash), name, node.czxid()) : null;
-		}
-
 	}
 
 }

@@ -87,12 +87,6 @@ public sealed interface StoreRequest {
 	sealed interface Change {
 
 		/**
-		 * The znode that is changed.
-		 * @return its path
-		 */
-		String path();
-
-		/**
 		 * A znode must be there.
 		 *
 		 * @param path its path
@@ -116,12 +110,6 @@ public sealed interface StoreRequest {
 		 * @param op what a journal gives for it
 		 */
 		record CreateRecord(Op op) implements Change {
-
-			@Override
-			public String path() {
-				return this.op.getPath();
-			}
-
 		}
 
 		/**

@@ -65,9 +65,11 @@ final class WatchThread implements AutoCloseable {
 		return listeners.stream().anyMatch((listener) -> !listener.isClosed);
 	}
 
-	private static void tell(Watcher listener, QueueEvent event) {
+	private static void tell(Watcher watcher, QueueEvent event) {
 		try {
-			listener.accept(event);
+			if (!watcher.isClosed) {
+				watcher.listener.accept(event);
+			}
 		}
 		catch (Throwable ex) {
 			log.error("A listener to the queues failed at {}", event, ex);

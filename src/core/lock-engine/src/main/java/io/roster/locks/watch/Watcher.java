@@ -17,7 +17,7 @@ public final class Watcher {
 	/** The name of the lock; all locks are the empty name, which no lock has. */
 	final String lock;
 
-	private final Consumer<QueueEvent> listener;
+	final Consumer<QueueEvent> listener;
 
 	/** What its snapshot has shown of nodes of which others are yet to be told. */
 	final Map<NodeKey, @Nullable Told> ahead = new HashMap<>();
@@ -38,12 +38,6 @@ public final class Watcher {
 
 	boolean watches(String other) {
 		return this.lock.isEmpty() || this.lock.equals(other);
-	}
-
-	void accept(QueueEvent event) {
-		if (!this.isClosed) {
-			this.listener.accept(event);
-		}
 	}
 
 	/**
