@@ -5,17 +5,16 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.locks.LockEvent;
 import io.roster.locks.replica.ZooKeeperLocks;
-import lombok.RequiredArgsConstructor;
 
+import org.springframework.context.annotation.Lazy;
 import org.springframework.stereotype.Component;
 
 /**
@@ -25,109 +24,99 @@ import org.springframework.stereotype.Component;
  * their number.
  */
 @Component
-@RequiredArgsConstructor
-class LockMetrics implements MeterBinder {
+@Lazy(false)
+class LockMetrics {
 
-	private final ZooKeeperLocks locks;
+	private final Timer wait;
 
-	@Override
-	public void bindTo(MeterRegistry registry) {
-		gauge(registry, "roster.locks.known", "Locks that have a znode", (locks) -> locks.counts().locks());
+	private final Timer hold;
+
+	private final Counter handovers;
+
+	private final Counter expiries;
+
+	private final Counter forced;
+
+	private final Counter revoked;
+
+	private final Counter renewalsRefused;
+
+	private final Map<LockEvent.Outcome, Counter> acquires = new EnumMap<>(LockEvent.Outcome.class);
+
+	LockMetrics(ZooKeeperLocks locks, MeterRegistry registry) {
+		gauge(registry, "roster.locks.known", "Locks that have a znode", () -> locks.counts().locks());
 		gauge(registry, "roster.locks.held", "Leases and ZooKeeper clients that hold a lock",
-				(locks) -> locks.counts().held());
+				() -> locks.counts().held());
 		gauge(registry, "roster.locks.waiting", "Leases and ZooKeeper clients that wait for a lock",
-				(locks) -> locks.counts().waiting());
-		gauge(registry, "roster.locks.deadlocks", "Deadlocks between owners", ZooKeeperLocks::deadlockCount);
-		this.locks.listen(new Counts(registry)::count);
+				() -> locks.counts().waiting());
+		gauge(registry, "roster.locks.deadlocks", "Deadlocks between owners", locks::deadlockCount);
+		this.wait = timer(registry, "roster.locks.wait", "Time that a granted call waited for its lock",
+				Duration.ofMinutes(5));
+		this.hold = timer(registry, "roster.locks.hold", "Time that a lock was held", Duration.ofHours(1));
+		this.handovers = counter(registry, "roster.locks.handovers", "Locks that were granted to a waiter");
+		this.expiries = counter(registry, "roster.locks.expiries", "Leases that expired without a renewal");
+		this.forced = counter(registry, "roster.locks.forced", "Holders and waiters that an operator removed");
+		this.revoked = counter(registry, "roster.locks.revoked", "Leases that an operator revoked");
+		this.renewalsRefused = counter(registry, "roster.locks.renewals.refused",
+				"Rejected renewals: the lease had ended, was revoked or belongs to another principal");
+		for (LockEvent.Outcome outcome : LockEvent.Outcome.values()) {
+			this.acquires.put(outcome,
+					Counter.builder("roster.locks.acquires")
+						.description("Calls that acquire a lock, by outcome")
+						.tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
+						.register(registry));
+		}
+		locks.listen(this::count);
 	}
 
-	private void gauge(MeterRegistry registry, String name, String text, ToDoubleFunction<ZooKeeperLocks> value) {
-		Gauge.builder(name, this.locks, value).description(text).register(registry);
+	private static void gauge(MeterRegistry registry, String name, String description, Supplier<Number> value) {
+		Gauge.builder(name, value).description(description).register(registry);
 	}
 
-	private static final class Counts {
+	private static Timer timer(MeterRegistry registry, String name, String description, Duration longest) {
+		return Timer.builder(name)
+			.description(description)
+			.publishPercentileHistogram()
+			.minimumExpectedValue(Duration.ofMillis(1))
+			.maximumExpectedValue(longest)
+			.register(registry);
+	}
 
-		private final Timer wait;
+	private static Counter counter(MeterRegistry registry, String name, String description) {
+		return Counter.builder(name).description(description).register(registry);
+	}
 
-		private final Timer hold;
-
-		private final Counter handovers;
-
-		private final Counter expiries;
-
-		private final Counter forced;
-
-		private final Counter revoked;
-
-		private final Counter renewalsRefused;
-
-		private final Map<LockEvent.Outcome, Counter> acquires = new EnumMap<>(LockEvent.Outcome.class);
-
-		Counts(MeterRegistry registry) {
-			this.wait = timer(registry, "roster.locks.wait", "Time that a granted call waited for its lock",
-					Duration.ofMinutes(5));
-			this.hold = timer(registry, "roster.locks.hold", "Time that a lock was held", Duration.ofHours(1));
-			this.handovers = counter(registry, "roster.locks.handovers", "Locks that were granted to a waiter");
-			this.expiries = counter(registry, "roster.locks.expiries", "Leases that expired without a renewal");
-			this.forced = counter(registry, "roster.locks.forced", "Holders and waiters that an operator removed");
-			this.revoked = counter(registry, "roster.locks.revoked", "Leases that an operator revoked");
-			this.renewalsRefused = counter(registry, "roster.locks.renewals.refused",
-					"Rejected renewals: the lease had ended, was revoked or belongs to another principal");
-			for (LockEvent.Outcome outcome : LockEvent.Outcome.values()) {
-				this.acquires.put(outcome,
-						Counter.builder("roster.locks.acquires")
-							.description("Calls that acquire a lock, by outcome")
-							.tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
-							.register(registry));
+	private void count(LockEvent event) {
+		if (event instanceof LockEvent.Granted granted) {
+			this.wait.record(granted.waited());
+			if (granted.queued()) {
+				this.handovers.increment();
 			}
 		}
-
-		private static Timer timer(MeterRegistry registry, String name, String description, Duration longest) {
-			return Timer.builder(name)
-				.description(description)
-				.publishPercentileHistogram()
-				.minimumExpectedValue(Duration.ofMillis(1))
-				.maximumExpectedValue(longest)
-				.register(registry);
+		else if (event instanceof LockEvent.Answered answered) {
+			Objects.requireNonNull(this.acquires.get(answered.outcome())).increment();
 		}
-
-		private static Counter counter(MeterRegistry registry, String name, String description) {
-			return Counter.builder(name).description(description).register(registry);
+		else if (event instanceof LockEvent.Ended ended) {
+			ended(ended);
 		}
-
-		void count(LockEvent event) {
-			if (event instanceof LockEvent.Granted granted) {
-				this.wait.record(granted.waited());
-				if (granted.queued()) {
-					this.handovers.increment();
-				}
-			}
-			else if (event instanceof LockEvent.Answered answered) {
-				Objects.requireNonNull(this.acquires.get(answered.outcome())).increment();
-			}
-			else if (event instanceof LockEvent.Ended ended) {
-				ended(ended);
-			}
-			else if (event instanceof LockEvent.Revoked) {
-				this.revoked.increment();
-			}
-			else if (event instanceof LockEvent.RenewalRefused) {
-				this.renewalsRefused.increment();
-			}
+		else if (event instanceof LockEvent.Revoked) {
+			this.revoked.increment();
 		}
-
-		private void ended(LockEvent.Ended ended) {
-			if (ended.held() != null) {
-				this.hold.record(ended.held());
-			}
-			if (ended.cause() == LockEvent.Cause.EXPIRED) {
-				this.expiries.increment();
-			}
-			else if (ended.cause() == LockEvent.Cause.FORCED) {
-				this.forced.increment();
-			}
+		else if (event instanceof LockEvent.RenewalRefused) {
+			this.renewalsRefused.increment();
 		}
+	}
 
+	private void ended(LockEvent.Ended ended) {
+		if (ended.held() != null) {
+			this.hold.record(ended.held());
+		}
+		if (ended.cause() == LockEvent.Cause.EXPIRED) {
+			this.expiries.increment();
+		}
+		else if (ended.cause() == LockEvent.Cause.FORCED) {
+			this.forced.increment();
+		}
 	}
 
 }

@@ -23,16 +23,14 @@ record RevokeBody(@Schema(description = "The reason. The holder receives it, and
 
 	/** Whether a DELETE is an operator's. */
 	static boolean isForced(@Nullable String force, @Nullable String reason) {
-		if (force == null || force.equals("false")) {
-			if (reason != null) {
-				throw new InvalidRequestException("reason", "A reason belongs to force=true.");
-			}
-			return false;
-		}
-		if (!force.equals("true")) {
+		if (force != null && !force.equals("true") && !force.equals("false")) {
 			throw new InvalidRequestException("force", "force is true or false, and not '%s'.".formatted(force));
 		}
-		return true;
+		boolean isForced = "true".equals(force);
+		if (reason != null && !isForced) {
+			throw new InvalidRequestException("reason", "A reason belongs to force=true.");
+		}
+		return isForced;
 	}
 
 }
