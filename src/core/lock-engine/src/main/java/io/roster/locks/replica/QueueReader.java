@@ -13,6 +13,7 @@ import io.roster.locks.DeadlockList;
 import io.roster.locks.LockList;
 import io.roster.locks.LockView;
 import io.roster.locks.LocksUnavailableException;
+import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.lease.ReplicaState;
 import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.NodeReader;
@@ -39,18 +40,18 @@ final class QueueReader implements NodeReader {
 	@Override
 	public void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> then) {
 		this.replica.executor.execute(() -> {
-			List<StoreRequest> reads = new ArrayList<>();
+			List<Step.Read> reads = new ArrayList<>();
 			if (!nodes.isEmpty()) {
-				reads.add(new StoreRequest.Read(nodes.stream().map(this.state.queues()::path).toList()));
+				reads.add(new Step.Read(List.copyOf(nodes), List.of(), null));
 			}
 			// Each by a request of its own: others may keep much data in their znodes.
-			locks.forEach((lock) -> reads.add(new StoreRequest.Read(List.of(this.state.queues().path(lock)))));
+			locks.forEach((lock) -> reads.add(new Step.Read(List.of(), List.of(lock), null)));
 			if (reads.isEmpty()) {
 				then.accept(true);
 			}
 			List<Outcome> outcomes = new ArrayList<>();
-			reads.forEach((read) -> this.replica.store.send(read, (reply) -> {
-				this.state.takeZnodes(nodes, locks, reply.znodes());
+			reads.forEach((read) -> this.replica.store.send(read.toStore(this.state.queues()), (reply) -> {
+				this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
 				outcomes.add(reply.outcome());
 				if (outcomes.size() == reads.size()) {
 					then.accept(!outcomes.contains(Outcome.LOST));
