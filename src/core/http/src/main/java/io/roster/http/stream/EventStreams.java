@@ -51,7 +51,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * there is no event. If a write fails before that, because the reader has left,
 	 * Tomcat never completes the request, and a graceful shutdown waits for it.
 	 */
-	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
 	/**
 	 * Tells a reader after how many milliseconds of silence the next heartbeat comes, so

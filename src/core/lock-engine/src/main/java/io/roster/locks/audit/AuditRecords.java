@@ -38,7 +38,7 @@ public final class AuditRecords implements AutoCloseable {
 	/** By default, Jackson ignores the fields that a later version adds. */
 	private static final JsonMapper JSON = JsonMapper.shared();
 
-	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
 	private final Journal journal;
 
