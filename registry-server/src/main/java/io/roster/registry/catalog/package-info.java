@@ -10,8 +10,8 @@
  * compares the caller's role with the role that the call needs: {@code viewer}, its
  * default for a GET. Without a valid token or the necessary role,
  * {@code AccessProblemHandler} answers.</li>
- * <li>If no credentials are configured, {@code OpenAccessFilter} lets every caller in as
- * an operator. Before it, {@code ForeignSiteFilter} refuses requests that name another
+ * <li>If no credentials are configured, {@code AccessMode} lets every caller in as an
+ * operator. Before it, {@code ForeignSiteFilter} refuses requests that name another
  * host.</li>
  * <li>{@code ServicesController} checks the parameters. If one is wrong,
  * {@code ProblemAdvice} answers.</li>

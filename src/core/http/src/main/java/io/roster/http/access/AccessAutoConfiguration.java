@@ -43,7 +43,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.observation.SecurityObservationSettings;
@@ -70,7 +69,8 @@ import org.springframework.security.web.context.SecurityContextRepository;
 @ConditionalOnClass(HttpSecurity.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @EnableConfigurationProperties(AccessProperties.class)
-@Import({ AccessProblemHandler.class, AccessCheck.class, PathFirewall.class, BodyLimitFilter.class })
+@Import({ AccessProblemHandler.class, AccessCheck.class, PathFirewall.class, BodyLimitFilter.class,
+		CredentialsMask.class })
 public final class AccessAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(AccessAutoConfiguration.class);
@@ -103,11 +103,6 @@ public final class AccessAutoConfiguration {
 	@ConditionalOnProperty("roster.access.session.key")
 	Sessions sessions(AccessProperties properties, SignOuts signOuts) {
 		return new Sessions(properties, signOuts::contains, Clock.systemUTC());
-	}
-
-	@Bean
-	CredentialsMask credentialsMask() {
-		return new CredentialsMask();
 	}
 
 	@Bean
@@ -172,7 +167,7 @@ public final class AccessAutoConfiguration {
 			.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR, DispatcherType.FORWARD)
 			.permitAll()
 			.anyRequest()
-			.access((caller, context) -> all.authorize(caller.get(), context.getRequest())));
+			.access((caller, context) -> all.authorize(Caller.in(caller.get()), context.getRequest())));
 		if (mode.isOpen()) {
 			http.addFilterBefore(new ForeignSiteFilter(hosts, json), AnonymousAuthenticationFilter.class);
 		}
@@ -192,12 +187,8 @@ public final class AccessAutoConfiguration {
 
 	private static Filter authentication(AccessMode mode, AccessProblemHandler problems,
 			SecurityContextRepository callers) {
-		AuthenticationManager authenticationManager = mode.authenticationManager();
-		if (authenticationManager == null) {
-			return new OpenAccessFilter(callers);
-		}
-		BearerTokenAuthenticationFilter filter = new BearerTokenAuthenticationFilter(authenticationManager,
-				new RequestCredentials());
+		BearerTokenAuthenticationFilter filter = new BearerTokenAuthenticationFilter(mode.authenticationManager(),
+				mode::credentials);
 		filter.setSecurityContextRepository(callers);
 		filter.setAuthenticationEntryPoint(problems);
 		filter.setAuthenticationFailureHandler(problems::commence);

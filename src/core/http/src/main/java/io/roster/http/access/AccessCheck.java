@@ -10,7 +10,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.firewall.RequestRejectedException;
@@ -48,8 +47,6 @@ public final class AccessCheck {
 
 	private final ForeignSiteFilter foreignSites;
 
-	private final RequestCredentials credentials = new RequestCredentials();
-
 	private final AccessMode mode;
 
 	private final AccessRules rules;
@@ -73,11 +70,10 @@ public final class AccessCheck {
 	public @Nullable Caller admit(HttpServletRequest request) {
 		try {
 			HttpServletRequest checked = this.firewall.getFirewalledRequest(request);
-			Authentication caller = this.bodies.isSmall(checked) ? authenticate(checked) : null;
+			Caller caller = this.bodies.isSmall(checked) ? authenticate(checked) : null;
 			// Otherwise each rule parses the path.
 			ServletRequestPathUtils.parseAndCache(checked);
-			return (caller instanceof CallerAuthentication known && this.rules.authorize(known, checked).isGranted())
-					? known.getPrincipal() : null;
+			return (caller != null && this.rules.authorize(caller, checked).isGranted()) ? caller : null;
 		}
 		catch (RequestRejectedException | AuthenticationException | IllegalArgumentException ex) {
 			return null;
@@ -87,13 +83,12 @@ public final class AccessCheck {
 		}
 	}
 
-	private @Nullable Authentication authenticate(HttpServletRequest request) {
-		AuthenticationManager authenticator = this.mode.authenticationManager();
-		if (authenticator == null) {
-			return (this.foreignSites.refusal(request) == null) ? new CallerAuthentication(Caller.anonymous()) : null;
+	private @Nullable Caller authenticate(HttpServletRequest request) {
+		if (this.mode.isOpen()) {
+			return (this.foreignSites.refusal(request) == null) ? Caller.anonymous() : null;
 		}
-		Authentication token = this.credentials.convert(request);
-		return (token != null) ? authenticator.authenticate(token) : null;
+		Authentication token = this.mode.credentials(request);
+		return (token != null) ? Caller.in(this.mode.authenticationManager().authenticate(token)) : null;
 	}
 
 	/**

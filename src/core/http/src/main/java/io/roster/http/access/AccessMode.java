@@ -2,6 +2,7 @@ package io.roster.http.access;
 
 import java.net.InetAddress;
 
+import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +13,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.event.EventListener;
 import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.core.Authentication;
 
 /**
  * Whether a service asks for credentials.
@@ -19,6 +21,8 @@ import org.springframework.security.authentication.AuthenticationManager;
 public final class AccessMode {
 
 	private static final Logger log = LoggerFactory.getLogger(AccessMode.class);
+
+	private final RequestCredentials credentials = new RequestCredentials();
 
 	private final @Nullable AuthenticationManager authenticationManager;
 
@@ -36,12 +40,14 @@ public final class AccessMode {
 		return this.authenticationManager == null;
 	}
 
-	/**
-	 * Checks credentials.
-	 * @return whoever does; {@code null} if nobody is asked for any
-	 */
-	@Nullable AuthenticationManager authenticationManager() {
-		return this.authenticationManager;
+	/** Finds the credentials of a request. In an open service, everybody is anonymous. */
+	@Nullable Authentication credentials(HttpServletRequest request) {
+		return isOpen() ? Caller.anonymous().toAuthentication() : this.credentials.convert(request);
+	}
+
+	/** Checks what {@link #credentials} has found. An open service checks nothing. */
+	AuthenticationManager authenticationManager() {
+		return (this.authenticationManager != null) ? this.authenticationManager : (anonymous) -> anonymous;
 	}
 
 	@EventListener(ApplicationReadyEvent.class)

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.authorization.AuthorizationDecision;
 import org.springframework.security.authorization.AuthorizationResult;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import org.springframework.security.web.util.matcher.AndRequestMatcher;
 import org.springframework.security.web.util.matcher.OrRequestMatcher;
@@ -138,15 +137,14 @@ public final class AccessRules {
 	}
 
 	/** Lets a request pass if its caller has the role that the request needs. */
-	AuthorizationResult authorize(@Nullable Authentication caller, HttpServletRequest request) {
+	AuthorizationResult authorize(@Nullable Caller caller, HttpServletRequest request) {
 		Optional<Rule> rule = this.rules.stream().filter((each) -> each.matcher().matches(request)).findFirst();
 		Role required = rule.isPresent() ? rule.get().role() : byDefault(request.getMethod());
 		return (required != null) ? new Decision(has(caller, required), required) : new AuthorizationDecision(true);
 	}
 
-	private static boolean has(@Nullable Authentication authentication, Role required) {
-		return authentication instanceof CallerAuthentication known && known.getPrincipal().role() != null
-				&& known.getPrincipal().role().includes(required);
+	private static boolean has(@Nullable Caller caller, Role required) {
+		return caller != null && caller.role() != null && caller.role().includes(required);
 	}
 
 	/**

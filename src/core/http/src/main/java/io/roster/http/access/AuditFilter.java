@@ -13,7 +13,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.web.filter.OncePerRequestFilter;
 
@@ -40,7 +39,8 @@ final class AuditFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		AuditLog.Call call = AuditLog.Call.of(request, this.rules.isRenewal(request));
+		AuditLog.Call call = new AuditLog.Call(request.getMethod(), request.getRequestURI(), request.getRemoteAddr(),
+				this.rules.isRenewal(request));
 		try {
 			chain.doFilter(request, response);
 		}
@@ -62,8 +62,7 @@ final class AuditFilter extends OncePerRequestFilter {
 		if (request.getAttribute(AuditLog.SIGNED_IN) instanceof Caller signedIn) {
 			return signedIn;
 		}
-		Authentication authentication = this.callers.loadDeferredContext(request).get().getAuthentication();
-		return (authentication instanceof CallerAuthentication known) ? known.getPrincipal() : null;
+		return Caller.in(this.callers.loadDeferredContext(request).get().getAuthentication());
 	}
 
 	/** An answer that comes later. */

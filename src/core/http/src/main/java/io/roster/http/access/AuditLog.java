@@ -1,6 +1,5 @@
 package io.roster.http.access;
 
-import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,10 +82,6 @@ public final class AuditLog {
 		 */
 		public Call {
 			path = path.substring(0, Math.min(path.length(), MAX_PATH_CHARS));
-		}
-
-		static Call of(HttpServletRequest request, boolean renewal) {
-			return new Call(request.getMethod(), request.getRequestURI(), request.getRemoteAddr(), renewal);
 		}
 
 	}

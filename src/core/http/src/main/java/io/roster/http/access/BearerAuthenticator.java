@@ -44,9 +44,9 @@ final class BearerAuthenticator implements AuthenticationManager {
 	public Authentication authenticate(Authentication authentication) {
 		String token = ((BearerTokenAuthenticationToken) authentication).getToken();
 		if (this.sessions != null && token.startsWith(SessionTokens.PREFIX)) {
-			return new CallerAuthentication(this.sessions.read(token));
+			return this.sessions.read(token).toAuthentication();
 		}
-		return new CallerAuthentication(token.startsWith(ApiKeys.PREFIX) ? key(token) : jwt(token));
+		return (token.startsWith(ApiKeys.PREFIX) ? key(token) : jwt(token)).toAuthentication();
 	}
 
 	private Caller key(String key) {

@@ -3,6 +3,7 @@ package io.roster.http.access;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -10,6 +11,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 
 /**
  * Who makes a request.
@@ -54,8 +57,18 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * @return its caller; empty if it came without credentials to a service that has some
 	 */
 	public static Optional<Caller> of(HttpServletRequest request) {
-		return (request.getUserPrincipal() instanceof Authentication authentication
-				&& authentication.getPrincipal() instanceof Caller caller) ? Optional.of(caller) : Optional.empty();
+		return Optional.ofNullable(in(request.getUserPrincipal()));
+	}
+
+	/** The caller in an authentication of Spring Security, if it has one. */
+	static @Nullable Caller in(@Nullable Principal user) {
+		return (user instanceof Authentication known && known.getPrincipal() instanceof Caller caller) ? caller : null;
+	}
+
+	/** This caller for Spring Security. The credentials themselves are not kept. */
+	Authentication toAuthentication() {
+		List<GrantedAuthority> authorities = (this.role != null) ? this.role.authorities() : List.of();
+		return new PreAuthenticatedAuthenticationToken(this, "", authorities);
 	}
 
 	/**

@@ -1,8 +1,8 @@
 package io.roster.http.access;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
-import java.util.stream.Stream;
 
 import io.roster.http.guard.ForeignSiteFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -40,9 +40,10 @@ final class RequestCredentials implements AuthenticationConverter {
 	@Override
 	public @Nullable Authentication convert(HttpServletRequest request) {
 		if (request.getRequestURI().startsWith(request.getContextPath() + CONSUL_PATH)) {
-			Authentication token = consul(request);
-			if (token != null) {
-				return token;
+			for (String token : Arrays.asList(request.getParameter("token"), request.getHeader(CONSUL_HEADER))) {
+				if (token != null && !token.isBlank()) {
+					return new BearerTokenAuthenticationToken(token);
+				}
 			}
 		}
 		String header = request.getHeader(HttpHeaders.AUTHORIZATION);
@@ -51,14 +52,6 @@ final class RequestCredentials implements AuthenticationConverter {
 		}
 		String password = ForeignSiteFilter.isOfOtherSite(request) ? "" : password(header);
 		return password.isEmpty() ? null : new BearerTokenAuthenticationToken(password);
-	}
-
-	private static @Nullable Authentication consul(HttpServletRequest request) {
-		return Stream.of(request.getParameter("token"), request.getHeader(CONSUL_HEADER))
-			.filter((token) -> token != null && !token.isBlank())
-			.findFirst()
-			.map(BearerTokenAuthenticationToken::new)
-			.orElse(null);
 	}
 
 	private static String password(String header) {

@@ -88,17 +88,18 @@ final class RoleClaims {
 	 */
 	String explain(Map<String, Object> claims) {
 		String name = this.properties.rolesClaim();
-		if (claim(claims) == null) {
-			// Entra ID sends one of these in place of more than 200 groups.
-			return (claims.containsKey("hasgroups") || (claims.get("_claim_names") instanceof Map<?, ?> others && others
-				.containsKey(name))) ? "the issuer leaves out the claim '" + name
-						+ "', because the person has too many groups. Let it send only the groups that are assigned to Roster"
-						: "the issuer sends no claim '" + name
-								+ "', which roster.access.jwt.roles-claim names. It sends "
-								+ shown(claims.keySet().stream().sorted().toList());
+		if (hasClaim(claims)) {
+			return "the claim '" + name + "' has " + shown(names(claims).toList())
+					+ ". Add one of them, as it is written here, to roster.access.jwt.groups.viewer, .client or .operator";
 		}
-		return "the claim '" + name + "' has " + shown(names(claims).toList())
-				+ ". Add one of them, as it is written here, to roster.access.jwt.groups.viewer, .client or .operator";
+		// Entra ID sends one of these in place of more than 200 groups.
+		if (claims.containsKey("hasgroups")
+				|| (claims.get("_claim_names") instanceof Map<?, ?> others && others.containsKey(name))) {
+			return "the issuer leaves out the claim '" + name + "', because the person has too many groups. "
+					+ "Let it send only the groups that are assigned to Roster";
+		}
+		return "the issuer sends no claim '" + name + "', which roster.access.jwt.roles-claim names. It sends "
+				+ shown(claims.keySet().stream().sorted().toList());
 	}
 
 	private static String shown(List<String> names) {

@@ -28,9 +28,7 @@ public final class Sessions {
 
 	private final SessionTokens tokens;
 
-	private final Duration length;
-
-	private final String nameClaim;
+	private final AccessProperties.Session settings;
 
 	private final RoleClaims roles;
 
@@ -43,9 +41,8 @@ public final class Sessions {
 	 * @param signedOut whether the session with an id was ended
 	 */
 	Sessions(AccessProperties properties, Predicate<String> signedOut, Clock clock) {
-		this.tokens = new SessionTokens(properties.session().key());
-		this.length = properties.session().length();
-		this.nameClaim = properties.session().nameClaim();
+		this.settings = properties.session();
+		this.tokens = new SessionTokens(this.settings.key());
 		this.roles = new RoleClaims(properties.jwt());
 		this.signedOut = signedOut;
 		this.clock = clock;
@@ -76,7 +73,7 @@ public final class Sessions {
 	 * @return whether they have the name and the roles
 	 */
 	public boolean hasAllClaims(Map<String, Object> claims) {
-		return claims.containsKey(this.nameClaim) && this.roles.hasClaim(claims);
+		return claims.containsKey(this.settings.nameClaim()) && this.roles.hasClaim(claims);
 	}
 
 	/**
@@ -86,11 +83,12 @@ public final class Sessions {
 	 * @throws IllegalArgumentException if the claims have no name, or no role
 	 */
 	public Session begin(Map<String, Object> claims) {
-		Object name = claims.getOrDefault(this.nameClaim, claims.getOrDefault("email", claims.get("sub")));
+		String nameClaim = this.settings.nameClaim();
+		Object name = claims.getOrDefault(nameClaim, claims.getOrDefault("email", claims.get("sub")));
 		if (!(name instanceof String text) || !Caller.isName(text)) {
-			throw new IllegalArgumentException("The claim '" + this.nameClaim + "' does not name anybody");
+			throw new IllegalArgumentException("The claim '" + nameClaim + "' does not name anybody");
 		}
-		String id = Session.id(this.clock.instant().plus(this.length), UUID.randomUUID());
+		String id = Session.id(this.clock.instant().plus(this.settings.length()), UUID.randomUUID());
 		return new Session(id, text, role(text, claims));
 	}
 
