@@ -53,11 +53,9 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 				: client.build();
 	}
 
+	/** By default, Java's HTTP client follows no redirect. */
 	private HttpClient.Builder client() {
-		return HttpClient.newBuilder()
-			.version(HttpClient.Version.HTTP_1_1)
-			.connectTimeout(this.connectTimeout)
-			.followRedirects(HttpClient.Redirect.NEVER);
+		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(this.connectTimeout);
 	}
 
 	@Override

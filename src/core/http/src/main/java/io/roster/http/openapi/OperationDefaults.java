@@ -94,10 +94,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 				.stream()
 				.sorted(Comparator.comparing((parameter) -> !PATH.equals(parameter.getIn())))
 				.toList());
-			operation.getParameters().forEach((parameter) -> {
-				withoutNull(parameter.getSchema());
-				exemplify(parameter);
-			});
+			operation.getParameters().forEach(this::complete);
 		}
 		ApiResponses responses = operation.getResponses();
 		succeed(responses, method);
@@ -134,14 +131,12 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		return StringUtils.uncapitalize(controller) + StringUtils.capitalize(method.getMethod().getName());
 	}
 
-	/** A client leaves out an optional parameter, and cannot send null. */
-	private static void withoutNull(@Nullable Schema<?> schema) {
+	private void complete(Parameter parameter) {
+		Schema<?> schema = parameter.getSchema();
 		if (schema != null && schema.getTypes() != null) {
+			// A client leaves out an optional parameter, and cannot send null.
 			schema.getTypes().remove("null");
 		}
-	}
-
-	private void exemplify(Parameter parameter) {
 		Parameter known = this.parameters.get(parameter.getName());
 		if (known != null && parameter.getDescription() == null) {
 			parameter.setDescription(known.getDescription());
@@ -149,7 +144,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		if (known != null && parameter.getExample() == null) {
 			parameter.setExample(known.getExample());
 		}
-		else if (isText(parameter.getSchema()) && String.valueOf(parameter.getExample()).matches("\\d+")) {
+		else if (isText(schema) && String.valueOf(parameter.getExample()).matches("\\d+")) {
 			// A revision, which springdoc has read from its annotation as a JSON number.
 			parameter.setExample(String.valueOf(parameter.getExample()));
 		}

@@ -37,7 +37,7 @@ final class EventStream {
 	private boolean writing = true;
 
 	/** Set when it begins. */
-	private @Nullable StreamOutput output;
+	private volatile @Nullable StreamOutput output;
 
 	/** How many waited when it began: as many as there are services, for example. */
 	private int beginning = Integer.MAX_VALUE;
@@ -153,16 +153,16 @@ final class EventStream {
 	}
 
 	private void writeAll() {
-		StreamOutput to = output();
+		StreamOutput to = Objects.requireNonNull(this.output);
 		try {
-			StreamEvent event = next();
+			StreamEvent event = next(to);
 			for (int written = 1; event != null; written++) {
 				to.write(event);
 				if (written == TURN) {
 					this.writer.execute(this::writeAll);
 					return;
 				}
-				event = next();
+				event = next(to);
 			}
 		}
 		catch (IOException ex) {
@@ -177,11 +177,7 @@ final class EventStream {
 		}
 	}
 
-	private synchronized StreamOutput output() {
-		return Objects.requireNonNull(this.output);
-	}
-
-	private @Nullable StreamEvent next() {
+	private @Nullable StreamEvent next(StreamOutput to) {
 		synchronized (this) {
 			StreamEvent event = this.waiting.poll();
 			if (event != null) {
@@ -192,7 +188,7 @@ final class EventStream {
 				return null;
 			}
 		}
-		output().end();
+		to.end();
 		return null;
 	}
 

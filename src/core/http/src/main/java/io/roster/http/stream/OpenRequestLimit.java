@@ -106,16 +106,14 @@ public final class OpenRequestLimit {
 	 */
 	public <T> CompletableFuture<T> admit(@Nullable String principal, Supplier<CompletableFuture<T>> request) {
 		enter(principal);
-		CompletableFuture<T> outcome = null;
 		try {
-			outcome = request.get();
+			CompletableFuture<T> outcome = request.get();
 			CompletableFuture<T> unused = outcome.whenComplete((result, failure) -> leave(principal));
 			return outcome;
 		}
-		finally {
-			if (outcome == null) {
-				leave(principal);
-			}
+		catch (RuntimeException | Error ex) {
+			leave(principal);
+			throw ex;
 		}
 	}
 

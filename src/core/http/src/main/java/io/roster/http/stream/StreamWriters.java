@@ -1,5 +1,6 @@
 package io.roster.http.stream;
 
+import java.io.Flushable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -50,11 +51,11 @@ final class StreamWriters implements Executor {
 	 * Waits for a reader. Meanwhile, another stream may write. To be called by a task.
 	 * @param write blocks until the reader has read
 	 */
-	void await(BlockingWrite write) throws IOException {
+	void await(Flushable write) throws IOException {
 		addWorking(-1);
 		try {
 			startThread();
-			write.run();
+			write.flush();
 		}
 		finally {
 			addWorking(1);
@@ -68,15 +69,12 @@ final class StreamWriters implements Executor {
 			}
 			this.working++;
 		}
-		boolean started = false;
 		try {
 			this.threads.execute(this::work);
-			started = true;
 		}
-		finally {
-			if (!started) {
-				addWorking(-1);
-			}
+		catch (RuntimeException | Error ex) {
+			addWorking(-1);
+			throw ex;
 		}
 	}
 
@@ -84,18 +82,14 @@ final class StreamWriters implements Executor {
 	@SuppressWarnings("ThreadPriorityCheck")
 	private void work() {
 		for (Runnable task = next(); task != null; task = next()) {
-			run(task);
+			try {
+				task.run();
+			}
+			catch (RuntimeException | Error ex) {
+				log.error("A stream could not be written", ex);
+			}
 			// A virtual thread that never blocks would keep its processor.
 			Thread.yield();
-		}
-	}
-
-	private static void run(Runnable task) {
-		try {
-			task.run();
-		}
-		catch (RuntimeException | Error ex) {
-			log.error("A stream could not be written", ex);
 		}
 	}
 
@@ -110,13 +104,6 @@ final class StreamWriters implements Executor {
 			this.working--;
 		}
 		return task;
-	}
-
-	/** A write that may block. */
-	interface BlockingWrite {
-
-		void run() throws IOException;
-
 	}
 
 }

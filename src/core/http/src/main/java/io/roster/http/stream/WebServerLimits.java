@@ -38,19 +38,20 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 
 	private final TomcatServerProperties tomcat;
 
-	private final Environment environment;
+	/** Whether the limit of connections is configured. */
+	private final boolean isConfigured;
 
 	WebServerLimits(OpenRequestLimit open, TomcatServerProperties tomcat, Environment environment) {
 		this.open = open;
 		this.tomcat = tomcat;
-		this.environment = environment;
+		this.isConfigured = environment.containsProperty("server.tomcat.max-connections");
 	}
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		factory.setProtocol(ProbedHttpProtocol.class.getName());
 		factory.addConnectorCustomizers(this::limit);
-		if (!isConfigured()) {
+		if (!this.isConfigured) {
 			// For the port of the management, which gets nothing but the properties.
 			this.tomcat.setMaxConnections(maxRequests());
 		}
@@ -63,7 +64,7 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		connector.setProperty("socket.appWriteBufSize", "4096");
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol protocol) {
 			protocol.setMaxRequests(maxRequests());
-			if (!isConfigured()) {
+			if (!this.isConfigured) {
 				// Spring Boot sets its properties and TLS after this customizer.
 				connector.addLifecycleListener((event) -> {
 					if (Lifecycle.BEFORE_START_EVENT.equals(event.getType())) {
@@ -90,10 +91,6 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 
 	private static int inHeap(int bytes) {
 		return (int) Math.min(Runtime.getRuntime().maxMemory() / bytes, Integer.MAX_VALUE);
-	}
-
-	private boolean isConfigured() {
-		return this.environment.containsProperty("server.tomcat.max-connections");
 	}
 
 	/** Before Spring Boot applies the properties, also to the port of the management. */
