@@ -17,6 +17,7 @@ import io.roster.locks.client.LockException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.integration.util.CheckedCallable;
 
 /**
  * A lock of the lock service, together with a local lock. The local lock makes it
@@ -103,11 +104,11 @@ final class ClientLock implements RosterLock {
 		return enter(() -> acquired(this.client.tryAcquireAsync(this.name, options)));
 	}
 
-	private <E extends Exception> boolean enter(Acquiring<E> acquiring) throws E {
+	private <E extends Exception> boolean enter(CheckedCallable<Optional<HeldLock>, E> acquiring) throws E {
 		boolean entered = false;
 		try {
 			if (!isReentered()) {
-				this.held = acquiring.acquire().orElse(null);
+				this.held = acquiring.call().orElse(null);
 			}
 			entered = this.held != null;
 			if (entered) {
@@ -220,13 +221,6 @@ final class ClientLock implements RosterLock {
 	@Override
 	public String toString() {
 		return "RosterLock[" + this.name + "]";
-	}
-
-	@FunctionalInterface
-	private interface Acquiring<E extends Exception> {
-
-		Optional<HeldLock> acquire() throws E;
-
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 
 import io.roster.locks.client.LockClient;
 import io.roster.locks.spring.withlock.DueTimeScheduler;
+import io.roster.locks.spring.withlock.LockAnnotation;
 import io.roster.locks.spring.withlock.LockInterceptor;
 import io.roster.locks.spring.withlock.RunningCalls;
 import io.roster.locks.spring.withlock.TransactionManagerPostProcessor;
@@ -12,7 +13,6 @@ import io.roster.locks.spring.withlock.WithLockPostProcessor;
 
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -43,9 +43,8 @@ public final class WithLockAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static DefaultPointcutAdvisor withLockAdvisor(BeanFactory beans, Environment environment) {
-		DefaultPointcutAdvisor advisor = new DefaultPointcutAdvisor(
-				new AnnotationMatchingPointcut(null, WithLock.class, true),
-				new LockInterceptor(WithLock.class, beans, environment));
+		LockAnnotation annotation = new LockAnnotation(WithLock.class, beans, environment);
+		DefaultPointcutAdvisor advisor = annotation.advisor(new LockInterceptor(annotation));
 		// Inside of method security, and outside of transactions.
 		advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
 		return advisor;
@@ -54,7 +53,7 @@ public final class WithLockAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static WithLockPostProcessor withLockPostProcessor(BeanFactory beans, Environment environment) {
-		return new WithLockPostProcessor(WithLock.class, beans, environment);
+		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment));
 	}
 
 	/** It runs after the application's configurers, which may set a scheduler. */

@@ -1,6 +1,5 @@
 package io.roster.locks.spring.withlock;
 
-import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Takes the locks of a {@code @WithLock} method, outside of the method's transaction. */
@@ -33,21 +30,16 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	private final Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
 
-	private final Class<? extends Annotation> annotationType;
-
-	private final BeanFactory beans;
-
-	private final Environment environment;
+	private final LockAnnotation annotation;
 
 	/** Both come late: advisors are made before all other beans. */
 	private final Supplier<RunningCalls> running;
 
 	private final Supplier<ObservationRegistry> observations;
 
-	public LockInterceptor(Class<? extends Annotation> annotationType, BeanFactory beans, Environment environment) {
-		this.beans = beans;
-		this.annotationType = annotationType;
-		this.environment = environment;
+	public LockInterceptor(LockAnnotation annotation) {
+		this.annotation = annotation;
+		BeanFactory beans = annotation.beans();
 		this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
 		this.observations = SingletonSupplier.of(() -> beans.getBeanProvider(ObservationRegistry.class)
 			.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
@@ -57,8 +49,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		LockedMethod method = this.methods.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
-				(key) -> LockedMethod.of(AopUtils.getMostSpecificMethod(invocation.getMethod(), type),
-						this.annotationType, this.environment, this.beans));
+				(key) -> this.annotation.read(invocation.getMethod(), type));
 		if (method.isReactive()) {
 			return ReactiveCalls.locked(() -> callOf(method, invocation), (ProxyMethodInvocation) invocation);
 		}

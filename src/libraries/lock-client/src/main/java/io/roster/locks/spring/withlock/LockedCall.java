@@ -37,7 +37,7 @@ public final class LockedCall {
 
 	private static final String HOLD_OBSERVATION = "roster.locks.client.hold";
 
-	private static final ThreadLocal<LockedCall> CURRENT = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable LockedCall> CURRENT = new ThreadLocal<>();
 
 	private static final AtomicLong OWNERS = new AtomicLong();
 
@@ -236,12 +236,7 @@ public final class LockedCall {
 			return invocation.proceed();
 		}
 		finally {
-			if (before != null) {
-				CURRENT.set(before);
-			}
-			else {
-				CURRENT.remove();
-			}
+			CURRENT.set(before);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -27,6 +28,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /** What {@code @WithLock} says of one method. Checked when its bean is made. */
@@ -49,9 +51,9 @@ final class LockedMethod {
 
 	private final @Nullable Duration maxWait;
 
-	private final @Nullable Duration keepAtLeast;
+	private final Duration keepAtLeast;
 
-	private LockedMethod(Method method, Class<? extends Annotation> annotationType, Environment environment,
+	LockedMethod(Method method, Class<? extends Annotation> annotationType, Environment environment,
 			BeanFactory beans) {
 		this.method = method;
 		this.annotation = Objects
@@ -61,40 +63,25 @@ final class LockedMethod {
 			.toList();
 		this.isScheduled = !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class).isEmpty();
 		this.ifBusy = this.annotation.getEnum("ifBusy").name();
-		Duration configured = duration("maxWait", this.annotation.getString("maxWait"), environment);
-		this.maxWait = (configured == null && this.isScheduled) ? Duration.ZERO : configured;
-		this.keepAtLeast = duration("keepAtLeast", this.annotation.getString("keepAtLeast"), environment);
+		this.maxWait = duration("maxWait", environment).orElse(this.isScheduled ? Duration.ZERO : null);
+		this.keepAtLeast = duration("keepAtLeast", environment).orElse(Duration.ZERO);
 		check(annotationType);
-	}
-
-	/**
-	 * Reads the annotation.
-	 * @throws IllegalStateException if it cannot work
-	 */
-	static LockedMethod of(Method method, Class<? extends Annotation> annotationType, Environment environment,
-			BeanFactory beans) {
-		try {
-			return new LockedMethod(method, annotationType, environment, beans);
-		}
-		catch (RuntimeException ex) {
-			throw new IllegalStateException("@WithLock on %s cannot work: %s"
-				.formatted(ClassUtils.getQualifiedMethodName(method), ex.getMessage()), ex);
-		}
 	}
 
 	static boolean isPresent(String className) {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
 	}
 
-	private static @Nullable Duration duration(String attribute, String text, Environment environment) {
+	private Optional<Duration> duration(String attribute, Environment environment) {
+		String text = this.annotation.getString(attribute);
 		if (text.isEmpty()) {
-			return null;
+			return Optional.empty();
 		}
 		String resolved = environment.resolveRequiredPlaceholders(text).strip();
 		require(!resolved.matches("[1-9]\\d*"), attribute + " needs a unit, such as " + resolved + "s");
 		Duration duration = DurationStyle.detectAndParse(resolved);
 		require(!duration.isNegative(), attribute + " is negative");
-		return duration;
+		return Optional.of(duration);
 	}
 
 	private void check(Class<? extends Annotation> annotationType) {
@@ -130,9 +117,7 @@ final class LockedMethod {
 	}
 
 	static void require(boolean condition, String otherwise) {
-		if (!condition) {
-			throw new IllegalArgumentException(otherwise);
-		}
+		Assert.isTrue(condition, otherwise);
 	}
 
 	/** The names for a call, each once. */
@@ -142,14 +127,13 @@ final class LockedMethod {
 
 	/** The lease is always renewed, and its TTL is at least the time to keep it. */
 	AcquireOptions options(AcquireOptions defaults, String owner) {
-		Duration ttl = (this.keepAtLeast != null && this.keepAtLeast.compareTo(defaults.ttl()) > 0) ? this.keepAtLeast
-				: defaults.ttl();
+		Duration ttl = (this.keepAtLeast.compareTo(defaults.ttl()) > 0) ? this.keepAtLeast : defaults.ttl();
 		return new AcquireOptions(ttl, Objects.requireNonNullElse(this.maxWait, defaults.maxWait()), mode(), true,
 				owner, defaults.metadata(), defaults.onDeadlock());
 	}
 
 	Duration keepAtLeast() {
-		return Objects.requireNonNullElse(this.keepAtLeast, Duration.ZERO);
+		return this.keepAtLeast;
 	}
 
 	boolean isReactive() {

@@ -1,6 +1,5 @@
 package io.roster.locks.spring.withlock;
 
-import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,20 +7,13 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import org.aopalliance.intercept.MethodInterceptor;
-
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,21 +26,13 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	private static final long serialVersionUID = 1L;
 
-	private final Class<? extends Annotation> annotationType;
-
-	private final transient Environment environment;
-
-	private final transient BeanFactory beans;
+	private final transient LockAnnotation annotation;
 
 	private final transient Map<Class<?>, List<LockedMethod>> checked = new ConcurrentHashMap<>();
 
-	public WithLockPostProcessor(Class<? extends Annotation> annotationType, BeanFactory beans,
-			Environment environment) {
-		this.beans = beans;
-		this.annotationType = annotationType;
-		this.environment = environment;
-		this.advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, annotationType, true),
-				new TransactionHolds());
+	public WithLockPostProcessor(LockAnnotation annotation) {
+		this.annotation = annotation;
+		this.advisor = annotation.advisor(new TransactionHolds());
 	}
 
 	@Override
@@ -61,21 +45,16 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			}
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
-			proxy.addAdvisor(0,
-					new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, this.annotationType, true),
-							(MethodInterceptor) Occurrence::attach));
+			proxy.addAdvisor(0, this.annotation.advisor(Occurrence::attach));
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
 	}
 
 	private List<LockedMethod> check(Class<?> type) {
 		List<LockedMethod> methods = new ArrayList<>();
-		if (AnnotationUtils.isCandidateClass(type, this.annotationType)) {
-			ReflectionUtils.doWithMethods(type,
-					(method) -> methods.add(LockedMethod.of(AopUtils.getMostSpecificMethod(method, type),
-							this.annotationType, this.environment, this.beans)),
-					ReflectionUtils.USER_DECLARED_METHODS
-						.and((method) -> AnnotatedElementUtils.hasAnnotation(method, this.annotationType)));
+		if (AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
+			ReflectionUtils.doWithMethods(type, (method) -> methods.add(this.annotation.read(method, type)),
+					ReflectionUtils.USER_DECLARED_METHODS.and(this.annotation::isOn));
 		}
 		return methods;
 	}
@@ -86,7 +65,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			.filter(Objects::nonNull)
 			.flatMap(Stream::of)
 			.flatMap((name) -> Stream.ofNullable(ReflectionUtils.findMethod(type, name)))
-			.filter((method) -> AnnotatedElementUtils.hasAnnotation(method, this.annotationType))
+			.filter(this.annotation::isOn)
 			.forEach((method) -> {
 				throw new IllegalStateException("@WithLock on %s cannot work: %s"
 					.formatted(ClassUtils.getQualifiedMethodName(method), LockedMethod.WITHOUT_PROXY));
