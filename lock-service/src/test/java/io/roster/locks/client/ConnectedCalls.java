@@ -14,7 +14,7 @@ public final class ConnectedCalls {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
-	private final Executor threads = ClientThreads.workers();
+	private final Executor threads = new ClientThreads().workers();
 
 	private final Replica replica;
 

@@ -95,25 +95,27 @@ final class Acquisition {
 	}
 
 	private void settle(Answer answer) {
-		boolean isRefused = answer.status() != Answer.OK && answer.status() != Answer.WAITING
-				&& answer.status() != Answer.GONE;
-		boolean isDecidedLater = answer.status() == Answer.CONFLICT || answer.isLater();
-		if (isRefused && (this.isQueued || (isDecidedLater && this.calls.mayHavePlace()))) {
+		switch (answer.status()) {
+			case Answer.OK -> granted(answer);
+			case Answer.WAITING -> queued();
+			case Answer.GONE -> throw this.calls.lost(answer);
+			default -> refused(answer);
+		}
+	}
+
+	private void refused(Answer answer) {
+		boolean isConflict = answer.status() == Answer.CONFLICT;
+		if (this.isQueued || ((isConflict || answer.isLater()) && this.calls.mayHavePlace())) {
 			var unused = this.calls.release();
 		}
-		if (answer.status() == Answer.OK) {
-			granted(answer);
-		}
-		else if (answer.status() == Answer.CONFLICT && answer.problem(Answer.LOCK_HELD)) {
-			this.result.complete(Optional.empty());
-		}
-		else if (answer.status() == Answer.GONE) {
-			throw this.calls.lost(answer);
-		}
-		else if (answer.status() != Answer.WAITING) {
+		if (!isConflict || !answer.problem(Answer.LOCK_HELD)) {
 			throw answer.refused();
 		}
-		else if (this.calls.now() - this.waitUntil >= 0) {
+		this.result.complete(Optional.empty());
+	}
+
+	private void queued() {
+		if (this.calls.now() - this.waitUntil >= 0) {
 			var unused = this.calls.awaitAsync(this.calls.release())
 				.whenComplete((done, failure) -> this.result.complete(Optional.empty()));
 		}

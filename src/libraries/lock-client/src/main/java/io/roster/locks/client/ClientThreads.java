@@ -3,8 +3,8 @@ package io.roster.locks.client;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The two threads of a client, however many locks it holds: one for renewals and
  * deadlines, on which nothing blocks, and one for listeners, on which they may. Both are
- * daemons and end by themselves while there is nothing to do.
+ * daemons and end by themselves while there is nothing to do. Calls run on the
+ * {@link #workers() workers}.
  */
 final class ClientThreads implements Timer, Executor {
 
@@ -41,6 +42,8 @@ final class ClientThreads implements Timer, Executor {
 
 	private final ThreadPoolExecutor listeners;
 
+	private final Executor workers;
+
 	ClientThreads() {
 		this(ClientThreads::daemon);
 	}
@@ -55,6 +58,9 @@ final class ClientThreads implements Timer, Executor {
 		this.listeners = new ThreadPoolExecutor(1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				factories.apply("roster-locks-listener"),
 				(task, executor) -> log.debug("A listener was not called, the client is closed"));
+		Executor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS, new SynchronousQueue<>(),
+				factories.apply("roster-locks-http"));
+		this.workers = (task) -> nowOrLater(() -> pool.execute(task));
 		this.timer.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
 		this.timer.allowCoreThreadTimeOut(true);
 		this.timer.setRemoveOnCancelPolicy(true);
@@ -63,17 +69,11 @@ final class ClientThreads implements Timer, Executor {
 	}
 
 	/**
-	 * Threads for the HTTP client, as many as it needs. They outlive the client, for what
-	 * is given back in the background.
+	 * Threads for the HTTP client, as many as it needs. They outlive the client, for
+	 * releases in the background.
 	 */
-	static Executor workers() {
-		return workers(daemon("roster-locks-http"));
-	}
-
-	static Executor workers(ThreadFactory factory) {
-		ThreadPoolExecutor workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS,
-				new SynchronousQueue<>(), factory);
-		return (task) -> nowOrLater(() -> workers.execute(task));
+	Executor workers() {
+		return this.workers;
 	}
 
 	private static ThreadFactory daemon(String name) {

@@ -126,7 +126,7 @@ public final class LeaderElection implements AutoCloseable {
 		try {
 			Optional<HeldLock> held = await(this.client.tryAcquireAsync(this.lock, this.options));
 			if (held != null && held.isPresent()) {
-				lead(new Leadership(held.get()));
+				lead(held.get());
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -138,19 +138,17 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
-	private void lead(Leadership leadership) {
+	private void lead(HeldLock held) {
+		Leadership leadership = new Leadership(held);
 		this.troubled = false;
 		boolean began = false;
-		try {
+		try (held) {
 			if (!this.closed) {
 				log.info("Leads {} (token {})", this.lock, leadership.fencingToken());
 				this.current = leadership;
 				began = granted(leadership);
 				this.current = null;
 			}
-		}
-		finally {
-			leadership.giveBack();
 		}
 		if (!began) {
 			// Another may be able to do what this process cannot.

@@ -89,10 +89,6 @@ public final class Leadership {
 		return this.over;
 	}
 
-	void giveBack() {
-		this.held.close();
-	}
-
 	@Override
 	public String toString() {
 		return "Leadership[" + this.held + "]";

@@ -63,9 +63,6 @@ public final class LockClient implements AutoCloseable {
 
 	private final ClientThreads threads;
 
-	/** The threads of the HTTP client. */
-	private final Executor workers;
-
 	private final Timer timer;
 
 	/** By the id of the lease. */
@@ -92,7 +89,6 @@ public final class LockClient implements AutoCloseable {
 		this.threads = new ClientThreads();
 		this.timer = (builder.timer != null) ? builder.timer : this.threads;
 		this.owner = (builder.owner != null) ? builder.owner : process();
-		this.workers = ClientThreads.workers();
 		Function<Executor, HttpClient> clients = (executor) -> HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
 			.connectTimeout(builder.connectTimeout)
@@ -100,11 +96,11 @@ public final class LockClient implements AutoCloseable {
 			.sslContext(LazyTls.of(builder.sslContexts))
 			.sslParameters(builder.sslParameters)
 			.build();
-		Replica.Context context = new Replica.Context(clients.apply(this.workers), this.workers,
+		Replica.Context context = new Replica.Context(clients.apply(workers()), workers(),
 				new BearerToken(builder.bearerToken), builder.connectTimeout, this.ticker, this::check, this::checkAll);
 		this.replicas = new Replicas(
 				builder.urls.stream().map((url) -> new Replica(url, clients.apply(Runnable::run), context)).toList(),
-				this.ticker, this.workers);
+				this.ticker, workers());
 	}
 
 	/** This process, as {@code 4711@host}. */
@@ -309,7 +305,7 @@ public final class LockClient implements AutoCloseable {
 			else if (!result.complete(granted)) {
 				granted.ifPresent(HeldLock::closeInBackground);
 			}
-		}, this.workers);
+		}, workers());
 		// Whoever completes it otherwise, as orTimeout does, does not wait any more.
 		unused = result.whenComplete((granted, failure) -> acquisition.cancel(true));
 		return result;
@@ -478,7 +474,7 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	Executor workers() {
-		return this.workers;
+		return this.threads.workers();
 	}
 
 	Replicas replicas() {

@@ -64,7 +64,7 @@ final class Replicas {
 	CompletableFuture<Answer> send(Supplier<Request> call, long giveUpAt) {
 		Caller caller = new Caller();
 		attempt(new Attempt(call, giveUpAt, 0, caller));
-		return caller.result;
+		return caller;
 	}
 
 	/**
@@ -89,11 +89,11 @@ final class Replicas {
 		catch (LockUnavailableException ex) {
 			// There was no request to send, and may be one soon.
 			if (!later(attempt, Backoff.afterRound(attempt.number, 0))) {
-				attempt.caller.result.completeExceptionally(ex);
+				attempt.caller.completeExceptionally(ex);
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			attempt.caller.result.completeExceptionally(ex);
+			attempt.caller.completeExceptionally(ex);
 		}
 	}
 
@@ -107,7 +107,7 @@ final class Replicas {
 					settle(asked, answer, failure);
 				}
 				catch (RuntimeException | Error ex) {
-					attempt.caller.result.completeExceptionally(ex);
+					attempt.caller.completeExceptionally(ex);
 				}
 			});
 	}
@@ -119,7 +119,7 @@ final class Replicas {
 				failed(asked, "gave no answer (" + describe(cause) + ")", cause, 0);
 			}
 			else {
-				asked.attempt.caller.result.completeExceptionally(cause);
+				asked.attempt.caller.completeExceptionally(cause);
 			}
 			return;
 		}
@@ -132,7 +132,7 @@ final class Replicas {
 			log.info("The lock service answers again, at {}", asked.replica.url().getAuthority());
 		}
 		if (!answer.isLater() || !again(asked, answer.retryAfter())) {
-			asked.attempt.caller.result.complete(answer);
+			asked.attempt.caller.complete(answer);
 		}
 	}
 
@@ -156,7 +156,7 @@ final class Replicas {
 			log.warn("No replica of the lock service answers: {} {}", asked.replica.url().getAuthority(), what);
 		}
 		if (!again(asked, retryAfter)) {
-			attempt.caller.result.completeExceptionally(new LockUnavailableException(
+			attempt.caller.completeExceptionally(new LockUnavailableException(
 					"no replica of the lock service answered %s in time; after %d attempts %s%s %s%s".formatted(
 							asked.request.method(), next, asked.replica.url(), asked.request.path(), what,
 							advice(asked.replica.url(), cause)),
@@ -197,22 +197,16 @@ final class Replicas {
 	}
 
 	/**
-	 * Who waits for the answer to a call, through all attempts. If the caller gives up,
+	 * The answer that a caller waits for, through all attempts. If the caller gives up,
 	 * the exchange that is under way ends.
 	 */
-	static final class Caller {
-
-		private final CompletableFuture<Answer> result = new CompletableFuture<>();
+	static final class Caller extends CompletableFuture<Answer> {
 
 		private volatile Future<?> exchange = CompletableFuture.completedFuture(null);
 
 		Caller() {
 			// Once for all attempts: a future keeps what listens to it until it is done.
-			CompletableFuture<?> unused = this.result.whenComplete((answer, failure) -> this.exchange.cancel(true));
-		}
-
-		boolean isDone() {
-			return this.result.isDone();
+			CompletableFuture<?> unused = whenComplete((answer, failure) -> this.exchange.cancel(true));
 		}
 
 		void begins(Future<?> next) {

@@ -22,7 +22,7 @@ class ClientThreadsTest {
 
 	@Test
 	void whatHasNoThreadRunsLater() throws InterruptedException {
-		ClientThreads.workers(startsLater("worker")).execute(this.done::countDown);
+		new ClientThreads(ClientThreadsTest::startsLater).workers().execute(this.done::countDown);
 		assertThat(this.done.await(30, TimeUnit.SECONDS)).isTrue();
 	}
 
