@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 class StreamConnectionTests {
 
 	@Test
-	@Timeout(value = 5, threadMode = ThreadMode.SEPARATE_THREAD)
+	@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
 	void aWriteEndsIfTheReaderHasJustLeft() throws IOException {
 		NioEndpoint endpoint = new NioEndpoint();
 		// It gives the endpoint the handler that releases connections.

@@ -72,7 +72,14 @@ class FastStartIT {
 			.redirectOutput(log.toFile());
 		builder.environment().put("JAVA", Java.executable());
 		builder.environment().put("ROSTER_CACHE", this.folder.resolve("cache").toString());
-		Process process = builder.start().onExit().get(5, TimeUnit.MINUTES);
+		Process process = builder.start();
+		try {
+			assertThat(process.waitFor(5, TimeUnit.MINUTES)).as(script).isTrue();
+		}
+		finally {
+			process.descendants().forEach(ProcessHandle::destroyForcibly);
+			process.destroyForcibly();
+		}
 		assertThat(process.exitValue()).as(Files.readString(log)).isEqualTo(exitCode);
 		return Files.readString(log);
 	}
