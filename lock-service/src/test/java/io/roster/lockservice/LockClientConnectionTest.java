@@ -107,7 +107,7 @@ class LockClientConnectionTest {
 		for (int i = 0; i < 1_000; i++) {
 			waiting.add(this.client.tryAcquireAsync(this.lock, this.client.defaults()));
 			if (i % 20 == 0) {
-				// A slow replica catches up. Behind all calls, a ping would time out.
+				// Waits for the replica: a ping behind all calls would time out.
 				held.renew();
 			}
 		}
@@ -351,8 +351,7 @@ class LockClientConnectionTest {
 			.build();
 		try (HeldLock held = connected()) {
 			armed.set(true);
-			// The reader gets the answer that the lease still waits, and sends the next
-			// call.
+			// When the lease still waits, the reader sends the next call.
 			var unused = this.client.tryAcquireAsync(this.lock, PATIENT.withTtl(Duration.ofSeconds(2)));
 			await().atMost(BOUND).untilFalse(armed);
 			held.renew();

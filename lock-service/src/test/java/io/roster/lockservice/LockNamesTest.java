@@ -89,7 +89,7 @@ class LockNamesTest {
 		}
 	}
 
-	/** nginx decodes it, if it serves Roster below a path. */
+	/** nginx decodes {@code %3B} if it serves Roster below a path. */
 	@ParameterizedTest
 	@ValueSource(strings = { "tenant;7", ";", "a;b=c;", "..;", "b;jsessionid=1" })
 	void aBareSemicolonIsPartOfTheName(String name) throws Exception {

@@ -171,8 +171,8 @@ class CentresTests {
 	}
 
 	@Test
-	void copiesHaveARoomOfTheirOwn(CapturedOutput log) throws Exception {
-		// Each room is for 500.
+	void copiesHaveALimitOfTheirOwn(CapturedOutput log) throws Exception {
+		// The limit is 500 copies, and 500 other registrations.
 		for (int port = 1; port <= 501; port++) {
 			this.west.nodes.add("large", port);
 		}

@@ -65,7 +65,7 @@ class LimitsTests {
 		}
 		assertThat(api.json(LIMITS).get("near")).hasSize(4);
 
-		// With the two that are there, 16 of 20.
+		// With the test's client and the server, these are 16 of 20 connections.
 		for (int i = 0; i < 14; i++) {
 			connect();
 		}

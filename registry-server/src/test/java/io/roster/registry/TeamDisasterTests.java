@@ -63,7 +63,7 @@ class TeamDisasterTests {
 
 	private final List<AutoCloseable> running = new ArrayList<>();
 
-	/** By team, as its database has them. */
+	/** The highest fencing token of each team. */
 	private final Map<String, Long> highest = new HashMap<>();
 
 	private final HttpClient http = HttpClient.newHttpClient();
@@ -315,7 +315,7 @@ class TeamDisasterTests {
 		return answer.body();
 	}
 
-	/** Refuses nothing, and does what its dry run lists. */
+	/** Checks that nothing is refused, and that the dry run lists each created znode. */
 	private JsonNode restore(byte[] backup, String path) throws Exception {
 		JsonNode plan = post("/restore?dryRun=true&path=" + path, backup, 200);
 		JsonNode done = post("/restore?path=" + path, backup, 200);

@@ -87,7 +87,7 @@ class DisasterModelTests {
 		/** A volume may bring back their leases. */
 		private final List<Client> all = new ArrayList<>();
 
-		/** By lock or team, as a database has them. */
+		/** The highest fencing token of each lock and each team. */
 		private final Map<String, Long> highest = new HashMap<>();
 
 		/** By lock, when its queue was empty last. */
@@ -151,7 +151,7 @@ class DisasterModelTests {
 			}
 		}
 
-		/** No lock service sees it, and nobody raises the tokens. */
+		/** No lock service runs during the rollback, and nobody raises the tokens. */
 		private void returnToASnapshot() throws Exception {
 			Duration age = pick(List.of(Duration.ofHours(3), Duration.ofDays(400)));
 			this.story.add("snapshot without a remedy after " + age);
@@ -173,7 +173,7 @@ class DisasterModelTests {
 			this.site.bootAfter(time);
 		}
 
-		/** A raise takes a date in the future for true, so the manual forbids it. */
+		/** The manual forbids a raise of the tokens while the clock is ahead. */
 		private void bootWithAWrongClock() throws Exception {
 			Duration error = Duration.ofDays(pick(List.of(-20_000, -4_000, 4_000)));
 			this.story.add("clock wrong by " + error.toDays() + " days");

@@ -32,7 +32,7 @@ class ImportedRegistryTests {
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
 	/** The bytes of the name of a copy's record. */
-	private static final int NAME = 56;
+	private static final int NAME_BYTES = 56;
 
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
@@ -48,10 +48,10 @@ class ImportedRegistryTests {
 
 	private ImportedRegistry registry;
 
-	private void start(int room) throws Exception {
+	private void start(int mostCopies) throws Exception {
 		this.line.cut();
 		this.replica = new Replica(this.ensemble.connectString(), System::nanoTime,
-				Replica.limits(DataSize.ofBytes((long) room * NAME), DataSize.ofMegabytes(32)));
+				Replica.limits(DataSize.ofBytes((long) mostCopies * NAME_BYTES), DataSize.ofMegabytes(32)));
 		this.client = this.replica.coordination.client();
 		this.replica.states.subscribe((id, state) -> {
 			ClientState now = state.get();

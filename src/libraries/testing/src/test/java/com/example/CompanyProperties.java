@@ -3,7 +3,7 @@ package com.example;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.util.Assert;
 
-/** Of a company's shared module, outside of the application's packages. */
+/** Properties of a shared module, outside of the application's packages. */
 @ConfigurationProperties("company")
 public class CompanyProperties {
 

@@ -61,7 +61,7 @@ class CiScriptsTests {
 					(file) -> assertThat(find("(?m)^" + TAG, Files.readString(file))).containsAnyElementsOf(groups));
 	}
 
-	/** Neither Maven nor the scripts would miss another class. */
+	/** A class with another name would not run, and no script would report that. */
 	@Test
 	void eachClassWithTestsHasANameThatMavenRuns() throws IOException {
 		Pattern test = Pattern.compile("(?m)^\\s*@(\\w*Test|TestFactory)\\b");

@@ -224,7 +224,7 @@ class TeamsCommandIT {
 		assertNothingIsLeftOf("half");
 	}
 
-	/** The last one, because each team that is added after a restore has a floor. */
+	/** Runs last, because each team that is added after a restore has a fencing floor. */
 	@Test
 	@Order(Integer.MAX_VALUE)
 	void anOldBackupDoesNotLockOutANewTeamOfTheSameName() throws Exception {

@@ -52,17 +52,17 @@ class ChannelFaultTests extends ChannelFixture {
 
 	@ParameterizedTest
 	@CsvSource({ "north,0", "south,1" })
-	void aChannelThatHasRestedWaitsForThePreferredInstance(String zone, String weight) throws Exception {
+	void anIdleChannelWaitsForThePreferredInstance(String zone, String weight) throws Exception {
 		TcpProxy line = behindProxy(Who.serve((request) -> "preferred"), Map.of("zone", "north"));
 		instance(this.service, "other", Map.of("zone", zone, "weight", weight));
 		awaitAnswers(this.channel, "preferred");
-		rest(line);
+		idleAndHoldBack(line);
 		Future<String> answer = askLater();
 		await().until(() -> this.channel.getState(false) == ConnectivityState.READY);
 		line.mend();
 		assertThat(answer.get()).isEqualTo("preferred");
 
-		rest(line);
+		idleAndHoldBack(line);
 		assertThat(Who.ask(this.channel, "")).as("the connection is never made").isEqualTo("other");
 	}
 
@@ -138,7 +138,7 @@ class ChannelFaultTests extends ChannelFixture {
 	void aCallThatEndsWhileTheChannelConnectsIsNotInProgress() throws Exception {
 		TcpProxy line = behindProxy(Who.serve((request) -> "well"), Map.of());
 		awaitAnswers(this.channel, "well");
-		rest(line);
+		idleAndHoldBack(line);
 		// gRPC picks for all calls that waited. The second one ends during the pick of
 		// the first.
 		CompletableFuture<Future<String>> second = new CompletableFuture<>();
@@ -160,20 +160,20 @@ class ChannelFaultTests extends ChannelFixture {
 
 	@Test
 	void anInstanceGetsCallsWhenDnsLearnsItsName() throws Exception {
-		named();
+		startInstanceWithHostName();
 		instance(this.service, "old", Map.of());
 		awaitAnswers(this.channel, "old");
-		dns(true);
+		setKnownToDns(true);
 		awaitAnswers(this.channel, "old", "named");
 	}
 
 	@Test
 	void theLastAddressStaysWhileDnsIsAway() throws Exception {
-		dns(true);
-		named();
+		setKnownToDns(true);
+		startInstanceWithHostName();
 		awaitAnswers(this.channel, "named");
 		watch("headers");
-		dns(false);
+		setKnownToDns(false);
 		instance(this.service, "new", Map.of());
 		await().until(() -> Who.ask(this.channel, "").equals("new"));
 		assertThat(count(this.channel, 20)).containsOnlyKeys("named", "new");
@@ -181,13 +181,13 @@ class ChannelFaultTests extends ChannelFixture {
 
 	@Test
 	void theErrorNamesAnUnknownHost() throws Exception {
-		named();
+		startInstanceWithHostName();
 		assertThat(Who.ask(this.channel, "")).contains("UnknownHostException", this.service + ".test");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "headers", "nothing" })
-	void quietStreamsSayNothingAgainstTheirInstance(String request) throws Exception {
+	void quietStreamsDoNotCountAgainstTheirInstance(String request) throws Exception {
 		instance(this.service, "a", Map.of());
 		awaitAnswers(this.channel, "a");
 		// Failures of a method that has never worked would not count.
@@ -209,6 +209,7 @@ class ChannelFaultTests extends ChannelFixture {
 	@Test
 	void anInstanceThatFailsStreamsAfterTheirHeadersIsEjected() throws Exception {
 		sick(Status.INTERNAL, Map.of());
+		// A healthy instance. The client fails its calls too: they have no message.
 		sick(Status.OK, Map.of());
 		await().until(() -> {
 			assertThatThrownBy(watch("headers")::get).hasMessageContaining("INTERNAL");
@@ -259,8 +260,8 @@ class ChannelFaultTests extends ChannelFixture {
 			});
 	}
 
-	/** Lets the channel rest, and holds its next connection back. */
-	private void rest(TcpProxy line) {
+	/** Makes the channel idle, and holds its next connection back. */
+	private void idleAndHoldBack(TcpProxy line) {
 		this.channel.enterIdle();
 		await().until(() -> this.channel.getState(false) == ConnectivityState.IDLE);
 		line.breakConnections();
@@ -307,13 +308,13 @@ class ChannelFaultTests extends ChannelFixture {
 		return sick;
 	}
 
-	private void named() throws Exception {
+	private void startInstanceWithHostName() throws Exception {
 		Server server = Who.serve((request) -> "named");
 		this.started.add(server::shutdownNow);
 		register(this.service, InstanceData.at(this.service + ".test", server.getPort()));
 	}
 
-	private void dns(boolean known) throws Exception {
+	private void setKnownToDns(boolean known) throws Exception {
 		Path hosts = Path.of(System.getProperty("jdk.net.hosts.file"));
 		String lines = "127.0.0.1 localhost\n" + (known ? "127.0.0.1 " + this.service + ".test\n" : "");
 		Files.move(Files.writeString(hosts.resolveSibling("hosts.new"), lines), hosts, StandardCopyOption.ATOMIC_MOVE);

@@ -101,7 +101,7 @@ final class Callers implements AutoCloseable {
 	static {
 		// a busy machine starts an application in seconds
 		Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
-		// or a wait fails for an exception in the thread of another case
+		// An exception in the thread of another test must not fail a wait.
 		Awaitility.doNotCatchUncaughtExceptionsByDefault();
 	}
 

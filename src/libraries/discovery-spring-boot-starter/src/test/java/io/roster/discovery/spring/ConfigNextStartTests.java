@@ -187,7 +187,7 @@ class ConfigNextStartTests {
 
 	}
 
-	/** Needs its value, and names none when it fails. */
+	/** Has no valid default. Its exception names no property. */
 	@ConfigurationProperties("limit")
 	static class Limit {
 

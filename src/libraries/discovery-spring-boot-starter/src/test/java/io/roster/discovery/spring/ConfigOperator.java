@@ -85,7 +85,7 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 		await().pollInterval(Duration.ofMillis(10)).until(() -> revision() >= version);
 	}
 
-	/** Up to which version the instance reports to have read. */
+	/** The latest version that the instance reports as read. */
 	long revision() throws Exception {
 		return Long.parseLong(report().path("revision").asString("0"));
 	}

@@ -135,7 +135,7 @@ class ConfigOrdinaryBeansTests {
 	}
 
 	@Test
-	void aScheduledTaskGoesOnOnce() throws Exception {
+	void aScheduledTaskKeepsRunningAndIsNotDuplicated() throws Exception {
 		operator.push("tariff.label=new");
 		operator.push("jobs.pool-size=3");
 		assertThat(operator.shown("jobs.pool-size")).startsWith("restart");
@@ -178,7 +178,7 @@ class ConfigOrdinaryBeansTests {
 	}
 
 	@Test
-	void aMisspeltNameOfSpringHasTheNearestOne() throws Exception {
+	void aMisspeltSpringPropertyGetsASuggestion() throws Exception {
 		operator.push("spring.task.excution.mode=force");
 		assertThat(operator.shown("spring.task.excution.mode")).startsWith("unread")
 			.endsWith("Is it spring.task.execution.mode?");

@@ -172,7 +172,7 @@ class ConfigTableTests {
 	}
 
 	@Test
-	void theBeanOfALibraryGetsAValueThatIsSureOnlyAtTheNextStart() throws Exception {
+	void theBeanOfALibraryGetsAValueButTheReportAsksForARestart() throws Exception {
 		String key = "spring.cloud.loadbalancer.retry.max-retries-on-same-service-instance";
 		operator.push(key + "=9");
 		assertThat(operator.shown(key)).startsWith("restart");

@@ -277,13 +277,13 @@ class LaneNeighboursTests {
 		HttpServer instance = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		instance.createContext("/", (exchange) -> {
 			arrived.incrementAndGet();
-			String wish = exchange.getRequestURI().getPath().replaceAll(".*/", "");
-			if (name.endsWith("@anna") && wish.equals("stopped")) {
+			String action = exchange.getRequestURI().getPath().replaceAll(".*/", "");
+			if (name.endsWith("@anna") && action.equals("stopped")) {
 				breakpoint.acquireUninterruptibly();
 			}
-			String answer = wish.startsWith("header-")
-					? String.valueOf(exchange.getRequestHeaders().get(wish.replace("header-", ""))) : name;
-			exchange.sendResponseHeaders((name.endsWith("@anna") && wish.equals("broken")) ? 500 : 200, 0);
+			String answer = action.startsWith("header-")
+					? String.valueOf(exchange.getRequestHeaders().get(action.replace("header-", ""))) : name;
+			exchange.sendResponseHeaders((name.endsWith("@anna") && action.equals("broken")) ? 500 : 200, 0);
 			exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
 			exchange.close();
 		});
@@ -345,24 +345,24 @@ class LaneNeighboursTests {
 			this.reactive = reactive;
 		}
 
-		@GetMapping("/plain/{wish}")
-		@Nullable String plain(@PathVariable String wish) {
-			return this.rest.get().uri("http://bikes/" + wish).retrieve().body(String.class);
+		@GetMapping("/plain/{action}")
+		@Nullable String plain(@PathVariable String action) {
+			return this.rest.get().uri("http://bikes/" + action).retrieve().body(String.class);
 		}
 
-		@GetMapping("/guarded/{breaker}/{wish}")
-		String guarded(@PathVariable String breaker, @PathVariable String wish) {
-			return this.blocking.create(breaker).run(() -> plain(wish), (failure) -> "fallback");
+		@GetMapping("/guarded/{breaker}/{action}")
+		String guarded(@PathVariable String breaker, @PathVariable String action) {
+			return this.blocking.create(breaker).run(() -> plain(action), (failure) -> "fallback");
 		}
 
-		@GetMapping("/mono/{wish}")
-		Mono<String> mono(@PathVariable String wish) {
-			return this.reactive.create("mono").run(late(wish), (failure) -> Mono.just("fallback"));
+		@GetMapping("/mono/{action}")
+		Mono<String> mono(@PathVariable String action) {
+			return this.reactive.create("mono").run(late(action), (failure) -> Mono.just("fallback"));
 		}
 
-		@GetMapping("/flux/{wish}")
-		Mono<String> flux(@PathVariable String wish) {
-			return this.reactive.create("flux").run(late(wish).flux(), (failure) -> Flux.just("fallback")).last();
+		@GetMapping("/flux/{action}")
+		Mono<String> flux(@PathVariable String action) {
+			return this.reactive.create("flux").run(late(action).flux(), (failure) -> Flux.just("fallback")).last();
 		}
 
 		@GetMapping("/future")
@@ -370,8 +370,8 @@ class LaneNeighboursTests {
 			return late("any").toFuture().join();
 		}
 
-		private Mono<String> late(String wish) {
-			return Hops.Reactive.late(this.web, URI.create("http://bikes/" + wish));
+		private Mono<String> late(String action) {
+			return Hops.Reactive.late(this.web, URI.create("http://bikes/" + action));
 		}
 
 		@GetMapping("/users")

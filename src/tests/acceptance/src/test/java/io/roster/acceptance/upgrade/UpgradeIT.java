@@ -46,7 +46,7 @@ class UpgradeIT {
 	/** The starts need the processor more than the clients do. */
 	private static final Duration PAUSE = Duration.ofMillis(100);
 
-	/** For each build, so that more releases do not starve the starts. */
+	/** Multiplied by the number of builds, to leave processor time for the restarts. */
 	private static final Duration LOCK_PAUSE = Duration.ofMillis(250);
 
 	private final List<AutoCloseable> open = new ArrayList<>();
