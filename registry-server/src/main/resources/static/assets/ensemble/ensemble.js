@@ -9,7 +9,7 @@ import { refusal } from '../dialog.js';
 import { decide, reason, stood, story } from './election.js';
 import { backOf, known } from '../model.js';
 import { activityList, gathered } from '../shared/activity.js';
-import { drawing, label, table, voters } from '../shared/members.js';
+import { drawing, label, refusing, table, voters } from '../shared/members.js';
 import { backups } from './backup.js';
 import { settings } from './settings.js';
 import { enterSimulator, simulator } from './simulator.js';
@@ -99,6 +99,9 @@ export function on(event, data) {
 }
 
 function health() {
+	if (refusing(ensemble)) {
+		return html`<p class="verdict bad" role="status">${t('ensemble.refusing')}</p>`;
+	}
 	const { all, there, needed } = voters(ensemble.members);
 	const spare = there - needed;
 	const observers = ensemble.members.filter((one) => !one.voter);
@@ -132,7 +135,7 @@ function told(election) {
 function members() {
 	const latest = elections?.elections[0];
 	return html`${health()}
-		<section class="card"><h2>${t('ensemble.members')}</h2>${drawing(ensemble.members)}${table(ensemble.members)}</section>
+		<section class="card"><h2>${t('ensemble.members')}</h2>${drawing(ensemble)}${table(ensemble.members)}</section>
 		<section class="card" aria-live="polite"><h2>${t('story.latest')}</h2>${latest ? told(latest) : html`<p class="soft">${t('story.none')}</p>`}</section>
 		<section class="card"><h2>${t('story.happened')}</h2>${activityList(gathered(known.activity.filter(({ kind }) => kind === 'ensemble')).slice(0, CHANGES))}</section>
 		${backups()}`;

@@ -8,7 +8,8 @@ import { redraw } from '../store.js';
 import { deserted, flapping, inLane, known, leftBehind, levels, places, services } from '../model.js';
 import { findings } from '../calls/reports.js';
 import { takenOutBy } from '../shared/author.js';
-import { voters } from '../shared/members.js';
+import { refusing, voters } from '../shared/members.js';
+import '../shared/ensemble-messages.js';
 
 add({
 	en: {
@@ -116,7 +117,8 @@ function ofEnsemble() {
 	const ended = known.activity.find((one) => one.change === 'QUORUM_BACK' && Date.now() - one.at < HOUR);
 	const began = ended && known.activity.find((one) => one.change === 'QUORUM_AWAY' && one.since <= ended.at);
 	return [...late,
-		...line('bad', 'noquorum', quorum ? [] : [{ all, there, needed, href: link('ensemble') }]),
+		...(refusing(known.ensemble) ? [{ sort: 'refusing', tone: 'bad', text: t('ensemble.refusing'), href: link('ensemble') }]
+			: line('bad', 'noquorum', quorum ? [] : [{ all, there, needed, href: link('ensemble') }])),
 		...line('warn', 'member', members.filter(({ role }) => role === 'unreachable').map((one) => ({ name: one.id ?? one.address, href: link('ensemble') })), link('ensemble')),
 		...line('warn', 'outage', quorum && began ? [{ from: time(began.since), to: time(ended.at), href: link('ensemble') }] : []),
 		...line('warn', 'even', all > 0 && all % 2 === 0 ? [{ count: all, fewer: all - 1, href: link('ensemble', ['configuration']) }] : [])];

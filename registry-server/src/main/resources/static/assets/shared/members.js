@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
+import { known } from '../model.js';
 import { zxid } from './zxid.js';
 
 const TONE = { leader: 'good', standalone: 'good', unreachable: 'bad' };
@@ -14,17 +15,24 @@ export function voters(members) {
 	return { all: all.length, there: all.filter((one) => one.role !== 'unreachable').length, needed: Math.floor(all.length / 2) + 1 };
 }
 
+/** Whether too few members answer although the server's session works. At maxClientCnxns, members refuse only new connections. */
+export function refusing({ quorum, members }) {
+	const { there, needed } = voters(members);
+	return !quorum && there < needed && known.loaded && !known.freshness.stale;
+}
+
 function box(member) {
 	return html`<div class="member ${member.role}"><strong>${label(member)}</strong> <span class="pill ${TONE[member.role] ?? ''}">${t('role.' + member.role)}</span><small>${member.address}</small></div>`;
 }
 
-export function drawing(members) {
+export function drawing(ensemble) {
+	const { members } = ensemble;
 	const leader = members.find((one) => one.role === 'leader' || one.role === 'standalone');
 	const following = leader ? members.filter((one) => ['follower', 'observer'].includes(one.role)) : [];
 	const others = members.filter((one) => one !== leader && !following.includes(one));
 	return html`<div class="drawing">
 		${leader ? html`<ul class="leads"><li>${box(leader)}${following.length ? html`<p class="soft arrow"><span aria-hidden="true">▲</span> ${t('ensemble.follow', { count: following.length, leader: label(leader) })}</p>
-			<ul class="follows">${following.map((one) => html`<li>${box(one)}</li>`)}</ul>` : nothing}</li></ul>` : html`<p class="note bad">${t('ensemble.leaderless')}</p>`}
+			<ul class="follows">${following.map((one) => html`<li>${box(one)}</li>`)}</ul>` : nothing}</li></ul>` : refusing(ensemble) ? nothing : html`<p class="note bad">${t('ensemble.leaderless')}</p>`}
 		${others.length ? html`<ul class="apart" aria-label=${t('ensemble.apart')}>${others.map((one) => html`<li>${box(one)}</li>`)}</ul>` : nothing}
 	</div>`;
 }

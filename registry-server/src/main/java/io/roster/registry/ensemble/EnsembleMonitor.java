@@ -171,7 +171,10 @@ public class EnsembleMonitor {
 
 	private void compare(EnsembleStatus status) {
 		this.elections.observe(status, Instant.now()).map(ElectionView::of).ifPresent(this.records::add);
-		this.memberChanges.note(status);
+		// At maxClientCnxns, members refuse the survey and still serve the session.
+		if (status.quorum() || this.coordination.sessionId().isEmpty()) {
+			this.memberChanges.note(status);
+		}
 		List<Object> essence = List.of(status.quorum(),
 				status.members()
 					.stream()
