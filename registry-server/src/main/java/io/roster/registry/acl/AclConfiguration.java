@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.Assert;
 
 /**
  * What stands where, and who may use it: the roots, the services of Curator's layout and
@@ -65,9 +66,8 @@ class AclConfiguration {
 		String path = team.strippedPath();
 		try {
 			PathUtils.validatePath(path);
-			if (path.equals("/") || reserved.overlap(path).isPresent()) {
-				throw new IllegalArgumentException("Roster or another team has its data there");
-			}
+			Assert.isTrue(!path.equals("/") && reserved.overlap(path).isEmpty(),
+					"Roster or another team has its data there");
 			return plan.withOwner(path, team.user());
 		}
 		catch (IllegalArgumentException ex) {

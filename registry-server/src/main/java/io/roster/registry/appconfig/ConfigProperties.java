@@ -2,6 +2,7 @@ package io.roster.registry.appconfig;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -18,13 +19,9 @@ record ConfigProperties(@DefaultValue("64KB") DataSize maxValueSize, @DefaultVal
 	private static final DataSize MOST = DataSize.ofKilobytes(256);
 
 	ConfigProperties {
-		if (maxValueSize.toBytes() < 1 || maxValueSize.compareTo(MOST) > 0) {
-			throw new IllegalArgumentException(
-					"roster.config.max-value-size must be from 1B to " + MOST + ", but is " + maxValueSize);
-		}
-		if (versions < 1) {
-			throw new IllegalArgumentException("roster.config.versions must be at least 1, but is " + versions);
-		}
+		Assert.isTrue(maxValueSize.toBytes() >= 1 && maxValueSize.compareTo(MOST) <= 0,
+				"roster.config.max-value-size must be from 1B to " + MOST + ", but is " + maxValueSize);
+		Assert.isTrue(versions >= 1, "roster.config.versions must be at least 1, but is " + versions);
 	}
 
 }

@@ -7,6 +7,7 @@ import io.roster.ensemble.status.MemberAddress;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 
 /**
  * How registry-server observes the members of the ensemble.
@@ -23,13 +24,9 @@ record EnsembleProperties(@DefaultValue("2s") Duration surveyInterval, @DefaultV
 
 	/** The message of a malformed address names it. */
 	EnsembleProperties {
-		if (surveyInterval.toMillis() < 100) {
-			throw new IllegalArgumentException("roster.ensemble.survey-interval must be at least 100ms, but is "
-					+ surveyInterval.toMillis() + "ms");
-		}
-		if (elections < 1) {
-			throw new IllegalArgumentException("roster.ensemble.elections must be at least 1, but is " + elections);
-		}
+		Assert.isTrue(surveyInterval.toMillis() >= 100,
+				"roster.ensemble.survey-interval must be at least 100ms, but is " + surveyInterval.toMillis() + "ms");
+		Assert.isTrue(elections >= 1, "roster.ensemble.elections must be at least 1, but is " + elections);
 		observers.forEach(MemberAddress::parse);
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 
 /**
  * How many events the history of instances keeps.
@@ -20,13 +21,10 @@ public record HistoryProperties(@DefaultValue("10000") int maxEvents, @DefaultVa
 	 * Checks the values.
 	 */
 	public HistoryProperties {
-		if (maxEvents < 1 || maxEvents > MOST) {
-			throw new IllegalArgumentException(
-					"roster.history.max-events must be from 1 to " + MOST + ", but is " + maxEvents);
-		}
-		if (retention.isNegative() || retention.isZero()) {
-			throw new IllegalArgumentException("roster.history.retention must be positive, but is " + retention);
-		}
+		Assert.isTrue(maxEvents >= 1 && maxEvents <= MOST,
+				"roster.history.max-events must be from 1 to " + MOST + ", but is " + maxEvents);
+		Assert.isTrue(retention.compareTo(Duration.ZERO) > 0,
+				"roster.history.retention must be positive, but is " + retention);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -40,11 +41,9 @@ public record RegistrationProperties(@DefaultValue("30s") Duration defaultTtl, @
 					"roster.registrations must have 1s <= min-ttl <= default-ttl <= max-ttl, but has min-ttl=" + minTtl
 							+ ", default-ttl=" + defaultTtl + ", max-ttl=" + maxTtl);
 		}
-		if (maxPercentPerPrincipal < 1 || maxPercentPerPrincipal > 100) {
-			throw new IllegalArgumentException(
-					"roster.registrations.max-percent-per-principal must be from 1 to 100, but is "
-							+ maxPercentPerPrincipal);
-		}
+		Assert.isTrue(maxPercentPerPrincipal >= 1 && maxPercentPerPrincipal <= 100,
+				"roster.registrations.max-percent-per-principal must be from 1 to 100, but is "
+						+ maxPercentPerPrincipal);
 	}
 
 }

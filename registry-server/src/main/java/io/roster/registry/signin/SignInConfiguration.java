@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
 import org.springframework.security.oauth2.client.registration.SupplierClientRegistrationRepository;
+import org.springframework.util.Assert;
 
 /**
  * Takes the issuer from Spring Boot's properties {@code spring.security.oauth2.client.*}.
@@ -28,11 +29,9 @@ class SignInConfiguration {
 	@Bean
 	SupplierClientRegistrationRepository clientRegistrations(OAuth2ClientProperties properties,
 			IssuerConnection issuer) {
-		if (properties.getRegistration().size() > 1) {
-			throw new IllegalStateException(
-					"The console has one sign-in, and spring.security.oauth2.client.registration has "
-							+ properties.getRegistration().keySet());
-		}
+		Assert.state(properties.getRegistration().size() <= 1,
+				"The console has one sign-in, and spring.security.oauth2.client.registration has "
+						+ properties.getRegistration().keySet());
 		return new SupplierClientRegistrationRepository(
 				() -> new InMemoryClientRegistrationRepository(IssuerDescription.read(properties, issuer)));
 	}

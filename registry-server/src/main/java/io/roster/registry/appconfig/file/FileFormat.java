@@ -20,6 +20,7 @@ import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.util.Assert;
 
 /**
  * The formats of configuration files.
@@ -70,18 +71,14 @@ public enum FileFormat {
 		int room = MOST_NODES;
 		for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
 			boolean isEmpty = document instanceof ScalarNode scalar && scalar.getValue().isEmpty();
-			if (!isEmpty && !(document instanceof MappingNode)) {
-				throw new IllegalArgumentException(
-						"line %d is not of the form 'name: value'".formatted(document.getStartMark().getLine() + 1));
-			}
+			Assert.isTrue(isEmpty || document instanceof MappingNode,
+					() -> "line %d is not of the form 'name: value'".formatted(document.getStartMark().getLine() + 1));
 			room = roomAfter(document, room, 0, "", maps);
 		}
 	}
 
 	private static int roomAfter(Node node, int room, int depth, String name, Consumer<String> maps) {
-		if (room == 0 || depth > DEEPEST) {
-			throw new IllegalArgumentException("it has too many values, or an alias that refers to itself");
-		}
+		Assert.isTrue(room > 0 && depth <= DEEPEST, "it has too many values, or an alias that refers to itself");
 		int left = room - 1;
 		if (node instanceof MappingNode mapping) {
 			maps.accept(name);

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -28,11 +29,9 @@ record ConsoleProperties(@DefaultValue("http://127.0.0.1:8770") String lockServi
 
 	ConsoleProperties {
 		lockService = lockService.strip().replaceAll("/+$", "");
-		if (!lockService.isEmpty() && !lockService.matches("https?://[^/?#@]+(/[^?#]*)?")) {
-			throw new IllegalArgumentException(
-					"roster.console.lock-service must be an address as http://lock-service:8770, or empty, but is "
-							+ lockService);
-		}
+		Assert.isTrue(lockService.isEmpty() || lockService.matches("https?://[^/?#@]+(/[^?#]*)?"),
+				"roster.console.lock-service must be an address as http://lock-service:8770, or empty, but is "
+						+ lockService);
 	}
 
 	/** Where the API of the lock service is. */
