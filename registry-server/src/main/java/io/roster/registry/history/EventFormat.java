@@ -14,7 +14,6 @@ import io.roster.coordination.Node;
 import io.roster.registry.history.InstanceEvents.Standing;
 import lombok.extern.slf4j.Slf4j;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -23,10 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Slf4j
 final class EventFormat {
 
-	/** A later version may write more. */
-	private static final JsonMapper JSON = JsonMapper.builder()
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-		.build();
+	/** Ignores unknown fields, which a later version may write. */
+	private static final JsonMapper JSON = JsonMapper.shared();
 
 	private EventFormat() {
 	}

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -32,51 +33,35 @@ final class EventLog {
 	private long forgotten;
 
 	/**
-	 * Adds an event.
-	 * @param eventRecord the event
-	 * @return whether it was not there
+	 * Adds an event as it is written down for all replicas, in place of what this one has
+	 * made of it. Where it is written twice, the first one counts.
+	 * @return whether the event is new, and is kept
 	 */
-	synchronized boolean add(EventRecord eventRecord) {
-		if (this.byKey.containsKey(eventRecord.key())) {
-			return false;
-		}
-		put(eventRecord);
-		return this.byKey.containsKey(eventRecord.key());
+	synchronized boolean replace(EventRecord eventRecord) {
+		return this.written.add(eventRecord.key()) && add(eventRecord);
 	}
 
 	/**
-	 * Adds an event as it is written down for all replicas, in place of what this one has
-	 * made of it. Where it is written twice, the first one counts.
-	 * @param eventRecord the event
-	 * @return whether it was not there
+	 * Adds an event, in place of an event with the same key.
+	 * @return whether the event is new, and is kept
 	 */
-	synchronized boolean replace(EventRecord eventRecord) {
-		if (!this.written.add(eventRecord.key())) {
-			return false;
+	synchronized boolean add(EventRecord eventRecord) {
+		EventRecord before = this.byKey.put(eventRecord.key(), eventRecord);
+		if (before != null) {
+			this.ordered.remove(before);
 		}
-		EventRecord own = this.byKey.remove(eventRecord.key());
-		if (own != null) {
-			this.ordered.remove(own);
-		}
-		put(eventRecord);
-		return own == null && this.byKey.containsKey(eventRecord.key());
-	}
-
-	private void put(EventRecord eventRecord) {
-		this.byKey.put(eventRecord.key(), eventRecord);
 		this.ordered.add(eventRecord);
 		while (this.ordered.size() > this.most) {
 			forgetFirst();
 		}
+		return before == null && contains(eventRecord.key());
 	}
 
 	private void forgetFirst() {
-		EventRecord first = this.ordered.pollFirst();
-		if (first != null) {
-			this.byKey.remove(first.key());
-			this.written.remove(first.key());
-			forgotten(first.zxid());
-		}
+		EventRecord first = Objects.requireNonNull(this.ordered.pollFirst());
+		this.byKey.remove(first.key());
+		this.written.remove(first.key());
+		forgotten(first.zxid());
 	}
 
 	/** Something that happened in a transaction is not kept. */

@@ -1,6 +1,5 @@
 package io.roster.registry.history;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,9 +79,7 @@ final class EventStore {
 
 	private final Mirror written;
 
-	private final int most;
-
-	private final Duration retention;
+	private final HistoryProperties properties;
 
 	private final Map<EventRecord.Key, Pending> pending = new LinkedHashMap<>();
 
@@ -100,10 +97,9 @@ final class EventStore {
 
 	EventStore(Coordination coordination, HistoryProperties properties, Executor thread) {
 		this.thread = thread;
-		this.most = properties.maxEvents();
+		this.properties = properties;
 		this.journal = new Journal(coordination, ROOT);
 		this.written = this.journal.mirror();
-		this.retention = properties.retention();
 	}
 
 	/**
@@ -181,8 +177,7 @@ final class EventStore {
 			return;
 		}
 		long now = System.nanoTime();
-		boolean someDue = this.pending.values().stream().anyMatch((each) -> each.due() - now <= 0);
-		if (someDue) {
+		if (this.pending.values().stream().anyMatch((each) -> each.due() - now <= 0)) {
 			write(znodes, now);
 			return;
 		}
@@ -219,14 +214,15 @@ final class EventStore {
 
 	private List<String> tooOld() {
 		int total = this.batches.values().stream().mapToInt(Batch::events).sum();
-		Instant oldest = Instant.now().minus(this.retention);
-		if (total <= this.most && this.batches.values().stream().noneMatch((each) -> each.newest().isBefore(oldest))) {
+		Instant oldest = Instant.now().minus(this.properties.retention());
+		int most = this.properties.maxEvents();
+		if (total <= most && this.batches.values().stream().noneMatch((each) -> each.newest().isBefore(oldest))) {
 			return List.of();
 		}
 		List<String> old = new ArrayList<>();
 		for (Map.Entry<String, Batch> batch : oldestFirst()) {
 			// One batch more than the bound: half of it may still count.
-			boolean over = total - batch.getValue().events() >= this.most;
+			boolean over = total - batch.getValue().events() >= most;
 			if ((!over && !batch.getValue().newest().isBefore(oldest)) || old.size() == TRIMMED_TOGETHER) {
 				break;
 			}

@@ -135,15 +135,11 @@ final class InstanceEvents {
 			return;
 		}
 		drop(known);
-		if (deleted.zxid() == Node.UNKNOWN) {
-			seen.add(new Observation(known.entry(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), null));
-		}
-		else if (deleted.finalWrite() || InstanceStatus.DRAINING.name().equals(known.status())) {
-			seen.add(new Observation(known.entry(deleted.zxid(), now, Change.LEFT, Cause.CLOSED), null));
-		}
-		else {
-			seen.add(new Observation(known.entry(deleted.zxid(), now, Change.LEFT, Cause.EXPIRED), known));
-		}
+		boolean isClosed = deleted.finalWrite() || InstanceStatus.DRAINING.name().equals(known.status());
+		Cause ifSeen = isClosed ? Cause.CLOSED : Cause.EXPIRED;
+		Cause cause = (deleted.zxid() != Node.UNKNOWN) ? ifSeen : Cause.UNSEEN;
+		EventRecord left = known.entry(deleted.zxid(), now, Change.LEFT, cause);
+		seen.add(new Observation(left, (cause == Cause.EXPIRED) ? known : null));
 	}
 
 	/**

@@ -20,11 +20,15 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
 /**
  * What the clients of other protocols, and the checks, have said about their instances,
  * as far as this replica knows. {@link Registrations} writes it. Safe for use by many
  * threads; nothing in it blocks.
  */
+@Component
 public final class ClientStates implements AutoCloseable {
 
 	private final Mirror records;
@@ -38,7 +42,7 @@ public final class ClientStates implements AutoCloseable {
 
 	private final Subscription subscription;
 
-	ClientStates(Mirror records) {
+	ClientStates(@Qualifier(RegistrationConfiguration.RECORDS) Mirror records) {
 		this.records = records;
 		this.subscription = records.subscribe((event) -> {
 			event.changes().forEach(this::count);

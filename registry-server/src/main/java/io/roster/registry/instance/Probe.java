@@ -1,11 +1,11 @@
 package io.roster.registry.instance;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.http.problem.InvalidRequestException;
@@ -63,10 +63,9 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 				throw new InvalidRequestException("headers", "A check cannot send the header '" + name + "'.");
 			}
 		});
-		return headers.entrySet()
-			.stream()
-			.filter((header) -> !OWN_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT)))
-			.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+		Map<String, String> sent = new HashMap<>(headers);
+		sent.keySet().removeIf((name) -> OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT)));
+		return Map.copyOf(sent);
 	}
 
 	/**

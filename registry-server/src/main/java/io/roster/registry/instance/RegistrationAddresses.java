@@ -1,21 +1,19 @@
 package io.roster.registry.instance;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 
 import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.NodeChange;
+import io.roster.registry.SetMap;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the registrations of a service at an address. They include the expired ones whose
- * record keeps what operators have said. Safe for use by many threads; nothing in it
- * blocks.
+ * record keeps what operators have said. Thread-safe; nothing in it blocks.
  */
 @RequiredArgsConstructor
 final class RegistrationAddresses {
@@ -26,7 +24,7 @@ final class RegistrationAddresses {
 	/** By the path of the record. */
 	private final Map<String, ServiceAddress> addresses = new HashMap<>();
 
-	private final Map<ServiceAddress, Set<String>> records = new HashMap<>();
+	private final SetMap<ServiceAddress, String> records = new SetMap<>();
 
 	/** Takes an event of the mirror of the instances, or of the mirror of the records. */
 	void take(MirrorEvent event) {
@@ -46,19 +44,16 @@ final class RegistrationAddresses {
 	private synchronized void move(String record, @Nullable ServiceAddress address) {
 		ServiceAddress before = (address != null) ? this.addresses.put(record, address) : this.addresses.remove(record);
 		if (before != null) {
-			this.records.computeIfPresent(before, (key, paths) -> {
-				paths.remove(record);
-				return paths.isEmpty() ? null : paths;
-			});
+			this.records.remove(before, record);
 		}
 		if (address != null) {
-			this.records.computeIfAbsent(address, (key) -> new HashSet<>()).add(record);
+			this.records.add(address, record);
 		}
 	}
 
 	/** The paths of the records. */
 	synchronized List<String> at(ServiceAddress address) {
-		return List.copyOf(this.records.getOrDefault(address, Set.of()));
+		return this.records.get(address).toList();
 	}
 
 }

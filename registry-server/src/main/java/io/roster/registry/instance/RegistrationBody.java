@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
@@ -121,16 +122,14 @@ record RegistrationBody(
 		private static final int LONGEST_PATH = 2_000;
 
 		HealthCheck toCheck(InstanceData data, Duration removal) {
-			if (data.address() == null || data.port() == null) {
-				throw new InvalidRequestException("address", "A check needs an address.");
-			}
 			if ((this.http == null) == !Boolean.TRUE.equals(this.tcp)) {
 				throw new InvalidRequestException("check",
 						"check has one of http, such as /health, and tcp, which is true.");
 			}
-			int at = number("check.port", this.port, data.port(), HIGHEST_PORT);
-			Probe probe = new Probe(data.address(), at, data.secure(), (this.http != null) ? path(this.http) : null,
-					"GET", Map.of(), duration("check.interval", this.interval, "10s", "1s", "1h"),
+			int at = number("check.port", this.port, Objects.requireNonNull(data.port()), HIGHEST_PORT);
+			String address = Objects.requireNonNull(data.address());
+			Probe probe = new Probe(address, at, data.secure(), (this.http != null) ? path(this.http) : null, "GET",
+					Map.of(), duration("check.interval", this.interval, "10s", "1s", "1h"),
 					duration("check.timeout", this.timeout, "5s", "100ms", "1m"),
 					number("check.successes", this.successes, 1, MOST),
 					number("check.failures", this.failures, 1, MOST));

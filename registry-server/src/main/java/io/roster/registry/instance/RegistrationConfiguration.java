@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class RegistrationConfiguration {
 
-	private static final String RECORDS = "registrationRecords";
+	static final String RECORDS = "registrationRecords";
 
 	@Bean(name = RECORDS, defaultCandidate = false)
 	@Qualifier(RECORDS)
@@ -39,11 +39,6 @@ class RegistrationConfiguration {
 			.description("Instances that are registered over HTTP")
 			.register(meters);
 		return new Registrations(nodes, limits, System::nanoTime, Clock.systemUTC());
-	}
-
-	@Bean
-	ClientStates clientStates(@Qualifier(RECORDS) Mirror records) {
-		return new ClientStates(records);
 	}
 
 	@Bean

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ public record RegistrationKey(String client, String scope, String id) {
 
 	private static final int DIGITS = 40;
 
+	private static final IntPredicate LETTER = (c) -> c >= 'a' && c <= 'z';
+
+	private static final IntPredicate DIGIT = (c) -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+
 	/** Others may choose ids that begin alike, such as {@code rest-gateway-1}. */
 	private static final Pattern OWN = Pattern.compile(PREFIX + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -39,7 +44,7 @@ public record RegistrationKey(String client, String scope, String id) {
 	 * @throws IllegalArgumentException if it has anything but lower-case letters
 	 */
 	public RegistrationKey {
-		if (client.isEmpty() || !isIn(client, 0, client.length(), 'a', 'z')) {
+		if (client.isEmpty() || !consistsOf(client, 0, client.length(), LETTER)) {
 			throw new IllegalArgumentException("a client has lower-case letters only, and not '" + client + "'");
 		}
 	}
@@ -91,24 +96,16 @@ public record RegistrationKey(String client, String scope, String id) {
 		// Without a pattern: this is asked for all instances after each change.
 		int end = registrationId.length() - DIGITS - 1;
 		if (end > PREFIX.length() && registrationId.charAt(end) == '-'
-				&& isIn(registrationId, PREFIX.length(), end, 'a', 'z') && isHexadecimal(registrationId, end + 1)) {
+				&& consistsOf(registrationId, PREFIX.length(), end, LETTER)
+				&& consistsOf(registrationId, end + 1, registrationId.length(), DIGIT)) {
 			return registrationId.substring(PREFIX.length(), end);
 		}
 		return OWN.matcher(registrationId).matches() ? REST : ZOOKEEPER;
 	}
 
-	private static boolean isIn(String text, int from, int to, char first, char last) {
+	private static boolean consistsOf(String text, int from, int to, IntPredicate allowed) {
 		for (int i = from; i < to; i++) {
-			if (text.charAt(i) < first || text.charAt(i) > last) {
-				return false;
-			}
-		}
-		return true;
-	}
-
-	private static boolean isHexadecimal(String text, int from) {
-		for (int i = from; i < text.length(); i++) {
-			if (!isIn(text, i, i + 1, '0', '9') && !isIn(text, i, i + 1, 'a', 'f')) {
+			if (!allowed.test(text.charAt(i))) {
 				return false;
 			}
 		}

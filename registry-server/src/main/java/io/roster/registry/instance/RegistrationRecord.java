@@ -16,7 +16,6 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -52,10 +51,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 
 	private static final long LONGEST_TTL = Duration.ofDays(3_650).toMillis();
 
-	/** A later version may write more. */
-	private static final JsonMapper JSON = JsonMapper.builder()
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-		.build();
+	/** Ignores unknown fields, which a later version may write. */
+	private static final JsonMapper JSON = JsonMapper.shared();
 
 	RegistrationRecord(long ttlMs, @Nullable String principal, @Nullable String principalType,
 			@Nullable ClientData client) {

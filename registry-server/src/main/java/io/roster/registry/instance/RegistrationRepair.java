@@ -3,6 +3,7 @@ package io.roster.registry.instance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,21 +83,16 @@ final class RegistrationRepair {
 				|| !this.nodes.records().snapshot().loaded()) {
 			return;
 		}
-		List<String> due = this.broken.entrySet()
-			.stream()
-			.filter((entry) -> entry.getValue().due - now <= 0)
-			.map(Map.Entry::getKey)
-			.toList();
-		for (String record : due) {
-			Broken half = this.broken.remove(record);
-			if (half != null && isBroken(this.nodes.mirrored(record))) {
+		new LinkedHashMap<>(this.broken).forEach((record, half) -> {
+			boolean isDue = half.due - now <= 0;
+			if (isDue && this.broken.remove(record, half) && isBroken(this.nodes.mirrored(record))) {
 				// Until it shows that it is mended: the connection may be lost just now.
 				this.broken.put(record, new Broken(half.missing, now + SEEN_NANOS));
 				Znodes znodes = this.nodes.znodes();
 				CompletableFuture<Void> unused = new RegistrationLookup(this.nodes, record).ask(znodes)
 					.thenAccept((found) -> mend(znodes, found, half.missing));
 			}
-		}
+		});
 	}
 
 	private void mend(Znodes znodes, Registration found, @Nullable Node missing) {
