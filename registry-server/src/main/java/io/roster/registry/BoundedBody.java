@@ -5,6 +5,7 @@ import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
@@ -48,9 +49,7 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
 			this.body.onNext(buffers);
 			return;
 		}
-		if (this.subscription != null) {
-			this.subscription.cancel();
-		}
+		Objects.requireNonNull(this.subscription).cancel();
 		this.body.onError(new TooLongException("The answer has more than " + this.limit + " bytes"));
 	}
 

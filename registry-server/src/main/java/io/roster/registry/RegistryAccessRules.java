@@ -61,7 +61,14 @@ class RegistryAccessRules {
 			.renewal(HttpMethod.POST, "/api/v1/sign-in/renew")
 			.open(HttpMethod.POST, "/api/v1/sign-out");
 		for (String app : EUREKA) {
-			rules = eureka(rules, app);
+			String instance = app + "/{id}";
+			rules = rules.require(Role.CLIENT, HttpMethod.POST, app)
+				.require(Role.CLIENT, HttpMethod.PUT, instance)
+				.require(Role.CLIENT, HttpMethod.DELETE, instance)
+				.require(Role.CLIENT, HttpMethod.PUT, instance + "/status")
+				.require(Role.CLIENT, HttpMethod.DELETE, instance + "/status")
+				.require(Role.CLIENT, HttpMethod.PUT, instance + "/metadata")
+				.renewal(HttpMethod.PUT, instance);
 		}
 		for (String call : CONSUL) {
 			rules = rules.require(Role.CLIENT, HttpMethod.PUT, "/v1/agent" + call);
@@ -79,17 +86,6 @@ class RegistryAccessRules {
 		rules = rules.open("/v1/status/leader", "/v1/catalog/services");
 		// Nearly all that a Eureka server tells its peers are heartbeats.
 		return rules.renewal(HttpMethod.POST, "/eureka/peerreplication/batch/");
-	}
-
-	private static AccessRules eureka(AccessRules rules, String app) {
-		String instance = app + "/{id}";
-		return rules.require(Role.CLIENT, HttpMethod.POST, app)
-			.require(Role.CLIENT, HttpMethod.PUT, instance)
-			.require(Role.CLIENT, HttpMethod.DELETE, instance)
-			.require(Role.CLIENT, HttpMethod.PUT, instance + "/status")
-			.require(Role.CLIENT, HttpMethod.DELETE, instance + "/status")
-			.require(Role.CLIENT, HttpMethod.PUT, instance + "/metadata")
-			.renewal(HttpMethod.PUT, instance);
 	}
 
 }

@@ -171,8 +171,7 @@ public class ConfigTree {
 	}
 
 	private static boolean isAfter(Instant oldest, Node node) {
-		Stat stat = node.stat();
-		return stat != null && stat.getMtime() > oldest.toEpochMilli();
+		return PropertyNodes.stat(node).getMtime() > oldest.toEpochMilli();
 	}
 
 	/** The znode of an application. */

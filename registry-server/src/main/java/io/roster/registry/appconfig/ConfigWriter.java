@@ -70,12 +70,13 @@ class ConfigWriter {
 
 	/** Fails as {@link #write} would, and changes no value. */
 	void check(List<Edit> edits, Author author) {
-		transaction(Znodes.of(this.coordination), edits, author).operations();
+		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, edits).operations();
 	}
 
 	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int tries) {
 		return this.tree.caughtUp()
-			.thenComposeAsync((done) -> transaction(znodes, edits, author).commit(), this.threads::execute)
+			.thenComposeAsync((done) -> new Transaction(this.tree, this.changes, znodes, author, edits).commit(),
+					this.threads::execute)
 			.thenCompose((reply) -> {
 				if (tries > 1 && CHANGED_IN_BETWEEN.contains(reply.outcome())) {
 					log.debug("The configuration was changed in between", reply.failure());
@@ -83,12 +84,6 @@ class ConfigWriter {
 				}
 				return CompletableFuture.completedFuture(reply.required());
 			});
-	}
-
-	private Transaction transaction(Znodes znodes, List<Edit> edits, Author author) {
-		Transaction transaction = new Transaction(this.tree, this.changes, znodes, author);
-		edits.forEach(transaction::add);
-		return transaction;
 	}
 
 	private static CompletableFuture<StepView> written(Znodes znodes, Reply reply) {

@@ -55,17 +55,18 @@ final class Transaction {
 
 	private final List<Op> records = new ArrayList<>();
 
-	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author) {
+	/** Fails if a condition does not hold, or if there is no property to delete. */
+	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author, List<Edit> edits) {
 		this.tree = tree;
 		this.changes = changes;
 		this.znodes = znodes;
 		this.author = author;
 		this.snapshot = tree.loaded();
 		this.values = new ValueOperations(this.snapshot, znodes);
+		edits.forEach(this::add);
 	}
 
-	/** Fails if the condition does not hold, or if there is no property to delete. */
-	void add(Edit edit) {
+	private void add(Edit edit) {
 		PropertyKey key = edit.key();
 		String context = this.tree.pathOf(key.application());
 		PropertyNodes before = this.stored.computeIfAbsent(context, (path) -> PropertyNodes.below(this.snapshot, path))

@@ -87,7 +87,7 @@ final class Restore {
 	private void continueNumbers(StoredZnode parent) throws KeeperException, InterruptedException {
 		String path = parent.path();
 		Reply now = Answers.decided(this.session.stat(path));
-		if (!now.isDone() && !(this.writes.isDryRun() && now.outcome() == Outcome.NO_NODE)) {
+		if (!now.isDone() && !(this.writes.isDryRun && now.outcome() == Outcome.NO_NODE)) {
 			return;
 		}
 		int missing = parent.stat().getCversion()
@@ -101,7 +101,7 @@ final class Restore {
 		Op creation = this.session.znodes().creation(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY));
 		// A dry run asks once.
-		for (int left = this.writes.isDryRun() ? Math.min(missing, now.isDone() ? 1 : 0)
+		for (int left = this.writes.isDryRun ? Math.min(missing, now.isDone() ? 1 : 0)
 				: missing; left > 0; left -= TOGETHER) {
 			List<Op> pairs = new ArrayList<>();
 			Collections.nCopies(Math.min(left, TOGETHER), pair).forEach(pairs::addAll);
@@ -129,7 +129,7 @@ final class Restore {
 				continue;
 			}
 			String path = each.instance().path();
-			if (!this.writes.isDryRun()) {
+			if (!this.writes.isDryRun) {
 				Answers.decided(this.session.znodes().ensure(CheckedInstances.RECORDS, ZnodeGrant.PRIVATE));
 			}
 			boolean isNameTaken = Answers.decided(this.session.stat(path)).isDone();

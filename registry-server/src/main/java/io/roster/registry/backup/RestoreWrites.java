@@ -45,7 +45,7 @@ final class RestoreWrites {
 
 	private final Znodes znodes;
 
-	private final boolean isDryRun;
+	final boolean isDryRun;
 
 	RestoreWrites(Znodes znodes, boolean isDryRun, int mostPaths) {
 		this(new PathList(mostPaths), new PathList(mostPaths), new PathList(mostPaths), new TreeMap<>(), "", znodes,
@@ -74,10 +74,6 @@ final class RestoreWrites {
 
 	List<ACL> acl(ZnodeGrant grant) {
 		return this.inherited.getOrDefault(grant, this.znodes.access().acl(grant));
-	}
-
-	boolean isDryRun() {
-		return this.isDryRun;
 	}
 
 	CompletableFuture<Reply> commit(List<Op> changes) {

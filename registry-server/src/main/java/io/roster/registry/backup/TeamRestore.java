@@ -52,7 +52,7 @@ final class TeamRestore {
 		for (String path : closed) {
 			Stream.concat(users.own().stream(), users.clients().stream()).forEach(session::logIn);
 			try {
-				if (!this.all.isDryRun() && !isRefused(session, path)) {
+				if (!this.all.isDryRun && !isRefused(session, path)) {
 					session.setAcl(path, path.equals(team) ? top : own.acl(ZnodeGrant.READABLE));
 				}
 			}
@@ -89,7 +89,7 @@ final class TeamRestore {
 					isWhole ? null : path.substring(team.length()));
 			survey.scope.requireChosen();
 			boolean isRaised = isWhole && this.raise.run(session.znodes(), writes, team, roots.locks());
-			if (!writes.isDryRun()) {
+			if (!writes.isDryRun) {
 				Answers.decided(session.znodes().ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE));
 			}
 			new Restore(session, roots, survey, writes).run();

@@ -92,7 +92,7 @@ final class ZnodeRestore {
 
 	private CompletableFuture<Reply> create(StoredZnode znode) {
 		String path = znode.path();
-		if (!this.writes.isDryRun()) {
+		if (!this.writes.isDryRun) {
 			return this.writes.commit(creation(znode));
 		}
 		CompletableFuture<Reply> reply = this.below.computeIfAbsent(path.substring(0, path.lastIndexOf('/')),
@@ -174,7 +174,7 @@ final class ZnodeRestore {
 	/** Gives a parent its own ACL, also one that an interrupted restore has created. */
 	void close(StoredZnode parent) throws KeeperException, InterruptedException {
 		List<ACL> wider = withRoomForChildren(parent);
-		if (this.writes.isDryRun() || wider.equals(acl(parent))) {
+		if (this.writes.isDryRun || wider.equals(acl(parent))) {
 			return;
 		}
 		HashSet<ACL> now = new HashSet<>();

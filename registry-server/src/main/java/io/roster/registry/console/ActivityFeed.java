@@ -22,7 +22,6 @@ import io.roster.registry.ensemble.EnsembleMonitor;
 import io.roster.registry.ensemble.MemberChange;
 import io.roster.registry.history.HistoryEvent;
 import io.roster.registry.history.InstanceHistory;
-import jakarta.annotation.PreDestroy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
@@ -39,8 +38,6 @@ class ActivityFeed implements ConsoleFeed {
 	private static final Duration CONFIG_AGE = Duration.ofDays(1);
 
 	private final List<ActivityLines> all;
-
-	private final List<Subscription> subscriptions;
 
 	ActivityFeed(InstanceHistory history, EnsembleMonitor monitor, ConfigTree tree, ChangeLog log) {
 		ActivityLines services = new ActivityLines(() -> {
@@ -60,9 +57,11 @@ class ActivityFeed implements ConsoleFeed {
 		ActivityLines config = new ActivityLines(
 				() -> tree.changesSince(Instant.now().minus(CONFIG_AGE)).stream().map(ActivityFeed::event).toList());
 		this.all = List.of(services, ensemble, config);
-		this.subscriptions = List.of(history.subscribe((event) -> services.changed()),
-				monitor.onChange((view) -> ensemble.changed()), monitor.onElection((election) -> ensemble.changed()),
-				tree.onChange((application) -> config.changed()));
+		// The sources end with the application, as this feed does.
+		history.subscribe((event) -> services.changed());
+		monitor.onChange((view) -> ensemble.changed());
+		monitor.onElection((election) -> ensemble.changed());
+		tree.onChange((application) -> config.changed());
 	}
 
 	@Override
@@ -94,11 +93,6 @@ class ActivityFeed implements ConsoleFeed {
 		return new ActivityEvent("config", List.of(change.application(), change.key()),
 				(change.value() != null) ? "WRITTEN" : "DELETED", null, null, change.at(), change.by(), change.reason(),
 				Change.shortened(change.before()), Change.shortened(change.value()));
-	}
-
-	@PreDestroy
-	void close() {
-		this.subscriptions.forEach(Subscription::close);
 	}
 
 }

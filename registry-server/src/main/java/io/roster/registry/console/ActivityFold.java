@@ -56,9 +56,6 @@ public final class ActivityFold {
 				lines.add(next);
 				open.put(event.key(), next);
 			}
-			else {
-				open.remove(event.key());
-			}
 		});
 		return lines.stream().map(Line::activity).toList();
 	}

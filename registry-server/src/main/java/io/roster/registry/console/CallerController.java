@@ -18,7 +18,9 @@ class CallerController {
 	@Operation(summary = "Get your own principal and role")
 	@GetMapping("/api/v1/caller")
 	CallerView caller(HttpServletRequest request) {
-		return CallerView.of(Caller.of(request).orElseThrow());
+		Caller caller = Caller.of(request).orElseThrow();
+		return new CallerView(caller.name(), (caller.role() != null) ? caller.role().text() : null,
+				!caller.name().equals(Caller.ANONYMOUS));
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.roster.registry.console;
 
-import io.roster.http.access.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +13,5 @@ import org.jspecify.annotations.Nullable;
 @Schema(example = """
 		{"principal":"ann","role":"operator","credentials":true}""")
 record CallerView(String principal, @Nullable String role, boolean credentials) {
-
-	static CallerView of(Caller caller) {
-		return new CallerView(caller.name(), (caller.role() != null) ? caller.role().text() : null,
-				!caller.name().equals(Caller.ANONYMOUS));
-	}
 
 }

@@ -1,6 +1,7 @@
 package io.roster.registry.console;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -45,15 +46,7 @@ class ConfigFeed implements ConsoleFeed {
 	}
 
 	private static StreamEvent changed(String application) {
-		return new StreamEvent("config", null, () -> new Changed(application));
-	}
-
-	/**
-	 * A property of an application has changed, or who uses it.
-	 *
-	 * @param application its name
-	 */
-	record Changed(String application) {
+		return new StreamEvent("config", null, () -> Map.of("application", application));
 	}
 
 }

@@ -43,27 +43,22 @@ class ConsoleStreamController {
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	@Nullable SseEmitter stream(@Parameter(hidden = true) @RequestHeader(name = HttpHeaders.AUTHORIZATION,
 			required = false) @Nullable String authorization) {
-		return this.streams.open(new Everything(authorization));
-	}
+		return this.streams.open(new StreamSource() {
 
-	@RequiredArgsConstructor
-	private final class Everything implements StreamSource {
+			@Override
+			public Runnable subscribe(Consumer<StreamEvent> events) {
+				List<Subscription> subscriptions = ConsoleStreamController.this.feeds.stream()
+					.map((feed) -> feed.subscribe(authorization, events))
+					.toList();
+				return () -> subscriptions.forEach(Subscription::close);
+			}
 
-		private final @Nullable String authorization;
+			@Override
+			public StreamEvent heartbeat() {
+				return ConsoleStreamController.this.services.state();
+			}
 
-		@Override
-		public Runnable subscribe(Consumer<StreamEvent> events) {
-			List<Subscription> subscriptions = ConsoleStreamController.this.feeds.stream()
-				.map((feed) -> feed.subscribe(this.authorization, events))
-				.toList();
-			return () -> subscriptions.forEach(Subscription::close);
-		}
-
-		@Override
-		public StreamEvent heartbeat() {
-			return ConsoleStreamController.this.services.state();
-		}
-
+		});
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.roster.registry.ensemble;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
 import org.springframework.stereotype.Component;
+import org.springframework.util.MultiValueMap;
 
 /**
  * Puts together what the members tell of their settings: by the four-letter word
@@ -52,8 +52,7 @@ class EnsembleConfigurations {
 		EnsembleSettings settings = EnsembleSettings.of(status, EnsembleMonitor.BOUND, this.monitor.tls());
 		Integer purgeHours = purgeHours();
 		List<ConfigurationView.Parameter> parameters = Arrays.stream(Parameter.values())
-			.map((parameter) -> parameter
-				.view(settings.members().stream().map((member) -> parameter.valueOf(member, purgeHours)).toList()))
+			.map((parameter) -> parameter.view(settings.members(), purgeHours))
 			.toList();
 		Map<String, String> own = configNode();
 		var warnings = SettingsReview.of(status, settings, this.properties.getSessionTimeout(), purgeHours);
@@ -88,17 +87,15 @@ class EnsembleConfigurations {
 	}
 
 	private static List<ConfigurationView.Server> servers(EnsembleSettings settings, Map<String, String> own) {
-		Map<String, List<String>> toldBy = new TreeMap<>();
+		MultiValueMap<String, String> toldBy = MultiValueMap.fromMultiValue(new TreeMap<>());
 		own.forEach((name, value) -> {
 			if (name.matches("server\\.\\d{1,3}")) {
-				toldBy.computeIfAbsent(name + "=" + value, (line) -> new ArrayList<>()).add(CONFIG);
+				toldBy.add(name + "=" + value, CONFIG);
 			}
 		});
 		for (MemberSettings member : settings.members()) {
-			member.servers()
-				.forEach(
-						(id, value) -> toldBy.computeIfAbsent("server." + id + "=" + value, (line) -> new ArrayList<>())
-							.add(member.address().toString()));
+			String address = member.address().toString();
+			member.servers().forEach((id, value) -> toldBy.add("server." + id + "=" + value, address));
 		}
 		return toldBy.entrySet().stream().map((line) -> server(line.getKey(), line.getValue())).toList();
 	}

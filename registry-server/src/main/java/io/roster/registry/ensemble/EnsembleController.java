@@ -3,7 +3,6 @@ package io.roster.registry.ensemble;
 import java.util.List;
 
 import io.roster.ensemble.ElectionRules;
-import io.roster.http.problem.InvalidRequestException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import lombok.RequiredArgsConstructor;
@@ -57,9 +56,7 @@ class EnsembleController {
 					+ "all members.")
 	@PostMapping("/elections/simulate")
 	ElectionRules.Result simulate(@RequestBody SimulationBody body) {
-		int members = body.checkedMembers();
-		List<ElectionRules.Candidate> candidates = body.checkedCandidates();
-		return InvalidRequestException.checked("candidates", () -> ElectionRules.decide(members, candidates));
+		return body.decide();
 	}
 
 }

@@ -61,11 +61,12 @@ enum Parameter {
 
 	private final String meaning;
 
-	ConfigurationView.Parameter view(List<ConfigurationView.Value> values) {
+	ConfigurationView.Parameter view(List<MemberSettings> members, @Nullable Integer purgeHours) {
+		List<ConfigurationView.Value> values = members.stream().map((member) -> valueOf(member, purgeHours)).toList();
 		return new ConfigurationView.Parameter(this.text, this.main, this.unit, this.meaning, values);
 	}
 
-	ConfigurationView.Value valueOf(MemberSettings member, @Nullable Integer purgeHours) {
+	private ConfigurationView.Value valueOf(MemberSettings member, @Nullable Integer purgeHours) {
 		String value = (this == PURGE_INTERVAL) ? Objects.toString(purgeHours, null) : member.value(this.text);
 		return new ConfigurationView.Value(member.id(), member.address().toString(), value,
 				effective(value, member.value(TICK_TIME.text)));

@@ -3,6 +3,7 @@ package io.roster.registry.ensemble;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.roster.ensemble.ElectionRules;
 import io.roster.ensemble.ElectionRules.Candidate;
 import io.roster.http.problem.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -18,11 +19,8 @@ record SimulationBody(
 
 	private static final int MOST = 255;
 
-	int checkedMembers() {
-		return InvalidRequestException.checked("members", this.members, MOST);
-	}
-
-	List<Candidate> checkedCandidates() {
+	ElectionRules.Result decide() {
+		int voters = InvalidRequestException.checked("members", this.members, MOST);
 		if (this.candidates == null) {
 			throw new InvalidRequestException("candidates", "candidates is missing.");
 		}
@@ -30,7 +28,7 @@ record SimulationBody(
 		for (int i = 0; i < this.candidates.size(); i++) {
 			checked.add(candidate("candidates[" + i + "]", this.candidates.get(i)));
 		}
-		return checked;
+		return InvalidRequestException.checked("candidates", () -> ElectionRules.decide(voters, checked));
 	}
 
 	private static Candidate candidate(String field, @Nullable Stand stand) {

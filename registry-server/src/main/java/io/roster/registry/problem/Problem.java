@@ -190,7 +190,8 @@ public enum Problem implements ProblemType {
 	 */
 	public static void requireLoaded(boolean loaded, Supplier<@Nullable String> refusal) {
 		if (!loaded) {
-			throw notReadYet(refusal.get());
+			String cause = refusal.get();
+			throw new ProblemException((cause != null) ? NOT_READ_YET.because(cause) : NOT_READ_YET.detail(), 1);
 		}
 	}
 
@@ -214,15 +215,6 @@ public enum Problem implements ProblemType {
 	 */
 	public static ProblemDetail quotaExceeded(KeeperException refusal) {
 		return QUOTA_EXCEEDED.because("The ZooKeeper quota is full: there is no room for '" + refusal.getPath() + "'.");
-	}
-
-	/**
-	 * Something has not been read yet.
-	 * @param refusal why ZooKeeper refuses to be read, if it does
-	 * @return the exception, to be thrown
-	 */
-	public static ProblemException notReadYet(@Nullable String refusal) {
-		return new ProblemException((refusal != null) ? NOT_READ_YET.because(refusal) : NOT_READ_YET.detail(), 1);
 	}
 
 	/**

@@ -66,10 +66,8 @@ class AccessReview {
 	@EventListener(ApplicationReadyEvent.class)
 	void logSettings() {
 		// Both services log these two where they read the settings.
-		logOnce(this.http.findings()
-			.stream()
-			.filter((finding) -> !Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE).contains(finding.code()))
-			.toList());
+		Set<String> elsewhere = Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE);
+		logOnce(this.http.findings().stream().filter((finding) -> !elsewhere.contains(finding.code())).toList());
 		logOnce(this.zooKeeper.findings());
 	}
 

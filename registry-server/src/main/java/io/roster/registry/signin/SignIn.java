@@ -13,9 +13,8 @@ import io.roster.http.access.SignOuts;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.problem.Problem;
 import jakarta.servlet.http.HttpServletRequest;
+import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.security.core.AuthenticationException;
@@ -39,9 +38,8 @@ import org.springframework.web.util.UriComponentsBuilder;
  * PKCE. It keeps nothing between the calls. The console has compared the state before it
  * sends the code.
  */
+@Slf4j
 final class SignIn {
-
-	private static final Logger log = LoggerFactory.getLogger(SignIn.class);
 
 	private static final String SUBJECT = "sub";
 

@@ -3,7 +3,6 @@ package io.roster.registry.teams;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,6 +16,8 @@ import javax.crypto.spec.SecretKeySpec;
 
 import io.roster.coordination.DigestCredentials;
 
+import org.springframework.security.crypto.keygen.KeyGenerators;
+
 /**
  * The two ZooKeeper users of a team. Only they can delete the znodes of the team, so
  * their passwords are kept for the removal. They are encrypted by AES-GCM, with a key
@@ -27,8 +28,6 @@ import io.roster.coordination.DigestCredentials;
  */
 record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 
-	private static final SecureRandom RANDOM = new SecureRandom();
-
 	private static final int PASSWORD_BYTES = 20;
 
 	private static final int NONCE_BYTES = 12;
@@ -38,7 +37,7 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	private static final int ENCRYPTED_BYTES = NONCE_BYTES + 2 * PASSWORD_BYTES + TAG_BYTES;
 
 	static TeamUsers random(TeamName team) {
-		return of(team, randomBytes(2 * PASSWORD_BYTES));
+		return of(team, KeyGenerators.secureRandom(2 * PASSWORD_BYTES).generateKey());
 	}
 
 	private static TeamUsers of(TeamName team, byte[] passwords) {
@@ -59,7 +58,7 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	}
 
 	private String encryptFor(DigestCredentials key) {
-		byte[] nonce = randomBytes(NONCE_BYTES);
+		byte[] nonce = KeyGenerators.secureRandom(NONCE_BYTES).generateKey();
 		byte[] passwords = HexFormat.of().parseHex(this.servers.password() + this.applications.password());
 		try {
 			byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, this.servers.username(), key, nonce).doFinal(passwords);
@@ -102,12 +101,6 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		cipher.init(mode, new SecretKeySpec(derived, "AES"),
 				new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
 		return cipher;
-	}
-
-	private static byte[] randomBytes(int count) {
-		byte[] bytes = new byte[count];
-		RANDOM.nextBytes(bytes);
-		return bytes;
 	}
 
 	List<DigestCredentials> both() {

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,21 +37,22 @@ final class ReportIndex {
 			this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);
 		}
 		for (String path : report.contexts()) {
-			at(path)
-				.ifPresent((context) -> (report.complete() ? context.complete() : context.incomplete()).add(report));
+			ContextReports context = at(path);
+			(report.complete() ? context.complete() : context.incomplete()).add(report);
 		}
 		for (Report.Entry entry : report.entries()) {
-			at(entry.context()).ifPresent((context) -> context.mentions()
+			at(entry.context()).mentions()
 				.computeIfAbsent(entry.property(), (key) -> new ArrayList<>())
-				.add(new Mention(report, entry)));
+				.add(new Mention(report, entry));
 		}
 	}
 
-	private Optional<ContextReports> at(String path) {
-		boolean isContext = path.startsWith(this.prefix) && path.indexOf('/', this.prefix.length()) < 0;
-		return isContext ? Optional
-			.of(this.contexts.computeIfAbsent(path.substring(this.prefix.length()), (name) -> new ContextReports()))
-				: Optional.empty();
+	/** The reports about a path that is no context are not kept. */
+	private ContextReports at(String path) {
+		if (!path.startsWith(this.prefix) || path.indexOf('/', this.prefix.length()) >= 0) {
+			return new ContextReports();
+		}
+		return this.contexts.computeIfAbsent(path.substring(this.prefix.length()), (name) -> new ContextReports());
 	}
 
 	Set<String> contexts() {
