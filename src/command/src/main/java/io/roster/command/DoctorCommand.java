@@ -109,7 +109,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 			good(who.getBoolean("credentials") ? "The server knows you as %s, with the role %s."
 				.formatted(who.getString("principal"), who.getString("role")) : "The server needs no credentials.");
 			ensemble(api);
-			data(api);
 			locks(api);
 			access(api);
 		}
@@ -140,18 +139,18 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 			.filter((member) -> member.getString("role", "").equals("unreachable"))
 			.forEach((member) -> bad("ZooKeeper member " + member.getString("address") + " does not answer.",
 					"See 'Check the members' in 'Operate Roster'."));
+		boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
 		if (ensemble.getBoolean("quorum")) {
 			good("ZooKeeper has a quorum.");
+		}
+		else if (StatusCommand.refusesNewConnections(ensemble, sessionWorks)) {
+			bad(StatusCommand.NO_NEW_CONNECTIONS, "See maxClientCnxns in 'Run many applications'.");
 		}
 		else {
 			bad("ZooKeeper has no quorum: nothing can be written.", "See 'RosterNoQuorum' in 'Operate Roster'.");
 		}
-	}
-
-	/** The members may be well while they refuse this server. */
-	private void data(Api api) {
-		Api.Answer answer = api.read(Api.PROBE);
-		if (answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR || answer.isStale()) {
+		// The members may be well while they refuse this server.
+		if (!sessionWorks) {
 			bad("The server has no current data from ZooKeeper.", "Read the log of the server.");
 		}
 	}

@@ -33,6 +33,8 @@ import picocli.CommandLine.Command;
 				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand extends Subcommand implements Callable<Integer> {
 
+	static final String NO_NEW_CONNECTIONS = "The server's session works, but no member answers a new connection.";
+
 	/** Is named, and leaves the exit code as it is. */
 	private static final int NOTICE = 0;
 
@@ -136,8 +138,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				leader = ", " + member.getString("address") + " leads";
 			}
 		}
-		if (voters > 0 && there == 0 && !services.getBoolean("stale")) {
-			found(CRITICAL, "The server's session works, but no member answers a new connection. See maxClientCnxns.");
+		if (refusesNewConnections(ensemble, !services.getBoolean("stale"))) {
+			found(CRITICAL, NO_NEW_CONNECTIONS + " See maxClientCnxns.");
 		}
 		else if (!ensemble.getBoolean("quorum")) {
 			found(CRITICAL, "ZooKeeper has no quorum: %d of %d members answer. Nothing can be written.".formatted(there,
@@ -148,6 +150,17 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				.formatted(Terminal.span(Duration.ofMillis(services.getLong("ageMs")))));
 		}
 		return "%d of %d members answer%s".formatted(there, voters, leader);
+	}
+
+	/**
+	 * The server asks each member over a new connection, which a member refuses at
+	 * {@code maxClientCnxns}. A session works only with a quorum.
+	 */
+	static boolean refusesNewConnections(JsonObject ensemble, boolean sessionWorks) {
+		List<JsonObject> members = Api.entries(ensemble, "members");
+		List<JsonObject> voters = members.stream().filter((member) -> member.getBoolean("voter", true)).toList();
+		return sessionWorks && !voters.isEmpty()
+				&& voters.stream().allMatch((voter) -> voter.getString("role", "").equals("unreachable"));
 	}
 
 	private String ofServices(Api api, List<JsonObject> services) {

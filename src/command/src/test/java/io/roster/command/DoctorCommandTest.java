@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The section on access. */
+/** The checks of the quorum, and the section on access. */
 class DoctorCommandTest {
 
 	private static final String NONE = "{'findings':[]}";
@@ -42,6 +42,17 @@ class DoctorCommandTest {
 			.filteredOn((check) -> check.has("access"))
 			.map((check) -> check.getString("access") + " " + check.getBoolean("ok"))
 			.containsExactly("root-open false", "http-plain true");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "200, false, maxClientCnxns, no quorum", "200, true, no quorum, maxClientCnxns",
+			"503, false, no quorum, maxClientCnxns" })
+	void silentMembersAreNoLostQuorumWhileTheSessionWorks(int status, boolean stale, String right, String wrong) {
+		this.server.answer("GET /ensemble", "{'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}");
+		this.server.answer("GET /config", status, "{'stale':" + stale + "}");
+		Run run = this.server.run("doctor");
+		assertThat(run.out()).contains(right).doesNotContain(wrong);
+		assertThat(run.code()).isEqualTo(1);
 	}
 
 	@ParameterizedTest

@@ -129,7 +129,7 @@ public final class Api {
 		try {
 			return first((url) -> {
 				Answer answer = exchange(open(url, "GET", path, Map.of()), null);
-				if (answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR || answer.isStale()) {
+				if (answer.isImpaired()) {
 					rejected.put(url, answer);
 					throw new Failure(Failure.UNAVAILABLE, "no current answer");
 				}
@@ -378,6 +378,11 @@ public final class Api {
 		/** Whether the server has lost ZooKeeper, and answers what it knew last. */
 		public boolean isStale() {
 			return this.status == HttpURLConnection.HTTP_OK && json().getBoolean("stale");
+		}
+
+		/** Whether the answer is stale, or an error of the server. */
+		public boolean isImpaired() {
+			return this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR || isStale();
 		}
 
 		private long ageMs() {
