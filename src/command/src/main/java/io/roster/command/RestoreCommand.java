@@ -97,7 +97,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 			print(plan, "would be");
 			return plan;
 		}
-		ask(plan);
+		print(plan, "will be");
+		terminal().requireYes("Restore them?", System.in);
 		return restore(api, backup);
 	}
 
@@ -142,12 +143,6 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	private static int count(JsonObject plan, String znodes) {
 		return plan.getObject(znodes).getInt("count");
-	}
-
-	private void ask(JsonObject plan) {
-		print(plan, "will be");
-		terminal().out.println("Restore them? Type yes:");
-		Terminal.requireYes(System.in);
 	}
 
 	private void print(JsonObject result, String tense) {

@@ -102,7 +102,9 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
 		JsonObject team = added(name, "To remove it, see 'Several teams' in the documentation");
 		if (!yes) {
-			ask(team);
+			String question = "This deletes %s with all instances, locks and configuration in it (znodes: %s). Remove it?"
+				.formatted(team.getString("path"), count(team, "znodes"));
+			terminal().requireYes(question, System.in);
 		}
 		// While the question waits, another team may get the name.
 		String id = team.has("id") ? Api.path("&id=%s", team.getString("id")) : "";
@@ -137,14 +139,6 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 	private void report(Map<String, ?> json, String text) {
 		terminal().printJson(json);
 		text.lines().map(Terminal::shown).forEach(terminal()::print);
-	}
-
-	/** Not on the standard output, which may be JSON. */
-	private void ask(JsonObject team) {
-		terminal().err.println(Terminal.shown(
-				"This deletes %s with all instances, locks and configuration in it (znodes: %s). Remove it? Type yes:"
-					.formatted(team.getString("path"), count(team, "znodes"))));
-		Terminal.requireYes(System.in);
 	}
 
 	private static long bytes(String text) {

@@ -1,6 +1,8 @@
 package io.roster.command;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.Adler32;
 
+import com.grack.nanojson.JsonParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +95,26 @@ class BackupCommandTest {
 		this.server.answer("GET /caller", 200, "{'role':'operator'}");
 		this.server.answer("POST /ensemble/restore?dryRun=false", 503, "{'detail':'The connection was lost.'}");
 		this.server.run("restore", "--yes", file.toString()).assertFailed(69, "Repeat the same restore");
+	}
+
+	@Test
+	void theQuestionOfARestoreStaysOutOfTheJson() throws Exception {
+		Path file = Files.write(this.folder.resolve("backup"), snapshot());
+		String plan = "{'created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
+		this.server.answer("GET /caller", "{'role':'operator'}");
+		this.server.answer("POST /ensemble/restore?dryRun=true", plan);
+		this.server.answer("POST /ensemble/restore?dryRun=false", plan);
+		InputStream keyboard = System.in;
+		System.setIn(new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)));
+		try {
+			Run run = this.server.run("restore", "--json", file.toString());
+			String documents = String.join("", run.lines()).replace("}{", "},{");
+			assertThat(JsonParser.array().from("[" + documents + "]")).hasSize(2);
+			assertThat(run.err()).contains("Restore them? Type yes:");
+		}
+		finally {
+			System.setIn(keyboard);
+		}
 	}
 
 	/** One znode with more data than a buffer, then the checksum and the text "/". */

@@ -183,8 +183,12 @@ public final class Terminal {
 		return parts.isEmpty() ? "0s" : String.join(" ", parts);
 	}
 
-	/** Reads the answer to a question, and fails unless its first line is "yes". */
-	public static void requireYes(InputStream keyboard) {
+	/**
+	 * Asks on the standard error, because the standard output may be JSON. Fails unless
+	 * the first line of the answer is "yes".
+	 */
+	public void requireYes(String question, InputStream keyboard) {
+		this.err.println(shown(question) + " Type yes:");
 		Scanner input = new Scanner(keyboard, StandardCharsets.UTF_8);
 		if (!input.hasNextLine() || !input.nextLine().strip().equalsIgnoreCase("yes")) {
 			throw new Failure(Failure.REFUSED, "nothing was changed. Without a question: --yes");

@@ -56,7 +56,8 @@ class TerminalTest {
 	}
 
 	private static void answer(String typed) {
-		Terminal.requireYes(new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)));
+		Terminal terminal = new Terminal(OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
+		terminal.requireYes("Go on?", new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)));
 	}
 
 }
