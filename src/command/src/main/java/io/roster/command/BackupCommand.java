@@ -13,7 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "backup", description = "Save the znodes of the whole ZooKeeper ensemble in a file.",
 		footer = "The file has all secrets that applications keep in ZooKeeper. 'roster restore' brings the znodes back.")
-final class BackupCommand extends Subcommand implements Callable<Integer> {
+final class BackupCommand extends Subcommand implements Runnable {
 
 	/** The standard input or output, as the name of a file. */
 	static final String STREAM = "-";
@@ -40,10 +39,9 @@ final class BackupCommand extends Subcommand implements Callable<Integer> {
 	boolean partial;
 
 	@Override
-	public Integer call() {
+	public void run() {
 		try {
 			print(backUp(this.file.equals(STREAM) ? null : target()));
-			return 0;
 		}
 		catch (IOException ex) {
 			throw unwritable(ex);

@@ -1,6 +1,5 @@
 package io.roster.command;
 
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,14 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 record CallReport(JsonObject json, @Nullable String failure) {
 
-	private static final String OLD_SERVER = "the server has an older version";
+	static final String OLD_SERVER = "the server has an older version";
 
 	/** Reads the calls from and to a service, or all calls. Does not fail. */
 	static CallReport read(Api api, @Nullable String service) {
 		try {
 			Api.Answer answer = api.read((service != null) ? Api.path("/calls?service=%s", service) : "/calls");
-			return (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) ? new CallReport(new JsonObject(), OLD_SERVER)
-					: new CallReport(answer.requireCurrent(), null);
+			return new CallReport(answer.requireFound(OLD_SERVER).requireCurrent(), null);
 		}
 		catch (Failure ex) {
 			return new CallReport(new JsonObject(), ex.getMessage());

@@ -1,7 +1,5 @@
 package io.roster.command;
 
-import java.util.concurrent.Callable;
-
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 
@@ -10,12 +8,11 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "completion", description = "Print a script with which bash and zsh complete this command.",
 		footer = "In ~/.bashrc or ~/.zshrc: source <(roster completion)")
-final class CompletionCommand extends Subcommand implements Callable<Integer> {
+final class CompletionCommand extends Subcommand implements Runnable {
 
 	@Override
-	public Integer call() {
-		terminal().out.println(AutoComplete.bash("roster", this.roster.commandLine()));
-		return 0;
+	public void run() {
+		terminal().out.println(AutoComplete.bash("roster", roster().commandLine()));
 	}
 
 }

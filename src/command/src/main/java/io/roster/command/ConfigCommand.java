@@ -56,7 +56,7 @@ final class ConfigCommand extends Subcommand {
 		}
 		else {
 			ConfigTables.printProperties(found, terminal());
-			hintAtName(found);
+			ValueUsage.hintAtName(found, terminal());
 		}
 		return exitCodeAfter(found, terminal().isJson);
 	}
@@ -85,12 +85,6 @@ final class ConfigCommand extends Subcommand {
 	static Failure noProperties(String application, JsonObject found) {
 		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + (found.has("nearest")
 				? "Did you mean " + found.getString("nearest") + "?" : "See: roster config get"));
-	}
-
-	void hintAtName(JsonObject application) {
-		if (application.getInt("instances", -1) == 0) {
-			terminal().printError(ValueUsage.hint(application));
-		}
 	}
 
 	@Command(description = "Write a property, and say which running instances use it.")
@@ -171,7 +165,7 @@ final class ConfigCommand extends Subcommand {
 			edit.printDiff(terminal());
 		}
 		if (options.dryRun) {
-			hintAtName(found);
+			ValueUsage.hintAtName(found, terminal());
 			if (isChange) {
 				result.put("before", edit.before());
 				result.put("after", value);

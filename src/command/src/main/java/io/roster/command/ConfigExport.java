@@ -3,7 +3,6 @@ package io.roster.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -12,20 +11,15 @@ import io.roster.command.config.ValueUsage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /**
  * Prints the configuration of an application as a file.
  */
 @Command(name = "export",
 		description = "Print the properties of an application as a file, with a document for each of its profiles.")
-final class ConfigExport implements Callable<Integer> {
+final class ConfigExport extends Subcommand implements Runnable {
 
 	private static final String ACTIVATE = "spring.config.activate.";
-
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private ConfigCommand parent;
 
 	@Parameters(paramLabel = "APPLICATION", description = ConfigCommand.APPLICATION)
 	private String application = "";
@@ -35,8 +29,8 @@ final class ConfigExport implements Callable<Integer> {
 	private ConfigFormat format = ConfigFormat.YAML;
 
 	@Override
-	public Integer call() {
-		Api api = this.parent.api();
+	public void run() {
+		Api api = api();
 		JsonObject found = new JsonObject();
 		ValueUsage.objects(api.get("/config"), "applications")
 			.stream()
@@ -46,9 +40,8 @@ final class ConfigExport implements Callable<Integer> {
 		if (found.isEmpty()) {
 			throw ConfigCommand.noProperties(this.application, api.get(Api.path("/config/%s", this.application)));
 		}
-		this.parent.terminal().printJson(found);
-		lines(found).forEach(this.parent.terminal()::print);
-		return 0;
+		terminal().printJson(found);
+		lines(found).forEach(terminal()::print);
 	}
 
 	private static JsonObject values(JsonObject application) {

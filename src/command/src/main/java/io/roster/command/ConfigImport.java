@@ -2,7 +2,6 @@ package io.roster.command;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /**
  * Writes the values of a file in one step. The server reads the text, with the loaders of
@@ -40,11 +38,7 @@ import picocli.CommandLine.ParentCommand;
 		footer = { "", "Values mean what Spring Boot reads: in YAML, 2.50 without quotes is 2.5. A document with "
 				+ "spring.config.activate.on-profile goes to that profile. Stored properties that the file does "
 				+ "not name stay. But a list replaces the whole stored list, and maxWait replaces max-wait." })
-final class ConfigImport implements Callable<Integer> {
-
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private ConfigCommand parent;
+final class ConfigImport extends Subcommand implements Callable<Integer> {
 
 	@Parameters(index = "0", paramLabel = "APPLICATION", description = ConfigCommand.APPLICATION)
 	private String application = "";
@@ -65,27 +59,26 @@ final class ConfigImport implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Terminal terminal = this.parent.terminal();
-		Api api = this.parent.api();
-		JsonObject diff = diff(api, text(terminal));
+		Api api = api();
+		JsonObject diff = diff(api, text());
 		List<JsonObject> changes = ValueUsage.objects(diff, "changes");
 		if (changes.isEmpty() && ValueUsage.objects(diff, "unchanged").isEmpty()) {
 			throw new Failure(Failure.REFUSED, this.file + " has no properties");
 		}
-		printDiff(changes, terminal);
+		printDiff(changes);
 		if (this.options.dryRun) {
-			this.parent.hintAtName(api.get(Api.path("/config/%s", this.application)));
-			terminal.printJson(diff);
+			ValueUsage.hintAtName(api.get(Api.path("/config/%s", this.application)), terminal());
+			terminal().printJson(diff);
 			return 0;
 		}
 		if (!changes.isEmpty()) {
 			diff.putAll(write(api, changes));
-			terminal.print("Written.");
+			terminal().print("Written.");
 		}
-		return awaitUse(terminal, api, diff);
+		return awaitUse(api, diff);
 	}
 
-	private String text(Terminal terminal) {
+	private String text() {
 		byte[] bytes;
 		try (InputStream in = this.file.equals("-") ? System.in : Files.newInputStream(Path.of(this.file))) {
 			bytes = InputFile.read(in);
@@ -98,16 +91,16 @@ final class ConfigImport implements Callable<Integer> {
 			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
 		}
 		catch (CharacterCodingException ex) {
-			return notUnicode(bytes, terminal);
+			return notUnicode(bytes);
 		}
 	}
 
-	private String notUnicode(byte[] bytes, Terminal terminal) {
+	private String notUnicode(byte[] bytes) {
 		Charset charset = (this.encoding != null) ? this.encoding : Charset.forName("windows-1252");
 		try {
 			String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
 			if (this.encoding == null) {
-				terminal.printError("%s is not UTF-8, and is read as %s. For another encoding, use --encoding."
+				terminal().printError("%s is not UTF-8, and is read as %s. For another encoding, use --encoding."
 					.formatted(this.file, charset));
 			}
 			return text;
@@ -126,24 +119,21 @@ final class ConfigImport implements Callable<Integer> {
 			body.put("format", known.name());
 		}
 		Api.Answer answer = api.call("POST", Api.path("/config/%s/file/diff", this.application), body, Map.of());
-		if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-			throw new Failure(Failure.REFUSED, "this server cannot import a file. Upgrade registry-server");
-		}
-		return answer.require();
+		return answer.requireFound("this server cannot import a file. Upgrade registry-server").require();
 	}
 
-	private void printDiff(List<JsonObject> changes, Terminal terminal) {
+	private void printDiff(List<JsonObject> changes) {
 		String shown = this.application;
 		for (JsonObject change : changes) {
 			ConfigEdit edit = edit(change);
 			if (!edit.application().equals(shown)) {
 				shown = edit.application();
-				terminal.print(Terminal.shown(shown) + ":");
+				terminal().print(Terminal.shown(shown) + ":");
 			}
-			edit.printDiff(terminal);
+			edit.printDiff(terminal());
 		}
 		if (changes.isEmpty()) {
-			terminal.print(Terminal.shown(this.application) + " has these values already.");
+			terminal().print(Terminal.shown(this.application) + " has these values already.");
 		}
 	}
 
@@ -160,17 +150,17 @@ final class ConfigImport implements Callable<Integer> {
 		return api.change("POST", Api.path("/config/%s", this.application), body);
 	}
 
-	private int awaitUse(Terminal terminal, Api api, JsonObject diff) {
+	private int awaitUse(Api api, JsonObject diff) {
 		List<JsonObject> lines = new ArrayList<>(ValueUsage.objects(diff, "changes"));
 		if (this.options.requireUse || lines.isEmpty()) {
 			// A script that runs again must not succeed because the values are stored.
 			lines.addAll(ValueUsage.objects(diff, "unchanged"));
 		}
 		List<ConfigEdit> edits = lines.stream().map(this::edit).toList();
-		UsageWait wait = new UsageWait(terminal, api, this.options);
+		UsageWait wait = new UsageWait(terminal(), api, this.options);
 		wait.await(edits);
 		lines.forEach((line) -> line.put("usage", wait.json(edit(line))));
-		terminal.printJson(diff);
+		terminal().printJson(diff);
 		return wait.report(edits);
 	}
 

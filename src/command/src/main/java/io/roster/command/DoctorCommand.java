@@ -37,7 +37,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		ownName();
-		for (URI url : this.roster.server.urls()) {
+		for (URI url : roster().server.urls()) {
 			if (isConnected(url)) {
 				server(url);
 			}
@@ -101,7 +101,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void server(URI url) {
-		Api api = this.roster.server.api(List.of(url));
+		Api api = roster().server.api(List.of(url));
 		try {
 			Api.Answer caller = api.read("/caller");
 			clock(caller.date());
@@ -157,18 +157,16 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	private void locks(Api api) {
 		Api.Answer answer = api.read("/lock-service/locks");
-		if (answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR && !answer.isStale()) {
-			answer.require();
+		try {
+			answer.requireCurrent();
 			good("The lock service answers.");
 		}
-		else {
-			try {
-				answer.requireCurrent();
+		catch (Failure ex) {
+			if (!answer.isImpaired()) {
+				throw ex;
 			}
-			catch (Failure ex) {
-				bad("The lock service does not work: " + ex.getMessage(),
-						"Check lock-service, and roster.console.lock-service of registry-server.");
-			}
+			bad("The lock service does not work: " + ex.getMessage(),
+					"Check lock-service, and roster.console.lock-service of registry-server.");
 		}
 	}
 

@@ -2,7 +2,6 @@ package io.roster.command;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "drain",
 		description = "Take an instance out of service. It gets no new requests, and finishes those that it has.",
 		footer = "The status stays until 'roster undrain', or until the process ends.")
-final class DrainCommand extends Subcommand implements Callable<Integer> {
+final class DrainCommand extends Subcommand implements Runnable {
 
 	@Parameters(index = "0", paramLabel = "SERVICE", description = "The name of the service.")
 	String service = "";
@@ -36,13 +35,13 @@ final class DrainCommand extends Subcommand implements Callable<Integer> {
 	boolean staysRunning;
 
 	@Override
-	public Integer call() {
-		return set(this, this.service, this.instance, this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING", this.why);
+	public void run() {
+		set(this, this.service, this.instance, this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING", this.why);
 	}
 
-	static int set(Subcommand command, String service, String instance, String status, @Nullable String why) {
+	static void set(Subcommand command, String service, String instance, String status, @Nullable String why) {
 		Api api = command.api();
-		List<JsonObject> all = Instances.read(api, service);
+		List<JsonObject> all = Api.entries(api.get(Api.path("/services/%s", service)), "instances");
 		JsonObject found = Instances.find(all, service, instance);
 		Map<String, String> change = (why != null) ? Map.of("status", status, "reason", why) : Map.of("status", status);
 		JsonObject changed = api.change("PATCH", Api.path("/services/%s/instances/%s", service, found.getString("id")),
@@ -60,7 +59,6 @@ final class DrainCommand extends Subcommand implements Callable<Integer> {
 			String callers = CallReport.read(api, service).calledBy(service);
 			terminal.print(terminal.warn("It was the last instance that was up. " + Terminal.shown(callers)));
 		}
-		return 0;
 	}
 
 }

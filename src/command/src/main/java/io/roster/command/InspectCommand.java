@@ -3,7 +3,6 @@ package io.roster.command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Parameters;
  * Checks a backup, without a server.
  */
 @Command(name = "inspect", description = "Check a backup, and list its znodes. Needs no server.")
-final class InspectCommand extends Subcommand implements Callable<Integer> {
+final class InspectCommand extends Subcommand implements Runnable {
 
 	private final JsonArray paths = new JsonArray();
 
@@ -28,7 +27,7 @@ final class InspectCommand extends Subcommand implements Callable<Integer> {
 	boolean list;
 
 	@Override
-	public Integer call() {
+	public void run() {
 		SnapshotFile backup;
 		try (InputStream in = BackupCommand.open(this.file)) {
 			backup = SnapshotFile.read(in, this::take);
@@ -44,7 +43,6 @@ final class InspectCommand extends Subcommand implements Callable<Integer> {
 			throw new Failure(Failure.REFUSED,
 					"this snapshot of a ZooKeeper server lacks the changes in its transaction log");
 		}
-		return 0;
 	}
 
 	private void take(String path, int bytes) {

@@ -89,7 +89,7 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	@Command(description = "Let gateways send a share of their requests into a lane. 0%% ends it at once.")
-	int share(@Parameters(paramLabel = "LANE", description = "The name of the lane.") String name,
+	void share(@Parameters(paramLabel = "LANE", description = "The name of the lane.") String name,
 			@Parameters(paramLabel = "SHARE", description = "Such as 5%% or 0.25%%.") String share,
 			@Option(names = "--why", paramLabel = "REASON",
 					description = "The reason, for the console and the change log.") @Nullable String why) {
@@ -105,7 +105,6 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		terminal().printJson(lane);
 		terminal().print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"),
 				hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : ""));
-		return 0;
 	}
 
 }

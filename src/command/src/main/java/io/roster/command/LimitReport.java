@@ -1,6 +1,5 @@
 package io.roster.command;
 
-import java.net.HttpURLConnection;
 import java.util.List;
 
 import com.grack.nanojson.JsonObject;
@@ -12,11 +11,7 @@ record LimitReport(List<String> warnings, List<String> unknown) {
 
 	static LimitReport read(Api api) {
 		try {
-			Api.Answer answer = api.read("/ensemble/limits");
-			if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-				return new LimitReport(List.of(), List.of("the server has an older version"));
-			}
-			JsonObject limits = answer.require();
+			JsonObject limits = api.read("/ensemble/limits").requireFound(CallReport.OLD_SERVER).require();
 			return new LimitReport(
 					limits.getArray("near").stream().map((text) -> text + " See 'Run many applications'.").toList(),
 					limits.getArray("unknown").stream().map(String::valueOf).toList());

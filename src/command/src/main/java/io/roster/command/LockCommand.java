@@ -100,8 +100,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 			throw new Failure(Failure.USAGE, "--keep cannot be longer than --ttl");
 		}
 		List<URI> urls = lockServices();
-		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(this.roster.server::key);
-		TrustedCertificates trusted = this.roster.server.trusted(urls);
+		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(roster().server::key);
+		TrustedCertificates trusted = roster().server.trusted(urls);
 		if (trusted != null) {
 			builder.sslContext(trusted::context);
 		}
@@ -138,7 +138,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	/** The replicas of the lock service, one of which has just answered. */
 	private List<URI> lockServices() throws InterruptedException {
-		Server server = this.roster.server;
+		Server server = roster().server;
 		Map<String, String> environment = System.getenv();
 		// The last one is there in a container of registry-server.
 		String told = (this.lockService != null) ? this.lockService : environment.getOrDefault("ROSTER_LOCKS_URL",

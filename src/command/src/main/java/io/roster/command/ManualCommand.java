@@ -3,7 +3,6 @@ package io.roster.command;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 import picocli.CommandLine;
@@ -14,14 +13,14 @@ import picocli.CommandLine.Help;
  * Writes the page that {@code man roster} shows. The packages contain it.
  */
 @Command(name = "manual", hidden = true, description = "Print the page for man.")
-final class ManualCommand extends Subcommand implements Callable<Integer> {
+final class ManualCommand extends Subcommand implements Runnable {
 
 	private static final Pattern HEADING = Pattern.compile("^(\\S.*):$");
 
 	@Override
-	public Integer call() {
+	public void run() {
 		PrintStream out = terminal().out;
-		CommandLine root = this.roster.commandLine();
+		CommandLine root = roster().commandLine();
 		out.println(".TH ROSTER 1\n.SH NAME\nroster \\- service discovery and distributed locks");
 		out.println(".SH SYNOPSIS\n" + text(root.getHelp().synopsis(0).strip()));
 		out.println(".SH DESCRIPTION");
@@ -33,7 +32,6 @@ final class ManualCommand extends Subcommand implements Callable<Integer> {
 				command.getSubcommands().values().forEach(this::print);
 			}
 		});
-		return 0;
 	}
 
 	/** The help, as it is: people know it. */

@@ -1,7 +1,6 @@
 package io.roster.command;
 
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 import io.roster.command.api.Api;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +13,16 @@ import picocli.CommandLine.Option;
 @Command(name = "raise-tokens",
 		description = "Raise the fencing tokens above all earlier ones, after ZooKeeper has lost data.",
 		footer = "A restore does this, too. Held locks keep their tokens.")
-final class RaiseTokensCommand extends Subcommand implements Callable<Integer> {
+final class RaiseTokensCommand extends Subcommand implements Runnable {
 
 	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
 	@Nullable String why;
 
 	@Override
-	public Integer call() {
+	public void run() {
 		api().change("POST", Api.withReason("/ensemble/raise-tokens", this.why), Map.of());
 		terminal().printJson(Map.of("tokensRaised", true));
 		terminal().print("The fencing tokens were raised.");
-		return 0;
 	}
 
 }

@@ -64,15 +64,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		boolean isFile = !this.file.equals(BackupCommand.STREAM) && Files.isRegularFile(Path.of(this.file))
 				&& Files.isReadable(Path.of(this.file));
 		Path backup = isFile ? Path.of(this.file) : copyOfPipe();
-		try {
-			JsonObject result = (this.yes && !this.dryRun) ? restore(api, backup) : plan(api, backup);
-			return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
-		}
-		finally {
-			if (!isFile) {
-				backup.toFile().delete();
-			}
-		}
+		JsonObject result = (this.yes && !this.dryRun) ? restore(api, backup) : plan(api, backup);
+		return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
 	}
 
 	/** A backup is sent twice, and a pipe can be read once. */

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "revoke", description = "Take a lock away from its holder, who learns of it.",
 		footer = "The lock passes on when the holder releases it, or when its TTL has passed.")
-final class RevokeCommand extends Subcommand implements Callable<Integer> {
+final class RevokeCommand extends Subcommand implements Runnable {
 
 	/** Marks a lease that was named, and is not in the queue. */
 	private static final String UNLISTED = "unlisted";
@@ -42,7 +41,7 @@ final class RevokeCommand extends Subcommand implements Callable<Integer> {
 	boolean force;
 
 	@Override
-	public Integer call() {
+	public void run() {
 		Api api = api();
 		JsonObject place = place(api);
 		String lease = place.getString("lease");
@@ -59,7 +58,6 @@ final class RevokeCommand extends Subcommand implements Callable<Integer> {
 		}
 		terminal().printJson(answer);
 		terminal().print(Terminal.shown(text(place, answer.getString("state", ""))));
-		return 0;
 	}
 
 	/** The server answers the same for a lease that has ended and for a mistyped name. */

@@ -2,26 +2,33 @@ package io.roster.command;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import io.roster.command.api.Server;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
-import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /**
  * What all subcommands of {@link Roster} use: the server, and the terminal.
  */
 abstract class Subcommand {
 
-	@ParentCommand
+	@Spec
 	@SuppressWarnings("NullAway.Init")
-	Roster roster;
+	private CommandSpec spec;
+
+	Roster roster() {
+		return (Roster) this.spec.root().userObject();
+	}
 
 	/** Makes a new client, which reads the key and the certificates. */
 	Api api() {
-		return this.roster.server.api();
+		Server server = roster().server;
+		return server.api(server.urls());
 	}
 
 	Terminal terminal() {
-		return this.roster.terminal;
+		return roster().terminal;
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "teams", synopsisSubcommandLabel = "[COMMAND]",
 		description = "Show the teams that share the ensemble, with their use and quota. Add and remove teams.")
-final class TeamsCommand extends Subcommand implements Callable<Integer> {
+final class TeamsCommand extends Subcommand implements Runnable {
 
 	private static final String WHY = "The reason, for the console and the change log.";
 
@@ -34,7 +33,7 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 	private static final List<String> UNITS = List.of("B", "KB", "MB", "GB");
 
 	@Override
-	public Integer call() {
+	public void run() {
 		JsonObject found = api().get("/teams");
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(
@@ -44,12 +43,11 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 					size(team, "bytes"), size(team, "maxBytes"),
 					team.getString("state") + (team.getBoolean("replacingPasswords") ? ", replacing passwords" : ""))));
 		terminal().printTable(rows);
-		return 0;
 	}
 
 	@Command(description = "Give a team a znode, a quota and two ZooKeeper users. Prints the settings of the team.",
 			footer = "The passwords are shown only once.")
-	int add(@Parameters(paramLabel = "NAME", description = "Up to 40 characters of a-z, 0-9 and -.") String name,
+	void add(@Parameters(paramLabel = "NAME", description = "Up to 40 characters of a-z, 0-9 and -.") String name,
 			@Option(names = "--max-znodes", paramLabel = "NUMBER",
 					description = "The quota of znodes. By default 100000.") @Nullable Long maxZnodes,
 			@Option(names = "--max-data", paramLabel = "SIZE",
@@ -63,17 +61,16 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 		JsonObject team = api().change("POST", "/teams", body);
 		if (terminal().isJson) {
 			terminal().printJson(team);
-			return 0;
+			return;
 		}
 		terminal().print("Added the team %s, with a quota of %s znodes and %s.".formatted(name,
 				count(team, "maxZnodes"), size(team, "maxBytes")));
-		new TeamSettings(team).text().lines().map(Terminal::shown).forEach(terminal()::print);
-		return 0;
+		report(team, new TeamSettings(team).text());
 	}
 
 	@Command(description = "Give a team new passwords. The old ones stay valid until --finish.",
 			footer = "Until --finish, the command prints the same new passwords.")
-	int passwords(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
+	void passwords(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
 			@Option(names = "--finish", description = "Remove the old passwords.") boolean finish,
 			@Option(names = "--force", description = "With --finish: also while processes use them.") boolean force,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
@@ -91,12 +88,11 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 			JsonObject users = send("POST", Api.path("/teams/%s/passwords", name), why);
 			report(users, new TeamSettings(users).ofNewPasswords());
 		}
-		return 0;
 	}
 
 	@Command(description = "Delete all znodes of a team, its quota and its users. Asks first.",
 			footer = "An interrupted removal can be repeated.")
-	int remove(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
+	void remove(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
 			@Option(names = "--force", description = "Remove the team also while its processes run.") boolean force,
 			@Option(names = "--yes", description = "Do not ask.") boolean yes,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
@@ -110,7 +106,6 @@ final class TeamsCommand extends Subcommand implements Callable<Integer> {
 		String id = team.has("id") ? Api.path("&id=%s", team.getString("id")) : "";
 		send("DELETE", Api.path("/teams/%s?force=%s", name, force) + id, why);
 		report(Map.of("removed", name), "Removed the team " + name + ".");
-		return 0;
 	}
 
 	/**

@@ -1,7 +1,5 @@
 package io.roster.command;
 
-import java.util.concurrent.Callable;
-
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -11,7 +9,7 @@ import picocli.CommandLine.Parameters;
  * Puts an instance back into service.
  */
 @Command(name = "undrain", description = "Put an instance back into service.")
-final class UndrainCommand extends Subcommand implements Callable<Integer> {
+final class UndrainCommand extends Subcommand implements Runnable {
 
 	@Parameters(index = "0", paramLabel = "SERVICE", description = "The name of the service.")
 	String service = "";
@@ -23,8 +21,8 @@ final class UndrainCommand extends Subcommand implements Callable<Integer> {
 	@Nullable String why;
 
 	@Override
-	public Integer call() {
-		return DrainCommand.set(this, this.service, this.instance, "UP", this.why);
+	public void run() {
+		DrainCommand.set(this, this.service, this.instance, "UP", this.why);
 	}
 
 }

@@ -238,7 +238,7 @@ public final class Api {
 			isOfCertificate |= innermost instanceof CertificateException;
 		}
 		return isOfCertificate ? " has a certificate that is not trusted (" + innermost.getMessage()
-				+ "). It must name this host, and " + "its issuer must be in the PEM file of --cacert or $ROSTER_CACERT"
+				+ "). It must name this host, and its issuer must be in the PEM file of --cacert or $ROSTER_CACERT"
 				: " does not answer: " + cause(failure);
 	}
 
@@ -373,6 +373,14 @@ public final class Api {
 				throw new Failure(Failure.UNAVAILABLE, "ZooKeeper does not answer the server");
 			}
 			return read;
+		}
+
+		/** Fails with this message if the server does not know the path. */
+		public Answer requireFound(String message) {
+			if (this.status == HttpURLConnection.HTTP_NOT_FOUND) {
+				throw new Failure(Failure.REFUSED, message);
+			}
+			return this;
 		}
 
 		/** Whether the server has lost ZooKeeper, and answers what it knew last. */

@@ -23,14 +23,6 @@ public final class Instances {
 		return (address.contains(":") ? "[" + address + "]" : address) + ":" + instance.getInt("port");
 	}
 
-	/**
-	 * Reads the current instances.
-	 * @throws Failure if the server refuses, or none answers
-	 */
-	public static List<JsonObject> read(Api api, String service) {
-		return Api.entries(api.get(Api.path("/services/%s", service)), "instances");
-	}
-
 	/** Whether an instance is registered, and gets requests. */
 	public static boolean isUp(JsonObject instance) {
 		return "UP".equals(instance.getString("status")) && !instance.getBoolean("suspect");

@@ -39,10 +39,6 @@ public final class Server {
 
 	private final InputFile cacertContent = new InputFile();
 
-	public Api api() {
-		return api(urls());
-	}
-
 	public Api api(List<URI> urls) {
 		return new Api(urls, key(), trusted(urls));
 	}

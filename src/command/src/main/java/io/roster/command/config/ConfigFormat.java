@@ -13,35 +13,24 @@ import picocli.CommandLine.TypeConversionException;
 public enum ConfigFormat {
 
 	/** Values are in quotes, so that {@code 2.50} and {@code 010} stay as they are. */
-	YAML("---") {
-		@Override
-		public String line(String key, String value) {
-			return (PLAIN_KEY.matcher(key).matches() ? key : quoted(key)) + ": " + quoted(value);
-		}
-	},
+	YAML,
 
 	/** In ASCII, because Spring Boot reads such a file as ISO 8859-1. */
-	PROPERTIES("#---") {
-		@Override
-		public String line(String key, String value) {
-			return escaped(key, " =:#!", true) + "=" + escaped(value, "", true).replaceFirst("^ ", "\\\\ ");
-		}
-	};
+	PROPERTIES;
 
 	/** Without a dot, a key may be a word that YAML reads as another type, such as no. */
 	private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z][\\w-]*\\.[\\w.\\[\\]-]+");
 
-	private final String separator;
-
-	ConfigFormat(String separator) {
-		this.separator = separator;
+	public String line(String key, String value) {
+		if (this == YAML) {
+			return (PLAIN_KEY.matcher(key).matches() ? key : quoted(key)) + ": " + quoted(value);
+		}
+		return escaped(key, " =:#!", true) + "=" + escaped(value, "", true).replaceFirst("^ ", "\\\\ ");
 	}
-
-	public abstract String line(String key, String value);
 
 	/** The line between two documents. */
 	public String separator() {
-		return this.separator;
+		return (this == YAML) ? "---" : "#---";
 	}
 
 	/** The format of a file name or an extension, or {@code null}. */

@@ -39,7 +39,7 @@ public final class UsageWait {
 	private final Map<ConfigEdit, ValueUsage> usages = new LinkedHashMap<>();
 
 	/** Why nothing is known about a property. */
-	private final List<String> doubts = new ArrayList<>();
+	private final List<String> unknown = new ArrayList<>();
 
 	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
 		this.terminal = terminal;
@@ -64,7 +64,7 @@ public final class UsageWait {
 		catch (Failure ex) {
 			// The change is written, so this is no failure of the command.
 			this.usages.clear();
-			this.doubts.add("who uses the change is not known: " + ex.getMessage());
+			this.unknown.add("who uses the change is not known: " + ex.getMessage());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -83,7 +83,7 @@ public final class UsageWait {
 	private void read(List<ConfigEdit> edits) {
 		this.applications.clear();
 		this.usages.clear();
-		this.doubts.clear();
+		this.unknown.clear();
 		for (ConfigEdit edit : edits) {
 			JsonObject application = this.applications.computeIfAbsent(edit.application(),
 					(name) -> this.api.get(Api.path("/config/%s", name)));
@@ -91,7 +91,7 @@ public final class UsageWait {
 			JsonObject usage = (property != null) ? property.getObject("usage")
 					: application.getObject("deleted", new JsonObject()).getObject(edit.key());
 			if (!Objects.equals((property != null) ? property.getString("value") : null, edit.value())) {
-				this.doubts.add("somebody else has changed %s since.".formatted(edit.key()));
+				this.unknown.add("somebody else has changed %s since.".formatted(edit.key()));
 			}
 			else if (usage != null) {
 				this.usages.put(edit, new ValueUsage(usage));
@@ -108,7 +108,7 @@ public final class UsageWait {
 	/** Prints the answers, in one line if all properties have the same good one. */
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
-		if (this.doubts.isEmpty() && summaries.size() == 1
+		if (this.unknown.isEmpty() && summaries.size() == 1
 				&& this.usages.values().stream().allMatch((usage) -> usage.details(false).isEmpty())) {
 			this.terminal
 				.print(Character.toUpperCase(summaries.get(0).charAt(0)) + summaries.get(0).substring(1) + ".");
@@ -141,11 +141,8 @@ public final class UsageWait {
 	 */
 	public int report(List<ConfigEdit> edits) {
 		print();
-		this.applications.values()
-			.stream()
-			.filter((application) -> application.getInt("instances", -1) == 0)
-			.forEach((application) -> this.terminal.printError(ValueUsage.hint(application)));
-		this.doubts.stream().limit(MOST_NAMED).forEach(this.terminal::printError);
+		this.applications.values().forEach((application) -> ValueUsage.hintAtName(application, this.terminal));
+		this.unknown.stream().limit(MOST_NAMED).forEach(this.terminal::printError);
 		boolean isUsed = !edits.isEmpty() && this.usages.size() == edits.size()
 				&& this.usages.values().stream().allMatch(ValueUsage::isUsedByAll);
 		if (!this.options.requireUse || isUsed) {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
+import io.roster.command.terminal.Terminal;
 
 /**
  * What the running instances do with a value, in words.
@@ -26,11 +27,13 @@ public record ValueUsage(JsonObject json) {
 			"taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from", "UNREAD",
 			"not read by");
 
-	/** For an application of which no instance runs. */
-	public static String hint(JsonObject application) {
-		String nearest = application.getString("nearest");
-		return "no running instance imports the configuration of %s.%s".formatted(application.getString("application"),
-				(nearest != null) ? " Did you mean " + nearest + "?" : "");
+	/** Prints a hint if no instance of an application runs. */
+	public static void hintAtName(JsonObject application, Terminal terminal) {
+		if (application.getInt("instances", -1) == 0) {
+			String nearest = application.getString("nearest");
+			terminal.printError("no running instance imports the configuration of %s.%s".formatted(
+					application.getString("application"), (nearest != null) ? " Did you mean " + nearest + "?" : ""));
+		}
 	}
 
 	public boolean has(String state) {

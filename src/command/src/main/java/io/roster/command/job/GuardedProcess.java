@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import io.roster.command.job.JobProcesses.Stat;
 import io.roster.command.terminal.Failure;
@@ -189,14 +189,11 @@ public final class GuardedProcess {
 	 * on.
 	 */
 	private List<Stat> awaited(List<Stat> job) {
-		boolean isKilled = this.command.exitValue() > 128;
-		List<Stat> awaited = new ArrayList<>();
-		for (Stat process : job) {
-			if (this.stoppedBy != null || (isKilled && process.session() == this.self.session())) {
-				awaited.add(process);
-			}
+		if (this.stoppedBy != null) {
+			return job;
 		}
-		return awaited;
+		boolean isKilled = this.command.exitValue() > 128;
+		return job.stream().filter((process) -> isKilled && process.session() == this.self.session()).toList();
 	}
 
 	private void forward(StopSignal signal) throws IOException, InterruptedException {
@@ -243,11 +240,7 @@ public final class GuardedProcess {
 	}
 
 	private static String pids(List<Stat> job) {
-		StringJoiner pids = new StringJoiner(" ");
-		for (Stat process : job) {
-			pids.add(Long.toString(process.pid()));
-		}
-		return pids.toString();
+		return job.stream().map((process) -> Long.toString(process.pid())).collect(Collectors.joining(" "));
 	}
 
 }

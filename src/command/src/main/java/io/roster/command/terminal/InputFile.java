@@ -45,10 +45,6 @@ public final class InputFile {
 		if (in.read() >= 0) {
 			throw new IOException("it has more than 4 MB");
 		}
-		return decoded(bytes);
-	}
-
-	private static byte[] decoded(byte[] bytes) {
 		Charset charset = charset(bytes);
 		return (charset != null) ? withoutMark(new String(bytes, charset)).getBytes(StandardCharsets.UTF_8) : bytes;
 	}

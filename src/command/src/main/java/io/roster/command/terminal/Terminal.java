@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Scanner;
@@ -170,17 +169,13 @@ public final class Terminal {
 	public static String span(Duration time) {
 		long seconds = Math.max(0, time.toSeconds());
 		long[] units = { seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60 };
-		String names = "dhms";
-		List<String> parts = new ArrayList<>();
-		for (int i = 0; i < units.length && parts.size() < 2; i++) {
+		String[] names = { "d", "h", "m", "s" };
+		for (int i = 0; i < units.length - 1; i++) {
 			if (units[i] > 0) {
-				parts.add(units[i] + names.substring(i, i + 1));
-			}
-			else if (!parts.isEmpty()) {
-				break;
+				return units[i] + names[i] + ((units[i + 1] > 0) ? " " + units[i + 1] + names[i + 1] : "");
 			}
 		}
-		return parts.isEmpty() ? "0s" : String.join(" ", parts);
+		return seconds + "s";
 	}
 
 	/**
