@@ -49,22 +49,17 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 		if (text == null) {
 			return otherwise;
 		}
-		Duration parsed = parse(text.toLowerCase(Locale.ROOT));
-		if (parsed == null || parsed.isNegative() || parsed.compareTo(longest) > 0) {
-			throw new InvalidRequestException(field,
-					"%s must be a time such as \"5s\", from \"0s\" to \"%ds\", not \"%s\".".formatted(field,
-							longest.toSeconds(), text));
-		}
-		return parsed;
-	}
-
-	private static @Nullable Duration parse(String text) {
 		try {
-			return DurationStyle.detectAndParse(text);
+			Duration parsed = DurationStyle.detectAndParse(text.toLowerCase(Locale.ROOT));
+			if (!parsed.isNegative() && parsed.compareTo(longest) <= 0) {
+				return parsed;
+			}
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
-			return null;
+			// The message below is clearer.
 		}
+		throw new InvalidRequestException(field, "%s must be a time such as \"5s\", from \"0s\" to \"%ds\", not \"%s\"."
+			.formatted(field, longest.toSeconds(), text));
 	}
 
 }

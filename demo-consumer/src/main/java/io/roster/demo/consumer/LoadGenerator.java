@@ -53,7 +53,6 @@ class LoadGenerator {
 		}
 		if (this.ticking != null) {
 			this.ticking.cancel(false);
-			this.ticking = null;
 		}
 		if (rate > 0) {
 			long periodMicros = TimeUnit.SECONDS.toMicros(1) / rate;

@@ -20,9 +20,8 @@ final class Console {
 	}
 
 	/** Prints as it is. */
-	synchronized void say(String text) {
+	void say(String text) {
 		this.out.println(text);
-		this.out.flush();
 	}
 
 	/** Prints with the time: something has happened. */

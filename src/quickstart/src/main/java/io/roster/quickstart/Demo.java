@@ -55,9 +55,11 @@ final class Demo {
 
 	/**
 	 * Starts everything and returns when all of it answers.
+	 * @param archiveClasses whether to prepare a faster start of the next demo, in the
+	 * background
 	 * @throws DemoException if something is missing, in use, or does not answer
 	 */
-	void start() throws IOException, InterruptedException {
+	void start(boolean archiveClasses) throws IOException, InterruptedException {
 		Readiness readiness = new Readiness(System::nanoTime, this.console);
 		List<Application> applications = Application.all(this.ports);
 		Map<String, Path> jars = new LinkedHashMap<>();
@@ -68,20 +70,23 @@ final class Demo {
 		prepareFolder();
 		UnpackedJar.unpack(jars, this.folder);
 		for (int id : Members.ids().toArray()) {
-			startMember(id);
+			this.members.configure(id);
+			List<String> command = JavaCommand.member(this.installation, id, this.folder, true);
+			launch(StopOrder.ENSEMBLE, Members.name(id), command, this.members.address(id).toString());
 		}
-		applications.forEach(this::startApplication);
+		for (Application application : applications) {
+			List<String> command = JavaCommand.application(this.folder, application, this.ports.connectString());
+			launch(application.stopOrder(), application.name(), command, url(application.port()));
+		}
 		this.ensembleWatch.start();
 		readiness.await(List.of(new Check("the members have a quorum", this.ensembleWatch::hasQuorum)),
 				this.demoProcesses.all(), READY_BOUND);
 		this.rosterWatch.start(this.ports.connectString());
 		readiness.await(checks(applications), this.demoProcesses.all(), READY_BOUND);
 		this.console.say(readyText(readiness.elapsed()));
-	}
-
-	/** Prepares a faster start of the next demo, in the background. */
-	void archiveClasses() {
-		this.classArchive.write();
+		if (archiveClasses) {
+			this.classArchive.write();
+		}
 	}
 
 	/** Stops everything, in order, and returns when no process is left. */
@@ -108,20 +113,9 @@ final class Demo {
 			.say("Roster demo: data in " + this.folder.root() + ", a log of each process in " + this.folder.logs());
 	}
 
-	private void startMember(int id) throws IOException {
-		this.members.configure(id);
-		show(this.demoProcesses.start(StopOrder.ENSEMBLE, Members.name(id),
-				JavaCommand.member(this.installation, id, this.folder, true)), this.members.address(id).toString());
-	}
-
-	private void startApplication(Application application) {
-		show(this.demoProcesses.start(application.stopOrder(), application.name(),
-				JavaCommand.application(this.folder, application, this.ports.connectString())),
-				url(application.port()));
-	}
-
-	private void show(DemoProcess process, String address) {
-		this.console.say(String.format(Locale.ROOT, "  %-18s pid %-8d %s", process.name(), process.pid(), address));
+	private void launch(StopOrder stopOrder, String name, List<String> command, String address) {
+		DemoProcess process = this.demoProcesses.start(stopOrder, name, command);
+		this.console.say(String.format(Locale.ROOT, "  %-18s pid %-8d %s", name, process.pid(), address));
 	}
 
 	private List<Check> checks(List<Application> applications) {

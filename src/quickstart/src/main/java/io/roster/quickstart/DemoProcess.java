@@ -75,11 +75,6 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 		};
 	}
 
-	/** Asks it to end. */
-	void terminate() {
-		this.process.destroy();
-	}
-
 	/**
 	 * Waits for its end, and kills it if that takes longer than the bound.
 	 * @return whether it ended by itself

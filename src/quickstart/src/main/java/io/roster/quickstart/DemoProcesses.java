@@ -66,9 +66,9 @@ final class DemoProcesses {
 		stopMembersStartedByHand();
 	}
 
-	private void stop(List<DemoProcess> stopOrder) throws InterruptedException {
-		List<DemoProcess> alive = stopOrder.stream().filter(DemoProcess::isAlive).toList();
-		alive.forEach(DemoProcess::terminate);
+	private void stop(List<DemoProcess> stage) throws InterruptedException {
+		List<DemoProcess> alive = stage.stream().filter(DemoProcess::isAlive).toList();
+		alive.forEach((each) -> each.process().destroy());
 		for (DemoProcess process : alive) {
 			boolean byItself = process.awaitEnd(GRACE);
 			this.console.event(process.name() + (byItself ? " stopped" : " did not stop in time and was killed"));

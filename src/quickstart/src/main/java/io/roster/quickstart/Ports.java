@@ -3,8 +3,6 @@ package io.roster.quickstart;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -57,7 +55,7 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		Set<Integer> found = new LinkedHashSet<>();
 		while (found.size() < 3 * MEMBERS + 3 + bikesvcs) {
 			int candidate = ThreadLocalRandom.current().nextInt(FREE_FROM, FREE_TO);
-			if (isFree(candidate)) {
+			if (PortHolder.isFree(candidate)) {
 				found.add(candidate);
 			}
 		}
@@ -74,7 +72,7 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	 */
 	static void requireFree(List<Integer> ports) {
 		String taken = ports.stream()
-			.filter((port) -> !isFree(port))
+			.filter((port) -> !PortHolder.isFree(port))
 			.map((port) -> "  port " + port + " is in use by " + holder(port))
 			.collect(Collectors.joining(System.lineSeparator()));
 		if (!taken.isEmpty()) {
@@ -86,15 +84,6 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 
 	private static String holder(int port) {
 		return PortHolder.of(port).map(PortHolder::toString).orElse("a process that this user cannot look at");
-	}
-
-	static boolean isFree(int port) {
-		try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-			return socket.isBound();
-		}
-		catch (IOException ex) {
-			return false;
-		}
 	}
 
 	/** What applications connect to. */

@@ -61,10 +61,7 @@ public final class Quickstart {
 							+ System.lineSeparator() + "  " + CommandLine.COMMAND + " --dir FOLDER --free-ports"));
 		Demo demo = new Demo(lock, folder, Installation.in(options.home()), options.ports(), this.console);
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(demo), "stop-demo"));
-		demo.start();
-		if (options.archiveClasses()) {
-			demo.archiveClasses();
-		}
+		demo.start(options.archiveClasses());
 		// Only a signal ends it from here on, and the hook above does the rest.
 		new CountDownLatch(1).await();
 		return 0;

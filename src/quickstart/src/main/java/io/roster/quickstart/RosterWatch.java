@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
-import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
@@ -28,16 +27,7 @@ final class RosterWatch implements AutoCloseable {
 	synchronized void start(String connectString) {
 		this.coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
 		Mirror servers = this.coordination.mirror(ROOT, MirrorOptions.namesOnly());
-		servers.subscribe(this::onEvent);
-	}
-
-	private void onEvent(MirrorEvent event) {
-		if (event instanceof MirrorEvent.Synced synced) {
-			synced.changes().forEach(this::show);
-		}
-		else if (event instanceof MirrorEvent.Changed changed) {
-			show(changed.change());
-		}
+		servers.subscribe((event) -> event.changes().forEach(this::show));
 	}
 
 	private void show(NodeChange change) {

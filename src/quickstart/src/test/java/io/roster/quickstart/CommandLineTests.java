@@ -2,6 +2,7 @@ package io.roster.quickstart;
 
 import java.nio.file.Path;
 
+import io.roster.ensemble.PortHolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +39,7 @@ class CommandLineTests {
 	@Test
 	void freePortsAreDifferentAndFree() {
 		Ports ports = demo("--free-ports", "--bikesvc", "9").ports();
-		assertThat(ports.all()).hasSize(21).doesNotHaveDuplicates().allMatch(Ports::isFree);
+		assertThat(ports.all()).hasSize(21).doesNotHaveDuplicates().allMatch(PortHolder::isFree);
 	}
 
 	@Test

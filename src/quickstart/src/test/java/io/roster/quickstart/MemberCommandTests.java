@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.PortHolder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +44,7 @@ class MemberCommandTests {
 		DemoFolder folder = DemoFolder.open(this.root);
 		// Below the ports of the ensembles in other tests.
 		Stream.generate(() -> Ports.standard(1, ThreadLocalRandom.current().nextInt(1_000, 5_000)))
-			.filter((ports) -> ports.all().stream().allMatch(Ports::isFree))
+			.filter((ports) -> ports.all().stream().allMatch(PortHolder::isFree))
 			.findFirst()
 			.orElseThrow()
 			.write(folder.portsFile());

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.roster.ensemble.PortHolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +31,7 @@ class PortsTests {
 	@Test
 	void aPortThatAnotherProcessWillTakeOnAllAddressesIsInUseToo() throws IOException {
 		try (ServerSocket everywhere = new ServerSocket(0)) {
-			assertThat(Ports.isFree(everywhere.getLocalPort())).isFalse();
+			assertThat(PortHolder.isFree(everywhere.getLocalPort())).isFalse();
 		}
 	}
 

@@ -60,10 +60,8 @@ public final class ElectionWatch {
 		for (MemberStatus member : status.members()) {
 			Integer id = member.id();
 			Long epoch = member.epoch();
-			if (!status.quorum() || member.role() != Role.LEADER || id == null || epoch == null) {
-				continue;
-			}
-			if (leading == null || epoch > leading.epoch()) {
+			boolean leads = status.quorum() && member.role() == Role.LEADER;
+			if (leads && id != null && epoch != null && (leading == null || epoch > leading.epoch())) {
 				leading = new Before(epoch, id);
 			}
 		}

@@ -88,7 +88,8 @@ public final class EmbeddedMember implements AutoCloseable {
 		RunningMember launched;
 		try {
 			MemberPorts.requireFree(this.config);
-			launched = new RunningMember(this.config, SharedJvm.parse(properties()), directory);
+			Properties properties = (this.tls != null) ? this.tls.applyTo(this.config) : this.config.toProperties();
+			launched = new RunningMember(this.config, SharedJvm.parse(properties), directory);
 		}
 		catch (IOException | ConfigException | IllegalArgumentException ex) {
 			directory.close();
@@ -106,10 +107,6 @@ public final class EmbeddedMember implements AutoCloseable {
 			launched.stop();
 			throw explain(Objects.requireNonNullElse(ex.getCause(), ex));
 		}
-	}
-
-	private Properties properties() {
-		return (this.tls != null) ? this.tls.applyTo(this.config) : this.config.toProperties();
 	}
 
 	private MemberStartException explain(Throwable cause) {

@@ -2,7 +2,6 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -67,7 +66,7 @@ final class FreePorts implements AutoCloseable {
 			if (lock == null) {
 				return false;
 			}
-			if (isFree(port)) {
+			if (PortHolder.isFree(port)) {
 				this.locks.add(lock);
 				return true;
 			}
@@ -79,17 +78,6 @@ final class FreePorts implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("The reservation of port " + port + " failed", ex);
-		}
-	}
-
-	private static boolean isFree(int port) {
-		try (ServerSocket socket = new ServerSocket()) {
-			socket.setReuseAddress(true);
-			socket.bind(new MemberAddress(MemberAddress.LOOPBACK, port).resolve());
-			return true;
-		}
-		catch (IOException ex) {
-			return false;
 		}
 	}
 

@@ -35,10 +35,6 @@ interface MemberRun extends AutoCloseable {
 	@Override
 	void close();
 
-	static MemberRun of(QuorumPeerConfig config, boolean distributed, CompletableFuture<Void> started) {
-		return distributed ? new Peer(config, started) : new Standalone(config, started);
-	}
-
 	/** A member of an ensemble. It has started when it looks for a leader. */
 	final class Peer extends QuorumPeerMain implements MemberRun {
 

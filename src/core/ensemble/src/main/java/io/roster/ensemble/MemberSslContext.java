@@ -9,15 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the members of this JVM their keys and trusted certificates. Only public because
- * ZooKeeper makes the object: use {@link MemberTls}.
+ * ZooKeeper makes an object for each connection of a client: use {@link MemberTls}.
  */
 public final class MemberSslContext implements Supplier<SSLContext> {
 
 	private static volatile @Nullable Supplier<SSLContext> contexts;
-
-	/** Called by ZooKeeper for each connection of a client. */
-	public MemberSslContext() {
-	}
 
 	static void use(Supplier<SSLContext> newContexts) {
 		contexts = newContexts;
@@ -32,12 +28,10 @@ public final class MemberSslContext implements Supplier<SSLContext> {
 		return Objects.requireNonNull(contexts, "Use MemberTls for a member with TLS").get();
 	}
 
-	/** The same for the connections between members. */
+	/**
+	 * The same for the connections between members. ZooKeeper asks once for each member.
+	 */
 	public static final class OfPeers implements Supplier<SSLContext> {
-
-		/** Called by ZooKeeper once for each member. */
-		public OfPeers() {
-		}
 
 		@Override
 		public SSLContext get() {

@@ -47,7 +47,7 @@ final class PeerSslContext extends SSLContext {
 
 		@Override
 		protected SSLSocketFactory engineGetSocketFactory() {
-			return new Sockets(this.newest);
+			return new Sockets();
 		}
 
 		@Override
@@ -85,71 +85,65 @@ final class PeerSslContext extends SSLContext {
 			return this.newest.get().getSupportedSSLParameters();
 		}
 
-	}
+		private final class Sockets extends SSLSocketFactory {
 
-	private static final class Sockets extends SSLSocketFactory {
+			private SSLSocketFactory factory() {
+				return Newest.this.newest.get().getSocketFactory();
+			}
 
-		private final Supplier<SSLContext> newest;
+			/** For a connection to another member. All others are accepted ones. */
+			@Override
+			public Socket createSocket() throws IOException {
+				SSLSocket socket = (SSLSocket) factory().createSocket();
+				SSLParameters parameters = socket.getSSLParameters();
+				parameters.setEndpointIdentificationAlgorithm("HTTPS");
+				socket.setSSLParameters(parameters);
+				return socket;
+			}
 
-		Sockets(Supplier<SSLContext> newest) {
-			this.newest = newest;
-		}
+			@Override
+			public Socket createSocket(Socket socket, @Nullable InputStream consumed, boolean autoClose)
+					throws IOException {
+				return factory().createSocket(socket, consumed, autoClose);
+			}
 
-		private SSLSocketFactory factory() {
-			return this.newest.get().getSocketFactory();
-		}
+			@Override
+			public Socket createSocket(Socket socket, @Nullable String host, int port, boolean autoClose)
+					throws IOException {
+				return factory().createSocket(socket, host, port, autoClose);
+			}
 
-		/** For a connection to another member. All others are accepted ones. */
-		@Override
-		public Socket createSocket() throws IOException {
-			SSLSocket socket = (SSLSocket) factory().createSocket();
-			SSLParameters parameters = socket.getSSLParameters();
-			parameters.setEndpointIdentificationAlgorithm("HTTPS");
-			socket.setSSLParameters(parameters);
-			return socket;
-		}
+			@Override
+			public Socket createSocket(String host, int port) throws IOException {
+				return factory().createSocket(host, port);
+			}
 
-		@Override
-		public Socket createSocket(Socket socket, @Nullable InputStream consumed, boolean autoClose)
-				throws IOException {
-			return factory().createSocket(socket, consumed, autoClose);
-		}
+			@Override
+			public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
+				return factory().createSocket(host, port, localHost, localPort);
+			}
 
-		@Override
-		public Socket createSocket(Socket socket, @Nullable String host, int port, boolean autoClose)
-				throws IOException {
-			return factory().createSocket(socket, host, port, autoClose);
-		}
+			@Override
+			public Socket createSocket(InetAddress host, int port) throws IOException {
+				return factory().createSocket(host, port);
+			}
 
-		@Override
-		public Socket createSocket(String host, int port) throws IOException {
-			return factory().createSocket(host, port);
-		}
+			@Override
+			public Socket createSocket(InetAddress address, int port, InetAddress localAddress, int localPort)
+					throws IOException {
+				return factory().createSocket(address, port, localAddress, localPort);
+			}
 
-		@Override
-		public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
-			return factory().createSocket(host, port, localHost, localPort);
-		}
+			@Override
+			public String[] getDefaultCipherSuites() {
+				return factory().getDefaultCipherSuites();
+			}
 
-		@Override
-		public Socket createSocket(InetAddress host, int port) throws IOException {
-			return factory().createSocket(host, port);
-		}
+			@Override
+			public String[] getSupportedCipherSuites() {
+				return factory().getSupportedCipherSuites();
+			}
 
-		@Override
-		public Socket createSocket(InetAddress address, int port, InetAddress localAddress, int localPort)
-				throws IOException {
-			return factory().createSocket(address, port, localAddress, localPort);
-		}
-
-		@Override
-		public String[] getDefaultCipherSuites() {
-			return factory().getDefaultCipherSuites();
-		}
-
-		@Override
-		public String[] getSupportedCipherSuites() {
-			return factory().getSupportedCipherSuites();
 		}
 
 	}

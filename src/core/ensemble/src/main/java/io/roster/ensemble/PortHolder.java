@@ -2,6 +2,7 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import io.roster.ensemble.status.MemberAddress;
 
 /**
  * The process that listens on a TCP port, where the system tells: on Linux, by
@@ -50,6 +53,22 @@ public record PortHolder(long pid, String command) {
 			}
 		}
 		return sockets.isEmpty() ? Optional.empty() : find(sockets);
+	}
+
+	/**
+	 * Tries to listen on a loopback port.
+	 * @param port the port
+	 * @return whether the port is free now
+	 */
+	public static boolean isFree(int port) {
+		try (ServerSocket socket = new ServerSocket()) {
+			socket.setReuseAddress(true);
+			socket.bind(new MemberAddress(MemberAddress.LOOPBACK, port).resolve());
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
+		}
 	}
 
 	private static Optional<PortHolder> find(Set<String> sockets) {

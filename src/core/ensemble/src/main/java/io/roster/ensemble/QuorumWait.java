@@ -48,15 +48,13 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 
 	void await(Duration bound) throws InterruptedException {
 		long deadline = System.nanoTime() + bound.toNanos();
-		EnsembleStatus status = look();
-		while (!isReached(status)) {
+		for (EnsembleStatus status = look(); !isReached(status); status = look()) {
 			if (System.nanoTime() - deadline >= 0) {
 				throw new QuorumTimeoutException(
 						(status.quorum() ? this.serving + " has not joined the quorum after " : "No quorum after ")
 								+ readable(bound) + ": " + status.describe());
 			}
 			Thread.sleep(PAUSE.toMillis());
-			status = look();
 		}
 	}
 

@@ -50,7 +50,8 @@ final class RunningMember {
 	RunningMember(MemberConfig config, QuorumPeerConfig parsed, DataDirectory directory) {
 		this.id = config.id();
 		this.directory = directory;
-		this.run = MemberRun.of(parsed, config.isDistributed(), this.started);
+		this.run = config.isDistributed() ? new MemberRun.Peer(parsed, this.started)
+				: new MemberRun.Standalone(parsed, this.started);
 		this.storage = config.storage();
 		this.purges = new Timer("zookeeper-purge-" + this.id, true);
 		this.thread = new Thread(this::work, "zookeeper-member-" + this.id);

@@ -29,7 +29,17 @@ final class SharedJvm {
 
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
 
-	private static boolean prepared;
+	static {
+		// Its default ends the JVM, and with it the application around the member.
+		ServiceUtils.setSystemExitProcedure(RunningMember::exitRequested);
+		raiseJuteMaxbuffer();
+		Properties system = System.getProperties();
+		// ZooKeeper 3.10 deletes containers that never had a child, which 3.9 has kept.
+		system.putIfAbsent(UNUSED_CONTAINERS_PROPERTY, "0");
+		// By default, ZooKeeper accepts a write that exceeds a hard limit.
+		system.putIfAbsent(QUOTA_PROPERTY, "true");
+		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
+	}
 
 	private SharedJvm() {
 	}
@@ -41,26 +51,9 @@ final class SharedJvm {
 	 * @return what ZooKeeper made of it
 	 */
 	static synchronized QuorumPeerConfig parse(Properties properties) throws IOException, ConfigException {
-		prepare();
 		QuorumPeerConfig parsed = new QuorumPeerConfig();
 		parsed.parseProperties(properties);
 		return parsed;
-	}
-
-	private static void prepare() {
-		if (prepared) {
-			return;
-		}
-		prepared = true;
-		// Its default ends the JVM, and with it the application around the member.
-		ServiceUtils.setSystemExitProcedure(RunningMember::exitRequested);
-		raiseJuteMaxbuffer();
-		Properties system = System.getProperties();
-		// ZooKeeper 3.10 deletes containers that never had a child, which 3.9 has kept.
-		system.putIfAbsent(UNUSED_CONTAINERS_PROPERTY, "0");
-		// By default, ZooKeeper accepts a write that exceeds a hard limit.
-		system.putIfAbsent(QUOTA_PROPERTY, "true");
-		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
 	}
 
 	/**
