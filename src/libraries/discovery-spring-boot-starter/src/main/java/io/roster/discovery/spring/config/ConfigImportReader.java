@@ -106,12 +106,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			.filter(Objects::nonNull)
 			.findFirst()
 			.ifPresent(properties::setConnectString);
-		CuratorFramework client = Objects.requireNonNullElseGet(this.bootstrap.getOrElse(CuratorFramework.class, null),
-				() -> {
-					CuratorFramework made = newClient(properties);
-					this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(made));
-					return made;
-				});
+		CuratorFramework client = this.bootstrap.getOrElse(CuratorFramework.class, null);
+		if (client == null) {
+			client = newClient(properties);
+			this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(client));
+		}
 		ImportedConfig config = new ImportedConfig(imports.stream().map(Unread::getName).toList(), environment,
 				this::decrypt);
 		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -37,6 +38,9 @@ final class Reasons {
 	private static final int LONGEST = 200;
 
 	private static final Set<Class<?>> DECIMALS = Set.of(BigDecimal.class, Double.class, Float.class);
+
+	private static final Map<Class<?>, String> EXPECTED = Map.of(Boolean.class, "true or false", Duration.class,
+			"a duration such as 30s", DataSize.class, "a size such as 10MB");
 
 	static final String UNDECRYPTABLE = "it cannot be decrypted";
 
@@ -157,19 +161,11 @@ final class Reasons {
 				.map(String::valueOf)
 				.collect(Collectors.joining(", ", "one of ", ""));
 		}
-		if (type == Boolean.class) {
-			return "true or false";
-		}
-		if (type == Duration.class) {
-			return "a duration such as 30s";
-		}
-		if (type == DataSize.class) {
-			return "a size such as 10MB";
-		}
 		if (DECIMALS.contains(type)) {
 			return "a number such as 2.5";
 		}
-		return (Number.class.isAssignableFrom(type) ? "a whole number of the type " : "a ") + type.getSimpleName();
+		String kind = Number.class.isAssignableFrom(type) ? "a whole number of the type " : "a ";
+		return EXPECTED.getOrDefault(type, kind + type.getSimpleName());
 	}
 
 	private static String shortened(String text, int longest) {

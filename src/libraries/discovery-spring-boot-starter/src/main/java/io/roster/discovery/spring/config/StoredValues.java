@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import io.roster.discovery.spring.config.ValueHistory.Version;
@@ -34,11 +35,7 @@ record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Se
 		found.entrySet()
 			.removeIf((each) -> each.getValue().text().isEmpty() && !this.values.containsKey(each.getKey())
 					&& missing.stream().anyMatch((key) -> each.getKey().name().isAncestorOf(key.name())));
-		this.values.forEach((key, value) -> {
-			if (missing.contains(key)) {
-				found.putIfAbsent(key, value);
-			}
-		});
+		missing.forEach((key) -> found.put(key, Objects.requireNonNull(this.values.get(key))));
 		return new StoredValues(found, missing, now, newest);
 	}
 
