@@ -9,7 +9,7 @@ import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.context.aot.AbstractAotProcessor;
-import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -21,7 +21,8 @@ import org.springframework.util.function.SingletonSupplier;
  * configuration files are read, because {@code spring.config.import=zookeeper:} connects
  * meanwhile. What the test itself sets wins; configuration files do not.
  */
-final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
+@Order(ConfigDataEnvironmentPostProcessor.ORDER - 1)
+final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostProcessor {
 
 	static final String ENABLED = "roster.test.embedded";
 
@@ -46,11 +47,6 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 				SingletonSupplier.of(() -> EmbeddedLockService.start(ensemble.get())),
 				// the member tells its whole configuration
 				"logging.level.org.apache.zookeeper", () -> "warn");
-	}
-
-	@Override
-	public int getOrder() {
-		return ConfigDataEnvironmentPostProcessor.ORDER - 1;
 	}
 
 	/**

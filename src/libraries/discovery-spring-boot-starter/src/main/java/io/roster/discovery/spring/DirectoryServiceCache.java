@@ -39,11 +39,12 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 
 	private @Nullable Subscription subscription;
 
-	private DirectoryServiceCache(String service, ServiceLookup lookup, ExecutorService executor, boolean ownExecutor) {
-		this.service = service;
-		this.lookup = lookup;
-		this.executor = executor;
-		this.ownExecutor = ownExecutor;
+	private DirectoryServiceCache(Builder builder) {
+		this.service = builder.name;
+		this.lookup = builder.lookup;
+		ExecutorService given = builder.executor;
+		this.executor = (given != null) ? given : Executors.newSingleThreadExecutor(builder.threads);
+		this.ownExecutor = given == null;
 	}
 
 	@Override
@@ -127,9 +128,7 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 
 		@Override
 		public ServiceCache<ZookeeperInstance> build() {
-			return (this.executor != null) ? new DirectoryServiceCache(this.name, this.lookup, this.executor, false)
-					: new DirectoryServiceCache(this.name, this.lookup, Executors.newSingleThreadExecutor(this.threads),
-							true);
+			return new DirectoryServiceCache(this);
 		}
 
 	}

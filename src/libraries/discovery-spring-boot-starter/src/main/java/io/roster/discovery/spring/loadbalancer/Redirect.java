@@ -25,6 +25,8 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	/** So many are followed, one after the other: the JDK's old client does so, too. */
 	static final int MOST = 20;
 
+	private static final List<Integer> STATUSES = List.of(301, 302, 303, 307, 308);
+
 	private static final List<String> OF_THE_BODY = List.of(HttpHeaders.CONTENT_LENGTH, HttpHeaders.CONTENT_TYPE,
 			HttpHeaders.CONTENT_ENCODING, HttpHeaders.TRANSFER_ENCODING);
 
@@ -42,15 +44,12 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	 * @return {@code null} if the answer is no redirect
 	 */
 	static @Nullable Redirect of(HttpMethod method, URI uri, int status, @Nullable String location, boolean anew) {
-		if (location == null || !(status == 301 || status == 302 || status == 303 || status == 307 || status == 308)) {
+		URI target = (location != null && STATUSES.contains(status)) ? resolve(uri, location) : null;
+		if (target == null) {
 			return null;
 		}
 		boolean get = (status == 303 && !method.equals(HttpMethod.HEAD))
 				|| (status < 303 && method.equals(HttpMethod.POST));
-		URI target = resolve(uri, location);
-		if (target == null) {
-			return null;
-		}
 		return new Redirect(get ? HttpMethod.GET : method, target, !get, isSameServer(uri, target),
 				anew && get && !method.equals(HttpMethod.GET));
 	}

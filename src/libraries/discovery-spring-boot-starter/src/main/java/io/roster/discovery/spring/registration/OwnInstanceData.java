@@ -107,7 +107,7 @@ final class OwnInstanceData {
 			.filter((key) -> !Objects.equals(configured.get(key), this.configuredAtStart.get(key)))
 			.forEach(this.changed::add);
 		this.changed.forEach((key) -> metadata.compute(key, (same, before) -> configured.get(key)));
-		management().forEach(metadata::putIfAbsent);
+		addManagement(metadata);
 		if (!this.warmUp.isZero()) {
 			metadata.put(Instance.WARM_UP_KEY, this.warmUp.toString());
 		}
@@ -119,23 +119,22 @@ final class OwnInstanceData {
 	}
 
 	/** Where the Actuator answers, as far as it is not at the usual place. */
-	private Map<String, String> management() {
+	private void addManagement(Map<String, String> metadata) {
 		String port = this.environment.getProperty("local.management.port");
 		if (port == null) {
-			return Map.of();
+			return;
 		}
 		boolean apart = !port.equals(this.environment.getProperty("local.server.port"));
-		Map<String, String> management = new HashMap<>();
 		if (apart) {
-			management.put(MANAGEMENT_PORT, port);
-			management.put(MANAGEMENT_SCHEME, usesTls(this.environment, "management.server.ssl") ? "https" : "http");
+			metadata.putIfAbsent(MANAGEMENT_PORT, port);
+			metadata.putIfAbsent(MANAGEMENT_SCHEME,
+					usesTls(this.environment, "management.server.ssl") ? "https" : "http");
 		}
 		String path = (apart ? property("management.server.base-path") : applicationPath())
 				+ this.environment.getProperty("management.endpoints.web.base-path", "/actuator");
 		if (!path.equals("/actuator")) {
-			management.put(MANAGEMENT_PATH, path);
+			metadata.putIfAbsent(MANAGEMENT_PATH, path);
 		}
-		return management;
 	}
 
 	private String applicationPath() {
