@@ -1,26 +1,33 @@
 package io.roster.discovery.registration;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 
 /**
- * The paths of the nodes that this process cares for, so that the events of all others
- * cost nothing. One that was added twice is removed twice.
+ * Finds the reconcilers that a change of a znode concerns. A path has several if a
+ * registration takes the name of another one, which still ends or has lost its znode.
+ * Thread-safe.
  */
 final class OwnPaths {
 
-	private final Map<String, Integer> paths = new ConcurrentHashMap<>();
+	private final Map<String, Set<Reconciler>> byPath = new HashMap<>();
 
-	void add(String path) {
-		this.paths.merge(path, 1, Integer::sum);
+	synchronized void add(String path, Reconciler reconciler) {
+		this.byPath.computeIfAbsent(path, (key) -> new HashSet<>()).add(reconciler);
 	}
 
-	void remove(String path) {
-		this.paths.computeIfPresent(path, (any, count) -> (count > 1) ? count - 1 : null);
+	synchronized void remove(String path, Reconciler reconciler) {
+		Set<Reconciler> all = this.byPath.get(path);
+		if (all != null && all.remove(reconciler) && all.isEmpty()) {
+			this.byPath.remove(path);
+		}
 	}
 
-	boolean contains(String path) {
-		return this.paths.containsKey(path);
+	synchronized List<Reconciler> reconcilers(String path) {
+		return List.copyOf(this.byPath.getOrDefault(path, Set.of()));
 	}
 
 }

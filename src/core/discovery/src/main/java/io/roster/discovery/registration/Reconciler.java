@@ -70,9 +70,6 @@ final class Reconciler {
 
 	private @Nullable OwnNode own;
 
-	/** The path of the own node while it is in {@link #ownPaths}. */
-	private @Nullable String followed;
-
 	/** Whether the mirror need not show the own node yet. */
 	private boolean mirrorLags;
 
@@ -80,7 +77,7 @@ final class Reconciler {
 	private Runnable lagTimer = () -> {
 	};
 
-	/** The {@link Registrar} reports the changes of all nodes in {@code ownPaths}. */
+	/** The {@link Registrar} reports changes of the paths added to {@code ownPaths}. */
 	Reconciler(NodeLocation nodeLocation, RegistrarTasks tasks, OwnPaths ownPaths, WrittenData writtenData,
 			RegisteredId identity) {
 		this.nodeLocation = nodeLocation;
@@ -91,9 +88,6 @@ final class Reconciler {
 		this.writtenData = writtenData;
 		this.identity = identity;
 		this.calls = new ZnodeCalls(tasks, this::reconcile);
-		if (nodeLocation.path() != null) {
-			ownPaths.add(nodeLocation.path());
-		}
 	}
 
 	/** Thread-safe. Completes when the node is gone for good. */
@@ -133,7 +127,7 @@ final class Reconciler {
 		reconcile();
 	}
 
-	/** A node that this process cares for is gone: perhaps one that was in the way. */
+	/** The own znode may be gone, or the one that was in the way. */
 	void nodeGone(String path) {
 		if (this.own == null && path.equals(this.nodeLocation.path())) {
 			this.pausing = false;
@@ -176,7 +170,10 @@ final class Reconciler {
 	private void forgetOtherSessions(long session) {
 		this.calls.forgetOtherSessions(session);
 		if (this.own != null && this.own.session() != session) {
-			sessionLost();
+			if (!this.closing) {
+				log.warn("session lost: registering {} again {}", this.service, this.nodeLocation);
+			}
+			forget();
 		}
 	}
 
@@ -219,6 +216,10 @@ final class Reconciler {
 
 	private void create(Znodes znodes) {
 		String path = this.nodeLocation.path();
+		if (path != null) {
+			// Another znode may be in the way.
+			this.ownPaths.add(path, this);
+		}
 		Written data = this.writtenData.next();
 		this.calls.await(znodes, this.nodeLocation.create(znodes, data.bytes()), (reply) -> {
 			this.writtenData.answered();
@@ -251,16 +252,8 @@ final class Reconciler {
 		pause(this.refusals.next());
 		if (this.otherChange.isDone()) {
 			this.otherChange = znodes.awaitChange(path);
-			CompletableFuture<Void> unused = this.otherChange.thenRun(this::otherChanged);
+			CompletableFuture<Void> unused = this.otherChange.thenRun(() -> this.tasks.run(() -> nodeGone(path)));
 		}
-	}
-
-	/** Thread-safe. */
-	private void otherChanged() {
-		this.tasks.run(() -> {
-			this.pausing &= this.own != null;
-			reconcile();
-		});
 	}
 
 	private void allowMirrorLag() {
@@ -355,19 +348,11 @@ final class Reconciler {
 
 	private void remember(OwnNode node) {
 		if (this.own == null) {
-			this.ownPaths.add(node.path());
-			this.followed = node.path();
+			this.ownPaths.add(node.path(), this);
 		}
 		this.own = node;
 		this.refusals.reset();
 		this.identity.stands(node);
-	}
-
-	private void sessionLost() {
-		if (!this.closing) {
-			log.warn("session lost: registering {} again {}", this.service, this.nodeLocation);
-		}
-		forget();
 	}
 
 	private void deletedByOthers(OwnNode node) {
@@ -389,10 +374,10 @@ final class Reconciler {
 		this.identity.gone();
 	}
 
+	/** A path without a sequence number is followed until the registration ends. */
 	private void unfollow() {
-		if (this.followed != null) {
-			this.ownPaths.remove(this.followed);
-			this.followed = null;
+		if (this.own != null && this.nodeLocation.path() == null) {
+			this.ownPaths.remove(this.own.path(), this);
 		}
 	}
 
@@ -436,7 +421,7 @@ final class Reconciler {
 	private void endRegistration() {
 		IllegalStateException cause = new IllegalStateException("the registration of " + this.service + " has ended");
 		if (this.failureAtEnd.completeExceptionally(cause) && this.nodeLocation.path() != null) {
-			this.ownPaths.remove(this.nodeLocation.path());
+			this.ownPaths.remove(this.nodeLocation.path(), this);
 		}
 		this.identity.firstId().completeExceptionally(cause);
 	}

@@ -150,7 +150,6 @@ public final class Registrar implements AutoCloseable {
 			throw new IllegalStateException("this registrar is closed, so " + service + " cannot be registered");
 		}
 		ServiceName.requireValid(service);
-		this.registrations.removeIf(Registration::ended);
 		if (this.registrations.stream().anyMatch((each) -> each.keeps(service, options.instanceId()))) {
 			throw new IllegalArgumentException("an instance of " + service + " with the id " + options.instanceId()
 					+ " is registered here already: give each its own");
@@ -162,6 +161,8 @@ public final class Registrar implements AutoCloseable {
 		Registration registration = new Registration(writer, desiredData, reconcilers, this.tasks,
 				this.confirmationTimeout);
 		this.registrations.add(registration);
+		CompletableFuture<Void> unused = registration.deregistered()
+			.thenRun(() -> this.registrations.remove(registration));
 		this.tasks.runHereIfIdle(() -> reconcilers.forEach(Reconciler::reconcile));
 		return registration;
 	}
@@ -240,9 +241,8 @@ public final class Registrar implements AutoCloseable {
 
 	private void onChange(NodeChange change) {
 		String path = change.node().path();
-		if (this.ownPaths.contains(path)) {
-			forEach((change instanceof NodeChange.Deleted) ? (reconciler) -> reconciler.nodeGone(path)
-					: Reconciler::reconcile);
+		for (Reconciler each : this.ownPaths.reconcilers(path)) {
+			this.tasks.run((change instanceof NodeChange.Deleted) ? () -> each.nodeGone(path) : each::reconcile);
 		}
 	}
 

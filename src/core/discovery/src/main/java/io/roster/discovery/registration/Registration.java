@@ -93,7 +93,7 @@ public final class Registration implements AutoCloseable {
 	}
 
 	boolean ended() {
-		return deregistered().isDone();
+		return this.reconcilers.stream().allMatch((each) -> each.deregistered().isDone());
 	}
 
 	List<Reconciler> reconcilers() {

@@ -1,5 +1,6 @@
 package io.roster.discovery.registration;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,8 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Application;
 import io.roster.discovery.ByHand;
@@ -291,6 +294,41 @@ class RegistrarTest {
 		other.status(InstanceStatus.DRAINING).get(30, TimeUnit.SECONDS);
 		other.deregister().get(30, TimeUnit.SECONDS);
 		assertThat(this.stranger.checkExists().forPath(this.root + "/bikesvc0000000000")).isEqualTo(before);
+	}
+
+	@Test
+	void aChangeReachesOnlyItsOwnRegistration() throws Exception {
+		int registrations = 100;
+		int changes = 30;
+		AtomicInteger comparisons = new AtomicInteger();
+		Mirror mirror = this.application.coordination.mirror(this.root,
+				this.follows ? MirrorOptions.withData() : MirrorOptions.ownNodes());
+		try (Registrar registrar = PatientRegistrar.over(counting(mirror, comparisons))) {
+			List<Registration> all = IntStream.range(0, registrations)
+				.mapToObj((i) -> registrar.register("bikesvc", InstanceData.at("127.0.0.1", 1 + i)))
+				.toList();
+			await().atMost(Application.BOUND)
+				.until(() -> registrar.registered() == registrations && mirror.snapshot().size() == registrations);
+			comparisons.set(0);
+
+			for (Registration each : all.subList(0, changes)) {
+				each.status(InstanceStatus.DRAINING).get(30, TimeUnit.SECONDS);
+			}
+
+			// A new registration may still compare a few times by itself.
+			assertThat(comparisons).hasValueBetween(changes, 5 * (changes + registrations));
+		}
+	}
+
+	/** A reconciler asks the mirror for its handle once in each comparison. */
+	private static Mirror counting(Mirror mirror, AtomicInteger comparisons) {
+		return (Mirror) Proxy.newProxyInstance(Mirror.class.getClassLoader(), new Class<?>[] { Mirror.class },
+				(proxy, method, arguments) -> {
+					if (method.getName().equals("handle")) {
+						comparisons.incrementAndGet();
+					}
+					return method.invoke(mirror, arguments);
+				});
 	}
 
 	@Test
