@@ -2,7 +2,6 @@ package io.roster.coordination;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +59,7 @@ final class ChangeQueue {
 
 	/** The nodes whose changes wait. */
 	Stream<String> paths() {
-		return this.waiting.stream().map(Change::path);
+		return this.waiting.stream().map((change) -> change.path);
 	}
 
 	void event(EventType type, String path, long zxid) {
@@ -109,10 +108,7 @@ final class ChangeQueue {
 	/** The connection is lost: perhaps because of a read in flight. */
 	void lost() {
 		this.waiting.forEach((change) -> change.next.forEach(Runnable::run));
-		Collection<String> reading = this.waiting.stream()
-			.filter((change) -> change.reading)
-			.map(Change::path)
-			.toList();
+		List<String> reading = this.waiting.stream().filter((each) -> each.reading).map((each) -> each.path).toList();
 		this.mirror.batches().nodes().lost(reading);
 	}
 
@@ -139,7 +135,7 @@ final class ChangeQueue {
 	}
 
 	private void read(Change change) {
-		Stat stat = Node.statOf(this.mirror.tree().find(change.path));
+		Stat stat = Node.statOf(this.mirror.snapshot().find(change.path));
 		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.watch.maxAnswerBytes()) {
 			readData(change);
 			return;
@@ -181,7 +177,7 @@ final class ChangeQueue {
 	private void publishResolved() {
 		List<NodeChange> changes = new ArrayList<>();
 		List<Runnable> next = new ArrayList<>();
-		TreeSnapshot tree = this.mirror.tree();
+		TreeSnapshot tree = this.mirror.snapshot();
 		boolean any = false;
 		boolean hasZxid = true;
 		Change change = this.waiting.peek();
@@ -272,7 +268,7 @@ final class ChangeQueue {
 		String path = change.isDeletion() ? Paths.parent(change.path) : change.path;
 		stat(path, (stat) -> {
 			this.completions--;
-			TreeSnapshot tree = this.mirror.tree();
+			TreeSnapshot tree = this.mirror.snapshot();
 			List<NodeChange> changes = new ArrayList<>();
 			if (stat != null) {
 				this.mirror.saw(change.isDeletion() ? stat.getPzxid() : newest(path, stat));
@@ -322,10 +318,6 @@ final class ChangeQueue {
 			this.path = path;
 			this.hasZxid = zxid != WatchedEvent.NO_ZXID;
 			this.zxid = this.hasZxid ? zxid : 0;
-		}
-
-		String path() {
-			return this.path;
 		}
 
 		boolean isDeletion() {

@@ -76,7 +76,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 				.toList();
 			this.mirror.coordination().elections().answered(handle());
 			this.paths = below;
-			TreeSnapshot known = this.mirror.tree();
+			TreeSnapshot known = this.mirror.snapshot();
 			if (!this.changed && below.size() == known.size()
 					&& below.stream().allMatch((path) -> known.find(path) != null)) {
 				this.checking = false;

@@ -32,10 +32,7 @@ final class PublicationDelays {
 	}
 
 	void published(long receivedAt) {
-		if (this.observers.isEmpty()) {
-			return;
-		}
-		long nanos = Math.max(0, this.ticker.getAsLong() - receivedAt);
+		long nanos = Math.max(0, now() - receivedAt);
 		for (LongConsumer each : this.observers) {
 			try {
 				each.accept(nanos);

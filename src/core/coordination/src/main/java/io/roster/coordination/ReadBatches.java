@@ -91,10 +91,9 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 				int size = known.applyAsInt(path);
 				room -= (size >= 0) ? size : mean();
 				boolean full = batch.size() == limit || room < 0 || suspect(path);
-				if (!batch.isEmpty() && full) {
-					break;
+				if (batch.isEmpty() || !full) {
+					batch.add(path);
 				}
-				batch.add(path);
 				if (full) {
 					break;
 				}

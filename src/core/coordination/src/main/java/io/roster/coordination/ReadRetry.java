@@ -42,19 +42,18 @@ final class ReadRetry {
 
 	private int pauses;
 
-	private Duration pause = Duration.ZERO;
-
-	private long pausedAt;
+	/** The earliest time of the next attempt, on the ticker. */
+	private long dueAt;
 
 	ReadRetry(String root, ZnodeAccess access, LongSupplier ticker) {
 		this.root = root;
 		this.access = access;
 		this.ticker = ticker;
-		this.pausedAt = ticker.getAsLong();
+		this.dueAt = ticker.getAsLong();
 	}
 
 	boolean mayTryAgain() {
-		return this.ticker.getAsLong() - this.pausedAt >= this.pause.toNanos();
+		return this.ticker.getAsLong() - this.dueAt >= 0;
 	}
 
 	/** As {@link Mirror#refusal()}. */
@@ -66,7 +65,7 @@ final class ReadRetry {
 	void succeeded() {
 		this.failures = 0;
 		this.pauses = 0;
-		this.pause = Duration.ZERO;
+		this.dueAt = this.ticker.getAsLong();
 		if (this.refusal != null) {
 			logger.info("{} may be read now", this.root);
 			this.refusal = null;
@@ -139,8 +138,7 @@ final class ReadRetry {
 	 * @return whether this is the first pause since the last success: the one to log
 	 */
 	private boolean pause(int mostDoublings) {
-		this.pause = FIRST_PAUSE.multipliedBy(1L << Math.min(this.pauses, mostDoublings));
-		this.pausedAt = this.ticker.getAsLong();
+		this.dueAt = this.ticker.getAsLong() + (FIRST_PAUSE.toNanos() << Math.min(this.pauses, mostDoublings));
 		this.pauses++;
 		return this.pauses == 1;
 	}

@@ -53,12 +53,7 @@ public final class ReadableNames {
 
 	/** Nearly all names are, and Unicode's tables take longer. */
 	private static boolean isPlain(String name) {
-		for (int i = 0; i < name.length(); i++) {
-			if (name.charAt(i) <= ' ' || name.charAt(i) >= 0x7F) {
-				return false;
-			}
-		}
-		return true;
+		return name.chars().allMatch((character) -> character > ' ' && character < 0x7F);
 	}
 
 	/**

@@ -13,8 +13,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.roster.coordination.connection.Elections;
 import org.apache.zookeeper.KeeperException.Code;
@@ -76,7 +74,7 @@ final class SubtreeMirror implements Mirror {
 	private final Set<String> parts = ConcurrentHashMap.newKeySet();
 
 	/** Those of them that the snapshot has. */
-	private Set<String> partsRead = Set.of();
+	private final Set<String> partsRead = new HashSet<>();
 
 	private long newestZxid;
 
@@ -134,7 +132,7 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	@Override
-	public Snapshot snapshot() {
+	public TreeSnapshot snapshot() {
 		return this.snapshot;
 	}
 
@@ -172,12 +170,11 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public CompletableFuture<Void> caughtUp() {
-		CompletableFuture<Void> caughtUp = new CompletableFuture<>();
 		SubtreeWatch current = this.watch;
 		if (current == null) {
-			caughtUp.complete(null);
-			return caughtUp;
+			return CompletableFuture.completedFuture(null);
 		}
+		CompletableFuture<Void> caughtUp = new CompletableFuture<>();
 		// Whoever waits goes on without the lock.
 		Runnable end = () -> current.afterAll(() -> caughtUp.complete(null));
 		current.afterAll(() -> {
@@ -285,10 +282,6 @@ final class SubtreeMirror implements Mirror {
 		return this.watch;
 	}
 
-	TreeSnapshot tree() {
-		return this.snapshot;
-	}
-
 	ReadBatches batches() {
 		return this.batches;
 	}
@@ -387,9 +380,7 @@ final class SubtreeMirror implements Mirror {
 	private void tellPartsRead(Set<String> read) {
 		Set<String> news = new HashSet<>(read);
 		news.removeAll(this.partsRead);
-		if (!news.isEmpty()) {
-			this.partsRead = Stream.concat(this.partsRead.stream(), news.stream())
-				.collect(Collectors.toUnmodifiableSet());
+		if (this.partsRead.addAll(news)) {
 			this.mirrorListeners.tell(new MirrorEvent.PartsRead(this.snapshot, Set.copyOf(news)));
 		}
 	}
@@ -467,7 +458,7 @@ final class SubtreeMirror implements Mirror {
 		if (now.loaded()) {
 			events.add(new MirrorEvent.Synced(now, now.changesSince(TreeSnapshot.unread(this.root)), false));
 			if (!this.partsRead.isEmpty()) {
-				events.add(new MirrorEvent.PartsRead(now, this.partsRead));
+				events.add(new MirrorEvent.PartsRead(now, Set.copyOf(this.partsRead)));
 			}
 			if (handle() == null) {
 				events.add(new MirrorEvent.Disconnected(now));

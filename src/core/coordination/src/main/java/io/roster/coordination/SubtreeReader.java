@@ -67,7 +67,7 @@ final class SubtreeReader {
 	SubtreeReader(SubtreeMirror mirror, SubtreeWatch watch, Scope scope, Collection<String> paths) {
 		this.mirror = mirror;
 		this.watch = watch;
-		this.before = mirror.tree();
+		this.before = mirror.snapshot();
 		this.batches = mirror.batches();
 		this.scope = scope;
 		paths.forEach(this::want);

@@ -169,7 +169,7 @@ class SubtreeWatch {
 		this.parts = wanted;
 		this.partsInReading = asked;
 		watchParts(asked);
-		Stream<String> known = Stream.concat(this.mirror.tree().children(root()).stream().map(Node::path),
+		Stream<String> known = Stream.concat(this.mirror.snapshot().children(root()).stream().map(Node::path),
 				current.paths());
 		Stream<String> paths = this.mirror.options().watchesParts()
 				? asked.stream().map((part) -> Paths.child(root(), part))
@@ -315,7 +315,7 @@ class SubtreeWatch {
 			return false;
 		}
 		return (stat != null) ? Math.max(stat.getPzxid(), stat.getMzxid()) > this.mirror.newestZxid()
-				: this.mirror.tree().find(root()) != null;
+				: this.mirror.snapshot().find(root()) != null;
 	}
 
 	/**

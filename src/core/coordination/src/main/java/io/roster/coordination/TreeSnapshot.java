@@ -62,17 +62,16 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		if (path.equals(this.root)) {
 			return this.rootNode;
 		}
-		if (path.length() < 2) {
-			return null;
-		}
-		TreePMap<String, Node> siblings = this.byParent.get(Paths.parent(path));
-		return (siblings != null) ? siblings.get(Paths.name(path)) : null;
+		return (path.length() > 1) ? below(Paths.parent(path)).get(Paths.name(path)) : null;
 	}
 
 	@Override
 	public Collection<Node> children(String path) {
-		TreePMap<String, Node> nodes = this.byParent.get(path);
-		return (nodes != null) ? Collections.unmodifiableCollection(nodes.values()) : List.of();
+		return Collections.unmodifiableCollection(below(path).values());
+	}
+
+	private TreePMap<String, Node> below(String parent) {
+		return this.byParent.getOrDefault(parent, TreePMap.empty());
 	}
 
 	/** All nodes, the root included, in no order. */
@@ -86,10 +85,7 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 			return new TreeSnapshot(this.root, this.loaded, this.revision, node, this.byParent, this.size);
 		}
 		String parent = Paths.parent(node.path());
-		TreePMap<String, Node> siblings = this.byParent.getOrDefault(parent, TreePMap.empty());
-		TreePMap<String, Node> more = siblings.plus(node.name(), node);
-		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode, this.byParent.plus(parent, more),
-				this.size + more.size() - siblings.size());
+		return withChildren(parent, below(parent).plus(node.name(), node));
 	}
 
 	TreeSnapshot without(String path) {
@@ -97,12 +93,13 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 			return new TreeSnapshot(this.root, this.loaded, this.revision, null, this.byParent, this.size);
 		}
 		String parent = Paths.parent(path);
-		TreePMap<String, Node> siblings = this.byParent.getOrDefault(parent, TreePMap.empty());
-		TreePMap<String, Node> fewer = siblings.minus(Paths.name(path));
-		HashPMap<String, TreePMap<String, Node>> rest = fewer.isEmpty() ? this.byParent.minus(parent)
-				: this.byParent.plus(parent, fewer);
-		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode, rest,
-				this.size + fewer.size() - siblings.size());
+		return withChildren(parent, below(parent).minus(Paths.name(path)));
+	}
+
+	private TreeSnapshot withChildren(String parent, TreePMap<String, Node> children) {
+		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode,
+				children.isEmpty() ? this.byParent.minus(parent) : this.byParent.plus(parent, children),
+				this.size + children.size() - below(parent).size());
 	}
 
 	/**
@@ -113,7 +110,7 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 	List<NodeChange> changesSince(TreeSnapshot before) {
 		List<NodeChange> changes = new ArrayList<>();
 		before.all()
-			.filter((old) -> !isSame(old, find(old.path())))
+			.filter((old) -> node(old.path()).filter(old::isSameAs).isEmpty())
 			.sorted(Comparator.comparing(Node::path).reversed())
 			.forEach((old) -> changes.add(new NodeChange.Deleted(old)));
 		all().sorted(Comparator.comparing(Node::path)).forEach((node) -> {
@@ -126,10 +123,6 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 			}
 		});
 		return changes;
-	}
-
-	private static boolean isSame(Node node, @Nullable Node other) {
-		return other != null && node.isSameAs(other);
 	}
 
 	TreeSnapshot at(long revision) {

@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import io.roster.coordination.handle.JaasLogin;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -102,15 +103,11 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	 * @return a sentence without a full stop
 	 */
 	public String refusalOf(String path) {
-		String who = closed()
-				? "its ZooKeeper user " + String.join(", ", names()) + ", or with this password or certificate"
+		String names = this.own.stream().map((each) -> "'" + each.username() + "'").collect(Collectors.joining(", "));
+		String who = closed() ? "its ZooKeeper user " + names + ", or with this password or certificate"
 				: "a client without credentials";
 		return "The ensemble refuses " + path + " to this process (NoAuth): the znode's ACL does not allow it to " + who
 				+ ". Check the user name and the password, or let an operator of the ensemble correct the ACL";
-	}
-
-	private List<String> names() {
-		return this.own.stream().map((each) -> "'" + each.username() + "'").toList();
 	}
 
 	/**

@@ -1,9 +1,11 @@
 package io.roster.coordination.acl;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.roster.coordination.DigestCredentials;
@@ -85,9 +87,7 @@ public final class AclPlan {
 		if (!this.access.closed()) {
 			return this;
 		}
-		List<Rule> more = new ArrayList<>(this.rules);
-		more.add(rule);
-		return new AclPlan(this.access, List.copyOf(more));
+		return new AclPlan(this.access, Stream.concat(this.rules.stream(), Stream.of(rule)).toList());
 	}
 
 	/** All planned roots and single znodes. */
@@ -103,8 +103,7 @@ public final class AclPlan {
 
 	/** Whether what stands below is planned too. */
 	boolean descends(String path) {
-		Rule rule = rule(path);
-		return rule != null && rule.tree();
+		return rule(path).filter(Rule::tree).isPresent();
 	}
 
 	/**
@@ -114,7 +113,7 @@ public final class AclPlan {
 	 * @return the ACL; {@code null} if it can stay as it is
 	 */
 	@Nullable List<ACL> correction(String path, List<ACL> now) {
-		Rule rule = rule(path);
+		Rule rule = rule(path).orElse(null);
 		if (rule == null) {
 			return null;
 		}
@@ -194,8 +193,7 @@ public final class AclPlan {
 
 	/** The ACL for a root that is missing. */
 	List<ACL> aclOf(String root) {
-		Rule rule = rule(root);
-		return (rule != null) ? acl(rule) : this.access.acl(ZnodeGrant.READABLE);
+		return rule(root).map(this::acl).orElseGet(() -> this.access.acl(ZnodeGrant.READABLE));
 	}
 
 	private List<ACL> acl(Rule rule) {
@@ -207,16 +205,10 @@ public final class AclPlan {
 	}
 
 	/** That of the longest root; of two with the same, the one that knows more levels. */
-	private @Nullable Rule rule(String path) {
-		Rule best = null;
-		for (Rule rule : this.rules) {
-			boolean better = best == null || rule.root().length() > best.root().length()
-					|| (rule.root().equals(best.root()) && rule.exactDepth() > best.exactDepth());
-			if (rule.covers(path) && better) {
-				best = rule;
-			}
-		}
-		return best;
+	private Optional<Rule> rule(String path) {
+		return this.rules.stream()
+			.filter((rule) -> rule.covers(path))
+			.max(Comparator.comparingInt((Rule rule) -> rule.root().length()).thenComparingInt(Rule::exactDepth));
 	}
 
 	private static boolean isOpenerThan(List<ACL> now, List<ACL> wanted) {

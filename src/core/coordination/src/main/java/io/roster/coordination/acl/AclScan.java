@@ -1,9 +1,10 @@
 package io.roster.coordination.acl;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.CreateMode;
@@ -39,15 +40,15 @@ final class AclScan {
 
 	private final CompletableFuture<AclKeeper.Summary> done = new CompletableFuture<>();
 
-	private final Deque<String> waiting = new ArrayDeque<>();
+	private final Queue<String> waiting = new ConcurrentLinkedQueue<>();
 
 	private int inFlight;
 
 	private int seen;
 
-	private int changed;
+	private final AtomicInteger changed = new AtomicInteger();
 
-	private int refused;
+	private final AtomicInteger refused = new AtomicInteger();
 
 	AclScan(ZooKeeper handle, AclPlan plan, AclLog log, boolean below) {
 		this.handle = handle;
@@ -59,9 +60,7 @@ final class AclScan {
 	}
 
 	CompletableFuture<AclKeeper.Summary> at(List<String> paths) {
-		synchronized (this) {
-			this.waiting.addAll(paths);
-		}
+		this.waiting.addAll(paths);
 		proceed();
 		return this.done;
 	}
@@ -77,7 +76,7 @@ final class AclScan {
 			over = this.inFlight == 0 && this.waiting.isEmpty();
 		}
 		if (over) {
-			this.done.complete(new AclKeeper.Summary(this.seen, this.changed, this.refused));
+			this.done.complete(new AclKeeper.Summary(this.seen, this.changed.get(), this.refused.get()));
 		}
 	}
 
@@ -115,7 +114,7 @@ final class AclScan {
 			}
 			if (code == Code.OK) {
 				this.log.changed(path, before, after);
-				count(1, 0);
+				this.changed.incrementAndGet();
 			}
 			finish(path, code, stat);
 		}, null);
@@ -133,7 +132,7 @@ final class AclScan {
 			else if (code == Code.OK || code == Code.NODEEXISTS) {
 				if (code == Code.OK) {
 					this.log.made(path, acl);
-					count(1, 0);
+					this.changed.incrementAndGet();
 				}
 				check(root);
 			}
@@ -155,7 +154,7 @@ final class AclScan {
 			}
 			case NOAUTH -> {
 				this.log.refused(path);
-				count(0, 1);
+				this.refused.incrementAndGet();
 			}
 			default -> this.done.completeExceptionally(KeeperException.create(code, path));
 		}
@@ -171,17 +170,10 @@ final class AclScan {
 		}
 		this.handle.getChildren(path, false, (int rc, String at, Object context, List<String> names) -> {
 			if (Code.get(rc) == Code.OK) {
-				synchronized (this) {
-					names.forEach((name) -> this.waiting.add(ZKPaths.makePath(path, name)));
-				}
+				names.forEach((name) -> this.waiting.add(ZKPaths.makePath(path, name)));
 			}
 			finish(path, Code.get(rc), null);
 		}, null);
-	}
-
-	private synchronized void count(int changed, int refused) {
-		this.changed += changed;
-		this.refused += refused;
 	}
 
 }

@@ -70,17 +70,13 @@ public final class Elections {
 	 * itself; it is logged once for each session, as a server refuses a session that has
 	 * seen more than it has.
 	 */
-	public void rebuilt(ZooKeeper handle, long newest, long before) {
-		long stands = Math.max(newest, lastZxid(handle));
-		synchronized (this) {
-			if (this.rebuiltSession == handle.getSessionId()) {
-				return;
-			}
+	public synchronized void rebuilt(ZooKeeper handle, long newest, long before) {
+		if (this.rebuiltSession != handle.getSessionId()) {
 			this.rebuiltSession = handle.getSessionId();
-			this.epoch = epochOf(stands);
+			this.epoch = epochOf(Math.max(newest, lastZxid(handle)));
+			logger.warn("The ensemble stands at zxid 0x{}, and stood at 0x{} before: it lost its data or was restored",
+					Long.toHexString(newest), Long.toHexString(before));
 		}
-		logger.warn("The ensemble stands at zxid 0x{}, and stood at 0x{} before: it lost its data or was restored",
-				Long.toHexString(newest), Long.toHexString(before));
 	}
 
 	public static long lastZxid(ZooKeeper handle) {

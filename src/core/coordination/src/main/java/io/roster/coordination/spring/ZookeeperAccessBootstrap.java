@@ -22,8 +22,6 @@ import org.springframework.util.ClassUtils;
  */
 final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 
-	private static final String TLS = "roster.zookeeper.ssl.bundle";
-
 	private static final String CUSTOMIZER = "org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer";
 
 	@Override
@@ -44,7 +42,7 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 			Binder binder = Objects.requireNonNull(context.get(Binder.class));
 			ZnodeAccess access = binder.bindOrCreate("roster.zookeeper", ZookeeperAccessProperties.class).toAccess();
 			registry.registerIfAbsent(ZnodeAccess.class, InstanceSupplier.of(access));
-			String bundle = binder.bind(TLS, String.class).orElse("");
+			String bundle = binder.bind(BundleTls.PROPERTY, String.class).orElse("");
 			if (bundle.isBlank()) {
 				return access::applyTo;
 			}

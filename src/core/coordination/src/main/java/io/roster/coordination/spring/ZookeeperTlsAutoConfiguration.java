@@ -31,8 +31,7 @@ public final class ZookeeperTlsAutoConfiguration {
 	@ConditionalOnMissingBean
 	ClientTls rosterClientTls(ZookeeperTlsProperties properties, SslBundles bundles, ObjectProvider<BundleTls> early) {
 		early.ifAvailable((first) -> first.contexts().follow(bundles));
-		BundleTls tls = early.getIfAvailable(() -> BundleTls.of(properties.bundle(), bundles));
-		return tls.toClientTls();
+		return early.getIfAvailable(() -> BundleTls.of(properties.bundle(), bundles)).toClientTls();
 	}
 
 	/** Last, so that it keeps what a customizer of the application has set. */
