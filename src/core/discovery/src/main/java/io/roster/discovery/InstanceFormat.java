@@ -64,7 +64,11 @@ public final class InstanceFormat {
 		// Spring Cloud ZooKeeper takes an instance with an sslPort for a secure one, and
 		// builds its URI from the port all the same.
 		root.put("sslPort", data.secure() ? data.port() : null);
-		root.set("payload", payload(service, registrationId, data));
+		ObjectNode payload = root.putObject("payload");
+		payload.put("@class", PAYLOAD_CLASS).put("id", registrationId).put("name", service);
+		ObjectNode metadata = payload.putObject("metadata");
+		data.metadata().forEach(metadata::put);
+		metadata.put(InstanceData.STATUS_KEY, data.status().name());
 		root.put(REGISTRATION_TIME, since.toEpochMilli()).put("serviceType", "DYNAMIC");
 		ArrayNode parts = root.putObject("uriSpec").putArray("parts");
 		uriSpec.parts()
@@ -77,15 +81,6 @@ public final class InstanceFormat {
 		return bytes;
 	}
 
-	private static ObjectNode payload(String service, String registrationId, InstanceData data) {
-		ObjectNode payload = MAPPER.createObjectNode();
-		payload.put("@class", PAYLOAD_CLASS).put("id", registrationId).put("name", service);
-		ObjectNode metadata = payload.putObject("metadata");
-		data.metadata().forEach(metadata::put);
-		metadata.put(InstanceData.STATUS_KEY, data.status().name());
-		return payload;
-	}
-
 	/**
 	 * Changes what stands in a node, and nothing else in it.
 	 * @param bytes what stands there
@@ -95,8 +90,7 @@ public final class InstanceFormat {
 	 * be larger than {@link #LARGEST}
 	 */
 	static byte[] edit(byte[] bytes, InstanceEdit edit) {
-		ObjectNode root = json(bytes).filter(ObjectNode.class::isInstance)
-			.map(ObjectNode.class::cast)
+		ObjectNode root = json(bytes)
 			.orElseThrow(() -> new IllegalArgumentException("its data is of another program's form, without a status"));
 		ObjectNode metadata = object(object(root, "payload"), "metadata");
 		edit.metadata().forEach((key, value) -> {
@@ -193,12 +187,12 @@ public final class InstanceFormat {
 			.isPresent();
 	}
 
-	private static Optional<JsonNode> json(byte[] bytes) {
+	private static Optional<ObjectNode> json(byte[] bytes) {
 		if (!startsAsObject(bytes)) {
 			return Optional.empty();
 		}
 		try {
-			return Optional.of(MAPPER.readTree(bytes)).filter(JsonNode::isObject);
+			return (MAPPER.readTree(bytes) instanceof ObjectNode root) ? Optional.of(root) : Optional.empty();
 		}
 		catch (IOException ex) {
 			// Not JSON: an instance all the same, as text or as nothing.

@@ -2,7 +2,7 @@ package io.roster.discovery;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringTokenizer;
+import java.util.regex.Pattern;
 
 /**
  * How a reader builds the address of an instance: Curator's {@code UriSpec}, a text in
@@ -16,6 +16,8 @@ public record UriSpec(List<Part> parts) {
 	/** Spring Cloud ZooKeeper's default. */
 	public static final String DEFAULT = "{scheme}://{address}:{port}";
 
+	private static final Pattern BALANCED = Pattern.compile("(?:[^{}]|\\{[^{}]*\\})*+");
+
 	/**
 	 * A piece of the text.
 	 *
@@ -26,30 +28,19 @@ public record UriSpec(List<Part> parts) {
 	}
 
 	public static UriSpec parse(String text) {
+		if (!BALANCED.matcher(text).matches()) {
+			throw new IllegalArgumentException("the braces of a URI specification must come in pairs, as in '" + DEFAULT
+					+ "', and these do not: '" + text + "'");
+		}
 		List<Part> parts = new ArrayList<>();
 		boolean inside = false;
-		StringTokenizer tokens = new StringTokenizer(text, "{}", true);
-		while (tokens.hasMoreTokens()) {
-			String token = tokens.nextToken();
-			if (token.equals("{") || token.equals("}")) {
-				if (inside != token.equals("}")) {
-					throw unbalanced(text);
-				}
-				inside = !inside;
+		for (String piece : text.split("[{}]", -1)) {
+			if (!piece.isEmpty()) {
+				parts.add(inside ? new Part(piece.strip(), true) : new Part(piece, false));
 			}
-			else {
-				parts.add(inside ? new Part(token.strip(), true) : new Part(token, false));
-			}
-		}
-		if (inside) {
-			throw unbalanced(text);
+			inside = !inside;
 		}
 		return new UriSpec(List.copyOf(parts));
-	}
-
-	private static IllegalArgumentException unbalanced(String text) {
-		return new IllegalArgumentException("the braces of a URI specification must come in pairs, as in '" + DEFAULT
-				+ "', and these do not: '" + text + "'");
 	}
 
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,19 +151,21 @@ public final class LeastRequests<T> {
 	}
 
 	private InstanceGroups<T> group(List<T> instances, long now) {
-		Map<Object, Listed<T>> distinct = new LinkedHashMap<>();
+		Map<Object, Integer> times = new HashMap<>();
+		List<Entry<T>> entries = new ArrayList<>(instances.size());
 		for (T instance : instances) {
 			Candidate known = this.candidate.apply(instance);
-			distinct.merge(known.identity(), new Listed<>(instance, known, 1), (first, next) -> first.onceMore());
+			if (times.merge(known.identity(), 1, Integer::sum) == 1) {
+				InstanceLoad load = this.loads.computeIfAbsent(known.identity(),
+						(identity) -> new InstanceLoad(known.age(), this.turns.new Turn(),
+								new RecentFailures(this.totals), now));
+				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
+			}
 		}
-		List<Entry<T>> entries = new ArrayList<>(distinct.size());
-		for (Listed<T> listed : distinct.values()) {
-			Candidate known = listed.candidate();
-			InstanceLoad load = this.loads.computeIfAbsent(known.identity(), (identity) -> new InstanceLoad(known.age(),
-					this.turns.new Turn(), new RecentFailures(this.totals), now));
-			boolean byRepetition = distinct.size() < instances.size() && known.weight() > 0;
-			load.listed(known, byRepetition ? listed.times() : known.weight(), now);
-			entries.add(new Entry<>(listed.instance(), load, known, known.isIn(this.zone)));
+		for (Entry<T> entry : entries) {
+			Candidate known = entry.candidate();
+			boolean byRepetition = entries.size() < instances.size() && known.weight() > 0;
+			entry.load().listed(known, byRepetition ? times.getOrDefault(known.identity(), 1) : known.weight(), now);
 		}
 		return new InstanceGroups<>(instances, entries, this.random);
 	}
@@ -284,15 +285,6 @@ public final class LeastRequests<T> {
 
 	synchronized int size() {
 		return this.loads.size();
-	}
-
-	/** An instance, and how often it stands in a list. */
-	private record Listed<T>(T instance, Candidate candidate, int times) {
-
-		Listed<T> onceMore() {
-			return new Listed<>(this.instance, this.candidate, this.times + 1);
-		}
-
 	}
 
 }

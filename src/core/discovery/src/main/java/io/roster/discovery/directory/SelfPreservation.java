@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import io.roster.discovery.DeregistrationMarker;
-import io.roster.discovery.Endpoint;
 import io.roster.discovery.InstanceVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +32,11 @@ import org.slf4j.LoggerFactory;
  * <p>
  * So a service never becomes empty by losses alone, whatever the order of the events,
  * before the grace period has passed. One of two that is killed is gone at once; the last
- * one is doubted, which harms nobody: a suspect that refuses is passed over, and without
- * it the list would be empty.
+ * one is suspected, which harms nobody: a suspect that refuses is passed over, and
+ * without it the list would be empty.
  * <p>
  * The lists that a directory has restored from its file may be old: of those, only what
- * would leave nothing of a service is doubted at the first reading. Used under the
+ * would leave nothing of a service is suspected at the first reading. Used under the
  * directory's lock.
  */
 final class SelfPreservation {
@@ -122,7 +122,7 @@ final class SelfPreservation {
 		long window = window(now);
 		int lost = losses.within(window, now);
 		if (firstReading ? left == 0 : lost > left) {
-			List<InstanceVersion> suspects = losses.doubt(Math.min(window, this.grace), now);
+			List<InstanceVersion> suspects = losses.suspect(Math.min(window, this.grace), now);
 			if (suspects.size() == lost) {
 				log.warn("{} of {} routable instances of {} are gone at once: they stay as suspects for {} s", lost,
 						lost + left, service, Duration.ofNanos(this.grace).toSeconds());
@@ -130,13 +130,13 @@ final class SelfPreservation {
 			return suspects;
 		}
 		if (firstReading) {
-			losses.forgetUndoubted();
+			losses.forgetUnsuspected();
 		}
 		return List.of();
 	}
 
 	/**
-	 * Lets go of what is no longer doubted.
+	 * Lets go of what is no longer suspected.
 	 * @return the suspects whose grace period has passed
 	 */
 	List<InstanceVersion> expire(long now) {
@@ -185,7 +185,7 @@ final class SelfPreservation {
 	private static final class ServiceLosses {
 
 		/** Those that are no suspects, the oldest first. */
-		private final Set<Loss> undoubted = new LinkedHashSet<>();
+		private final Set<Loss> unsuspected = new LinkedHashSet<>();
 
 		/** The oldest first. */
 		private final Set<Loss> suspects = new LinkedHashSet<>();
@@ -194,23 +194,16 @@ final class SelfPreservation {
 		private final Map<Object, List<Loss>> byTrait = new HashMap<>();
 
 		void add(Loss loss) {
-			this.undoubted.add(loss);
+			this.unsuspected.add(loss);
 			traits(loss.instance)
 				.forEach((trait) -> this.byTrait.computeIfAbsent(trait, (key) -> new ArrayList<>(1)).add(loss));
 		}
 
 		/** What an instance may have in common with one that is gone. */
 		private static List<Object> traits(InstanceVersion instance) {
-			Endpoint endpoint = instance.endpoint();
-			String registration = instance.registrationId();
-			List<Object> traits = new ArrayList<>(3);
-			traits.add(instance.key());
-			if (endpoint != null) {
-				traits.add(endpoint);
-			}
-			if (registration != null) {
-				traits.add(new RegistrationId(registration));
-			}
+			List<Object> traits = new ArrayList<>(List.of(instance.key()));
+			Optional.ofNullable(instance.endpoint()).ifPresent(traits::add);
+			Optional.ofNullable(instance.registrationId()).map(RegistrationId::new).ifPresent(traits::add);
 			return traits;
 		}
 
@@ -237,7 +230,7 @@ final class SelfPreservation {
 		private List<InstanceVersion> remove(List<Loss> losses) {
 			List<InstanceVersion> removed = new ArrayList<>();
 			for (Loss loss : losses) {
-				this.undoubted.remove(loss);
+				this.unsuspected.remove(loss);
 				if (this.suspects.remove(loss)) {
 					removed.add(loss.instance);
 				}
@@ -251,7 +244,7 @@ final class SelfPreservation {
 
 		/** Counts the losses that are not older than a time. */
 		int within(long nanos, long now) {
-			return this.undoubted.size() + this.suspects.size() - older(this.undoubted, nanos, now).size()
+			return this.unsuspected.size() + this.suspects.size() - older(this.unsuspected, nanos, now).size()
 					- older(this.suspects, nanos, now).size();
 		}
 
@@ -260,21 +253,21 @@ final class SelfPreservation {
 		}
 
 		/** Makes suspects of those that are not older than a time. */
-		List<InstanceVersion> doubt(long nanos, long now) {
-			List<Loss> doubted = this.undoubted.stream().filter((each) -> each.age(now) <= nanos).toList();
-			doubted.forEach(this.undoubted::remove);
-			this.suspects.addAll(doubted);
-			return doubted.stream().map((each) -> each.instance).toList();
+		List<InstanceVersion> suspect(long nanos, long now) {
+			List<Loss> suspected = this.unsuspected.stream().filter((each) -> each.age(now) <= nanos).toList();
+			suspected.forEach(this.unsuspected::remove);
+			this.suspects.addAll(suspected);
+			return suspected.stream().map((each) -> each.instance).toList();
 		}
 
 		/** The suspects stay, until their time is over. */
-		void forgetUndoubted() {
-			remove(List.copyOf(this.undoubted));
+		void forgetUnsuspected() {
+			remove(List.copyOf(this.unsuspected));
 		}
 
 		/** Forgets what is too old to matter. Returns those that were suspects. */
 		List<InstanceVersion> expire(long window, long grace, long now) {
-			remove(older(this.undoubted, window, now));
+			remove(older(this.unsuspected, window, now));
 			return remove(this.suspects.stream().takeWhile((each) -> each.age(now) >= grace).toList());
 		}
 

@@ -28,25 +28,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last good lists on disk. A file is written beside the old one and then takes its
  * place, so that whoever reads finds a whole one. Every method does I/O.
+ *
+ * @param path the file
+ * @param instanceParser has the roots of the directory
  */
-final class SnapshotFile {
+record SnapshotFile(Path path, InstanceParser instanceParser) {
 
 	private static final String FORMAT = "roster-directory-1";
 
 	private static final ObjectMapper MAPPER = new ObjectMapper()
 		.configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
 
-	private final Path file;
-
-	private final InstanceParser instanceParser;
-
-	SnapshotFile(Path file, InstanceParser instanceParser) {
-		this.file = file.toAbsolutePath();
-		this.instanceParser = instanceParser;
-	}
-
-	Path path() {
-		return this.file;
+	SnapshotFile {
+		path = path.toAbsolutePath();
 	}
 
 	/**
@@ -59,7 +53,7 @@ final class SnapshotFile {
 	@Nullable Content read() throws IOException {
 		Stored stored;
 		try {
-			stored = MAPPER.readValue(Files.readAllBytes(this.file), Stored.class);
+			stored = MAPPER.readValue(Files.readAllBytes(this.path), Stored.class);
 		}
 		catch (NoSuchFileException ex) {
 			return null;
@@ -97,19 +91,19 @@ final class SnapshotFile {
 			.map(StoredInstance::of)
 			.toList();
 		Stored stored = new Stored(FORMAT, this.instanceParser.root(), asOf.toEpochMilli(), instances);
-		Path folder = this.file.getParent();
+		Path folder = this.path.getParent();
 		if (folder == null) {
-			throw new IOException(this.file + " is no file");
+			throw new IOException(this.path + " is no file");
 		}
 		Files.createDirectories(folder);
-		Path next = Files.createTempFile(folder, this.file.getFileName().toString(), ".tmp");
+		Path next = Files.createTempFile(folder, this.path.getFileName().toString(), ".tmp");
 		try {
 			try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE);
 					OutputStream out = Channels.newOutputStream(channel)) {
 				out.write(MAPPER.writeValueAsBytes(stored));
 				channel.force(true);
 			}
-			Files.move(next, this.file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+			Files.move(next, this.path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
 		}
 		finally {
 			Files.deleteIfExists(next);

@@ -26,8 +26,6 @@ final class Staleness {
 
 	private final List<ListenerQueue<Boolean>> listeners = new CopyOnWriteArrayList<>();
 
-	private final Object lock = new Object();
-
 	private boolean told;
 
 	/**
@@ -79,7 +77,7 @@ final class Staleness {
 
 	Subscription add(StalenessListener listener) {
 		ListenerQueue<Boolean> listenerQueue = new ListenerQueue<>(listener::onStaleness);
-		synchronized (this.lock) {
+		synchronized (this) {
 			listenerQueue.put(this.told);
 			this.listeners.add(listenerQueue);
 		}
@@ -93,7 +91,7 @@ final class Staleness {
 
 	/** Calls the listeners if the staleness has changed. */
 	void look() {
-		synchronized (this.lock) {
+		synchronized (this) {
 			boolean now = stale();
 			if (now != this.told) {
 				this.told = now;

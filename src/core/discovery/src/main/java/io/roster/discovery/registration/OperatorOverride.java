@@ -27,17 +27,10 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	 * the operator's status.
 	 */
 	InstanceData applyTo(InstanceData own) {
-		InstanceData result = own;
-		if (this.status != null && own.status() != InstanceStatus.DRAINING) {
-			result = result.withStatus(this.status);
-		}
-		if (!this.metadata.isEmpty()) {
-			Map<String, String> merged = new LinkedHashMap<>(own.metadata());
-			this.metadata.forEach(
-					(key, value) -> value.ifPresentOrElse((text) -> merged.put(key, text), () -> merged.remove(key)));
-			result = result.withMetadata(merged);
-		}
-		return result;
+		Map<String, String> merged = new LinkedHashMap<>(own.metadata());
+		this.metadata.forEach((key, value) -> merged.compute(key, (same, before) -> value.orElse(null)));
+		InstanceData data = own.withMetadata(merged);
+		return (this.status != null && own.status() != InstanceStatus.DRAINING) ? data.withStatus(this.status) : data;
 	}
 
 	/**

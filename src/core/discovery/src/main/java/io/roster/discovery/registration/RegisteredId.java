@@ -61,12 +61,11 @@ final class RegisteredId {
 	}
 
 	private void set(Optional<String> id) {
-		if (id.equals(this.current)) {
-			return;
+		if (!id.equals(this.current)) {
+			this.current = id;
+			id.ifPresent(this.firstId::complete);
+			this.listeners.forEach((listener) -> tell(listener, id));
 		}
-		this.current = id;
-		id.ifPresent(this.firstId::complete);
-		this.listeners.forEach((listener) -> tell(listener, id));
 	}
 
 	void add(Consumer<Optional<String>> listener) {
