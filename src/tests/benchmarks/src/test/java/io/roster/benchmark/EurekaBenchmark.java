@@ -32,10 +32,11 @@ final class EurekaBenchmark {
 
 	private static final Duration SHORT = USUAL.dividedBy(10);
 
-	/**
-	 * For the compilers. A Eureka server also makes its next list in half of this time.
-	 */
-	private static final Duration WARM_UP = Duration.ofSeconds(90);
+	/** For the compilers, with a call of each kind and client in each second. */
+	private static final Duration WARM_UP = Duration.ofSeconds(110);
+
+	/** A Eureka server makes its next list in this time. */
+	private static final Duration NEXT_LIST = Duration.ofSeconds(45);
 
 	/** More than the longest time between two looks at a list. */
 	private static final Duration ROUND = Duration.ofSeconds(36);
@@ -193,12 +194,17 @@ final class EurekaBenchmark {
 	}
 
 	private void loads(EurekaSide roster, EurekaSide peer, int clients) throws Exception {
-		roster.setInterval(SHORT);
-		peer.setInterval(SHORT);
-		pause(WARM_UP.dividedBy(2));
+		roster.setInterval(Duration.ofSeconds(1));
+		peer.setInterval(Duration.ofSeconds(1));
+		pause(SHORT);
 		roster.change();
 		peer.change();
-		pause(WARM_UP.dividedBy(2));
+		pause(WARM_UP);
+		roster.setInterval(SHORT);
+		peer.setInterval(SHORT);
+		roster.change();
+		peer.change();
+		pause(NEXT_LIST);
 		load(String.format(Locale.ROOT, "%,d clients, every %d s", clients, SHORT.toSeconds()), roster, peer, false);
 		roster.setInterval(USUAL);
 		peer.setInterval(USUAL);

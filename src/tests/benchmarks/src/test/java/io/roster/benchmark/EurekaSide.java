@@ -1,7 +1,9 @@
 package io.roster.benchmark;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,7 +100,27 @@ final class EurekaSide implements AutoCloseable {
 		long[] traffic = Stream.of(ask(SimulatedEurekaClients.TRAFFIC).split(" ", 3))
 			.mapToLong(Long::parseLong)
 			.toArray();
-		return new Usage(System.nanoTime(), processorTime(this.server.pid()), traffic[0], traffic[1], traffic[2]);
+		return new Usage(System.nanoTime(), processorTime(this.server.pid()), compilerTime(), traffic[0], traffic[1],
+				traffic[2]);
+	}
+
+	/**
+	 * Of the JVM's compiler threads that still live. Zero on other systems than Linux.
+	 */
+	private Duration compilerTime() {
+		long nanos = 0;
+		File[] threads = new File("/proc/" + this.server.pid() + "/task").listFiles();
+		for (File thread : Objects.requireNonNullElse(threads, new File[0])) {
+			try {
+				if (Files.readString(thread.toPath().resolve("comm")).contains("Compiler")) {
+					nanos += Long.parseLong(Files.readString(thread.toPath().resolve("schedstat")).split(" ", 2)[0]);
+				}
+			}
+			catch (IOException ex) {
+				// The thread has just ended.
+			}
+		}
+		return Duration.ofNanos(nanos);
 	}
 
 	/** Processor time of a process since its start. */
@@ -124,15 +146,17 @@ final class EurekaSide implements AutoCloseable {
 	 *
 	 * @param at the time, on the clock of {@link System#nanoTime()}
 	 * @param processor its processor time
+	 * @param compilers the part of this time that the JVM's compilers took
 	 * @param requests of the simulated clients
 	 * @param bytes in the bodies of the answers
 	 * @param lost registrations that the server did not know any more
 	 */
-	record Usage(long at, Duration processor, long requests, long bytes, long lost) {
+	record Usage(long at, Duration processor, Duration compilers, long requests, long bytes, long lost) {
 
 		Usage since(Usage before) {
 			return new Usage(this.at - before.at, this.processor.minus(before.processor),
-					this.requests - before.requests, this.bytes - before.bytes, this.lost - before.lost);
+					this.compilers.minus(before.compilers), this.requests - before.requests, this.bytes - before.bytes,
+					this.lost - before.lost);
 		}
 
 		double processors() {
@@ -143,10 +167,10 @@ final class EurekaSide implements AutoCloseable {
 		public String toString() {
 			double seconds = this.at / 1e9;
 			return String.format(Locale.ROOT,
-					"%.2f%% of a processor, %,d µs per request, %,.0f requests and %,.0f kB per second%s",
-					100 * processors(), this.processor.toNanos() / 1000 / Math.max(this.requests, 1),
-					this.requests / seconds, this.bytes / seconds / 1000,
-					(this.lost > 0) ? ", " + this.lost + " registrations lost" : "");
+					"%.2f%% of a processor (compilers %.2f%%), %,d µs per request, %,.0f requests and %,.0f kB per second%s",
+					100 * processors(), 100.0 * this.compilers.toNanos() / this.at,
+					this.processor.toNanos() / 1000 / Math.max(this.requests, 1), this.requests / seconds,
+					this.bytes / seconds / 1000, (this.lost > 0) ? ", " + this.lost + " registrations lost" : "");
 		}
 
 	}
