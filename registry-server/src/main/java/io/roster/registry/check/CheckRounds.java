@@ -49,14 +49,6 @@ final class CheckRounds implements SmartLifecycle {
 
 	private static final Duration QUICK = Duration.ofSeconds(1);
 
-	/** As long as lost instances stay suspects, by default. */
-	private static final Duration GRACE = Duration.ofSeconds(30);
-
-	/** So many may fail at once, and such a part of the healthy ones. */
-	private static final int MOST_FAILURES = 2;
-
-	private static final int MOST_PART = 4;
-
 	/** So long an instance that has just registered is called more often. */
 	private static final Duration START = Duration.ofMinutes(1);
 
@@ -81,6 +73,8 @@ final class CheckRounds implements SmartLifecycle {
 
 	/** By registration and check. Confined to the timer's thread. */
 	private final Map<String, Map<String, Round>> rounds = new HashMap<>();
+
+	private final MassFailure<Round> massFailure = new MassFailure<>(System::nanoTime);
 
 	private volatile @Nullable Subscription subscription;
 
@@ -152,14 +146,6 @@ final class CheckRounds implements SmartLifecycle {
 		return (rest.compareTo(LONGEST_REST) < 0) ? rest : LONGEST_REST;
 	}
 
-	/** Whether too many fail at once. */
-	private boolean isMassFailure() {
-		List<Round> all = this.rounds.values().stream().flatMap((checks) -> checks.values().stream()).toList();
-		long healthy = all.stream().filter(Round::passes).count();
-		long failed = all.stream().filter(Round::hasJustFailed).count();
-		return failed > Math.max(MOST_FAILURES, (healthy + failed) / MOST_PART);
-	}
-
 	@Override
 	public boolean isRunning() {
 		return this.subscription != null;
@@ -205,9 +191,6 @@ final class CheckRounds implements SmartLifecycle {
 
 		/** How often the last result was found in a row. */
 		private int row;
-
-		/** Whether the last result is the end of a time in which the check has passed. */
-		private boolean fell;
 
 		private long since;
 
@@ -261,12 +244,14 @@ final class CheckRounds implements SmartLifecycle {
 
 		void end() {
 			this.ended = true;
+			CheckRounds.this.massFailure.forget(this);
 			this.next.cancel(false);
 		}
 
 		private void begin() {
 			if (!CheckRounds.this.replicas.hold(this.registrationId)) {
 				this.last = null;
+				CheckRounds.this.massFailure.forget(this);
 				this.next = schedule(this.probe.intervalMs());
 				return;
 			}
@@ -308,7 +293,7 @@ final class CheckRounds implements SmartLifecycle {
 			else {
 				this.row = 1;
 				this.since = System.nanoTime();
-				this.fell = critical && !this.check.fails();
+				count(critical);
 			}
 			this.last = result.state();
 			boolean fails = critical && this.check.fails();
@@ -320,18 +305,21 @@ final class CheckRounds implements SmartLifecycle {
 			this.next = schedule(Math.max(rest, Math.max(interval - since, took.toMillis())));
 			int needed = critical ? this.probe.failures() : this.probe.successes();
 			boolean news = this.check.state() != result.state() || this.check.reports() == 0;
-			if (this.row >= needed && news && !(hasJustFailed() && isMassFailure())) {
+			if (this.row >= needed && news && !CheckRounds.this.massFailure.includes(this)) {
 				write(result);
 			}
 		}
 
-		boolean passes() {
-			return this.last != null && this.last != HealthCheck.State.CRITICAL;
-		}
-
-		boolean hasJustFailed() {
-			return this.last == HealthCheck.State.CRITICAL && this.fell
-					&& System.nanoTime() - this.since < GRACE.toNanos();
+		private void count(boolean critical) {
+			if (!critical) {
+				CheckRounds.this.massFailure.passes(this);
+			}
+			else if (this.check.fails()) {
+				CheckRounds.this.massFailure.forget(this);
+			}
+			else {
+				CheckRounds.this.massFailure.beginsToFail(this);
+			}
 		}
 
 		/** What cannot be written now is found again. */
