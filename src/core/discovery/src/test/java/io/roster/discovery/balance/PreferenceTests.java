@@ -142,10 +142,15 @@ class PreferenceTests {
 	}
 
 	@Test
+	void aSuspectGetsNothingBesideARegisteredInstance() {
+		assertThat(counts(10, List.of(new Candidate("a", null, 1, true), Candidate.of("b")))).containsOnlyKeys("b");
+	}
+
+	@Test
 	void aSuspectThatRefusesIsPassedOverForAsLongAsItIsOne() {
 		Candidate suspect = new Candidate("a", null, 1, true);
-		List<Candidate> instances = List.of(suspect, Candidate.of("b"));
-		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
+		List<Candidate> instances = List.of(suspect, new Candidate("b", null, 1, true));
+		assertThat(counts(10, instances)).containsOnlyKeys("a", "b");
 		refuse(suspect);
 		pass(Duration.ofHours(1));
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
