@@ -2,6 +2,7 @@ package io.roster.registry.appconfig;
 
 import java.time.Instant;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A value at one time.
  */
 @Schema(name = "PropertyVersion", description = "A value, or its deletion, with who and when.")
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record PropertyVersion(
 		@Schema(description = "Names it: the transaction that wrote it", example = "4294967320") String version,
 		@Schema(description = "The value, null for a deletion", example = "2.75") @Nullable String value,

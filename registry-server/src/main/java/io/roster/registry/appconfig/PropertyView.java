@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A value that stands there.
  */
 @Schema(name = "Property", description = "A value, and who has written it when.")
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record PropertyView(@Schema(description = "The value", example = "2.50") String value,
 		@Schema(description = "Names the version, for If-Match: the transaction that wrote it",
 				example = "4294967311") String version,

@@ -3,6 +3,7 @@ package io.roster.registry.ensemble;
 import java.util.List;
 import java.util.Locale;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.ensemble.status.SettingsWarning;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of the ensemble as the API shows them.
  */
 @Schema(name = "EnsembleConfiguration", description = "The settings that the members go by, as they tell them.")
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record ConfigurationView(
 		@Schema(description = "The five main parameters, then further ones") List<Parameter> parameters,
 		@Schema(description = "The server.N lines; none where one member is alone") List<Server> servers,
@@ -22,6 +24,7 @@ record ConfigurationView(
 	 * A parameter.
 	 */
 	@Schema(name = "EnsembleParameter", description = "A parameter of zoo.cfg and what each member goes by.")
+	@JsonInclude(JsonInclude.Include.ALWAYS)
 	record Parameter(@Schema(description = "Its name in zoo.cfg", example = "initLimit") String name,
 			@Schema(description = "Whether it is one of the five main ones") boolean main,
 			@Schema(description = "What its value counts", allowableValues = {
@@ -35,6 +38,7 @@ record ConfigurationView(
 	 * What one member goes by.
 	 */
 	@Schema(name = "EnsembleParameterValue", description = "What one member goes by.")
+	@JsonInclude(JsonInclude.Include.ALWAYS)
 	record Value(
 			@Schema(description = "The member's id, null where it is not known",
 					example = "1") @Nullable Integer member,
@@ -49,6 +53,7 @@ record ConfigurationView(
 	 * A {@code server.N} line.
 	 */
 	@Schema(name = "EnsembleServer", description = "A server.N line.")
+	@JsonInclude(JsonInclude.Include.ALWAYS)
 	record Server(@Schema(description = "The N", example = "1") int id,
 			@Schema(example = "server.1=127.0.0.1:2888:3888:participant;127.0.0.1:2181") String line,
 			@Schema(description = "Where the others find it, null if the line cannot be read",

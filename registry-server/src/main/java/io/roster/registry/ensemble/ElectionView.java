@@ -3,6 +3,7 @@ package io.roster.registry.ensemble;
 import java.time.Instant;
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.ensemble.SeenElection;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "Election",
 		description = "An election that was seen: by looking at the members again and again, because "
 				+ "ZooKeeper tells nobody who stood with what.")
+@JsonInclude(JsonInclude.Include.ALWAYS)
 public record ElectionView(@Schema(description = "The epoch that began with it: known", example = "2") long epoch,
 		@Schema(description = "When it was noticed, at most a survey and its interval after it took place") Instant at,
 		@Schema(description = "The member that leads in the epoch: known, it says so itself", example = "2") int winner,
@@ -41,6 +43,7 @@ public record ElectionView(@Schema(description = "The epoch that began with it: 
 	 * What a member stood with.
 	 */
 	@Schema(name = "Stood", description = "What a member stood with, as far as it was known.")
+	@JsonInclude(JsonInclude.Include.ALWAYS)
 	public record Stand(@Schema(example = "2") int id,
 			@Schema(description = "null if it was never heard", example = "1") @Nullable Long epoch,
 			@Schema(description = "null if it was never heard", example = "4294967311") @Nullable String zxid,

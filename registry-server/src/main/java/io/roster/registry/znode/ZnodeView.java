@@ -2,6 +2,7 @@ package io.roster.registry.znode;
 
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A znode.
  */
 @Schema(name = "Znode", description = "A znode with its data and its stat.")
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record ZnodeView(@Schema(example = "/teams/billing") String path,
 		@Schema(description = "Its data; null where it has none", example = "hello") @Nullable String data,
 		@Schema(description = "How the data is written", allowableValues = {

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.EnumNamingStrategies;
-import tools.jackson.databind.annotation.EnumNaming;
 
 /**
  * What the console shows of the locks.
@@ -44,19 +43,22 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 	}
 
 	/** Why nothing is known of the locks. */
-	@EnumNaming(EnumNamingStrategies.LowerCaseStrategy.class)
 	enum Trouble {
 
 		/** There is no address of a lock service. */
+		@JsonProperty("none")
 		NONE,
 
 		/** It does not answer. */
+		@JsonProperty("unreachable")
 		UNREACHABLE,
 
 		/** It does not accept the reader's credentials. */
+		@JsonProperty("refused")
 		REFUSED,
 
 		/** It answers with an error. */
+		@JsonProperty("failed")
 		FAILED
 
 	}
