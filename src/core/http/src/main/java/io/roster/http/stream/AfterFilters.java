@@ -8,8 +8,6 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -17,7 +15,6 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * through all other filters. Spring Security's set headers on that way, and Tomcat's
  * headers are not thread-safe.
  */
-@Order(Ordered.HIGHEST_PRECEDENCE)
 final class AfterFilters extends OncePerRequestFilter {
 
 	private static final String ACTION = AfterFilters.class.getName();

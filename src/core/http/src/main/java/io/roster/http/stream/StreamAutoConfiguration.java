@@ -9,8 +9,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jackson.autoconfigure.JsonFactoryBuilderCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 
 /**
@@ -21,8 +23,7 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 @ConditionalOnClass(HttpSecurity.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @EnableConfigurationProperties(StreamProperties.class)
-@Import({ WebServerLimits.class, WriterThreads.class, WaitingConnections.class, EventStreams.class,
-		AfterFilters.class })
+@Import({ WebServerLimits.class, WriterThreads.class, WaitingConnections.class, EventStreams.class })
 public final class StreamAutoConfiguration {
 
 	private static final int JSON_BUFFERS = 32;
@@ -40,6 +41,13 @@ public final class StreamAutoConfiguration {
 	@Bean
 	JsonFactoryBuilderCustomizer jsonBufferLimit() {
 		return (json) -> json.recyclerPool(JsonRecyclerPools.newBoundedPool(JSON_BUFFERS));
+	}
+
+	@Bean
+	FilterRegistrationBean<AfterFilters> afterFilters() {
+		FilterRegistrationBean<AfterFilters> registration = new FilterRegistrationBean<>(new AfterFilters());
+		registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+		return registration;
 	}
 
 }
