@@ -59,6 +59,12 @@ class ProbeCallsTests {
 	@ValueSource(strings = { "127.0.0.1", "localhost", "::1", "0.0.0.0", "::", "169.254.169.254",
 			"::ffff:169.254.169.254", "fe80::1", "224.0.0.1", "2130706433" })
 	void onlyInstancesAreCalled(String address) throws Exception {
+		assertThat(new ProbeAddresses(false, (port) -> false).allow(InetAddress.getByName(address), 9001)).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "127.0.0.1", "localhost" })
+	void aCallAsksWhetherItsAddressIsAllowed(String address) throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			ProbeResult result = new ProbeCalls(new ProbeAddresses(false, (port) -> false), timer)
 				.call(probe(address, server.getLocalPort(), false, null), LIMIT);
