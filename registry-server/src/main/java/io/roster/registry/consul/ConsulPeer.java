@@ -9,7 +9,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.function.IntPredicate;
 
 import io.roster.registry.BoundedCall;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,10 @@ final class ConsulPeer {
 	}
 
 	JsonNode get(String path) throws IOException {
-		HttpResponse<byte[]> answer = call(path, "GET", "", (status) -> status != HttpStatus.OK.value());
+		HttpResponse<byte[]> answer = call(path, "GET", "");
+		if (answer.statusCode() != HttpStatus.OK.value()) {
+			throw failure(answer, path);
+		}
 		return JsonMapper.shared().readTree(answer.body());
 	}
 
@@ -52,13 +54,19 @@ final class ConsulPeer {
 	 * @throws IOException if the agent does not answer, or has an error
 	 */
 	String put(String path, String body) throws IOException {
-		HttpResponse<byte[]> answer = call(path, "PUT", body,
-				(status) -> status >= HttpStatus.INTERNAL_SERVER_ERROR.value());
+		HttpResponse<byte[]> answer = call(path, "PUT", body);
+		if (answer.statusCode() >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
+			throw failure(answer, path);
+		}
 		return (answer.statusCode() == HttpStatus.OK.value()) ? "" : answer.statusCode() + " "
 				+ new String(answer.body(), StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}", "?");
 	}
 
-	private HttpResponse<byte[]> call(String path, String method, String body, IntPredicate fails) throws IOException {
+	private static IOException failure(HttpResponse<byte[]> answer, String path) {
+		return new IOException("it answers " + answer.statusCode() + " to " + path);
+	}
+
+	private HttpResponse<byte[]> call(String path, String method, String body) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.address + path))
 			.timeout(BOUND)
 			.method(method, BodyPublishers.ofString(body));
@@ -66,11 +74,7 @@ final class ConsulPeer {
 			request.header("X-Consul-Token", this.token);
 		}
 		try {
-			HttpResponse<byte[]> answer = BoundedCall.send(this.http, request.build(), BOUND);
-			if (fails.test(answer.statusCode())) {
-				throw new IOException("it answers " + answer.statusCode() + " to " + path);
-			}
-			return answer;
+			return BoundedCall.send(this.http, request.build(), BOUND);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

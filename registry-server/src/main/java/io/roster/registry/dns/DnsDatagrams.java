@@ -11,7 +11,6 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +142,9 @@ final class DnsDatagrams implements AutoCloseable {
 		if (client == null) {
 			return;
 		}
-		byte[] answer = this.answers.udp(Arrays.copyOf(this.buffer.array(), this.buffer.position()));
+		byte[] query = new byte[this.buffer.flip().remaining()];
+		this.buffer.get(query);
+		byte[] answer = this.answers.udp(query);
 		if (answer != null) {
 			channel.send(ByteBuffer.wrap(answer), client);
 		}

@@ -30,10 +30,6 @@ public record RegistrationKey(String client, String scope, String id) {
 
 	private static final int DIGITS = 40;
 
-	private static final IntPredicate LETTER = (c) -> c >= 'a' && c <= 'z';
-
-	private static final IntPredicate DIGIT = (c) -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
-
 	/** Others may choose ids that begin alike, such as {@code rest-gateway-1}. */
 	private static final Pattern OWN = Pattern.compile(PREFIX + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -44,7 +40,7 @@ public record RegistrationKey(String client, String scope, String id) {
 	 * @throws IllegalArgumentException if it has anything but lower-case letters
 	 */
 	public RegistrationKey {
-		if (client.isEmpty() || !consistsOf(client, 0, client.length(), LETTER)) {
+		if (client.isEmpty() || !consistsOf(client, 0, client.length(), RegistrationKey::isLetter)) {
 			throw new IllegalArgumentException("a client has lower-case letters only, and not '" + client + "'");
 		}
 	}
@@ -96,11 +92,19 @@ public record RegistrationKey(String client, String scope, String id) {
 		// Without a pattern: this is asked for all instances after each change.
 		int end = registrationId.length() - DIGITS - 1;
 		if (end > PREFIX.length() && registrationId.charAt(end) == '-'
-				&& consistsOf(registrationId, PREFIX.length(), end, LETTER)
-				&& consistsOf(registrationId, end + 1, registrationId.length(), DIGIT)) {
+				&& consistsOf(registrationId, PREFIX.length(), end, RegistrationKey::isLetter)
+				&& consistsOf(registrationId, end + 1, registrationId.length(), RegistrationKey::isHexDigit)) {
 			return registrationId.substring(PREFIX.length(), end);
 		}
 		return OWN.matcher(registrationId).matches() ? REST : ZOOKEEPER;
+	}
+
+	private static boolean isLetter(int c) {
+		return c >= 'a' && c <= 'z';
+	}
+
+	private static boolean isHexDigit(int c) {
+		return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
 	}
 
 	private static boolean consistsOf(String text, int from, int to, IntPredicate allowed) {

@@ -27,10 +27,7 @@ class ZnodeMirrors {
 
 	private final Coordination coordination;
 
-	private final Map<String, Mirror> mirrors = new HashMap<>();
-
-	/** How many readers each path has. */
-	private final Map<String, Integer> readers = new HashMap<>();
+	private final Map<String, Shared> mirrors = new HashMap<>();
 
 	private @Nullable Coordination session;
 
@@ -38,16 +35,20 @@ class ZnodeMirrors {
 	 * A mirror of a path, without data. Give it back with {@link #close(Mirror)}.
 	 */
 	synchronized Mirror open(String path) {
-		Mirror mirror = this.mirrors.computeIfAbsent(path, (key) -> session().mirror(path, MirrorOptions.namesOnly()));
-		this.readers.merge(path, 1, Integer::sum);
-		return mirror;
+		Shared shared = this.mirrors.computeIfAbsent(path,
+				(key) -> new Shared(session().mirror(path, MirrorOptions.namesOnly()), 0));
+		this.mirrors.put(path, new Shared(shared.mirror(), shared.readers() + 1));
+		return shared.mirror();
 	}
 
 	synchronized void close(Mirror mirror) {
-		if (this.readers.computeIfPresent(mirror.root(), (path, count) -> (count > 1) ? count - 1 : null) == null) {
-			this.mirrors.remove(mirror.root());
-			mirror.close();
-		}
+		this.mirrors.computeIfPresent(mirror.root(), (path, shared) -> {
+			if (shared.readers() > 1) {
+				return new Shared(shared.mirror(), shared.readers() - 1);
+			}
+			shared.mirror().close();
+			return null;
+		});
 	}
 
 	private Coordination session() {
@@ -66,6 +67,9 @@ class ZnodeMirrors {
 		if (this.session != null) {
 			this.session.close();
 		}
+	}
+
+	private record Shared(Mirror mirror, int readers) {
 	}
 
 }

@@ -3,7 +3,6 @@ package io.roster.registry.console.locks;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
@@ -30,6 +30,7 @@ import org.springframework.stereotype.Component;
  * properties.
  */
 @Component
+@EnableConfigurationProperties(ConsoleProperties.class)
 class LockServiceClient {
 
 	private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -57,11 +58,12 @@ class LockServiceClient {
 	 * @throws LockServiceException there is none
 	 */
 	HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body, @Nullable String authorization) {
-		HttpRequest.Builder request = request(path, authorization).method(method, BodyPublishers.noBody());
+		HttpRequest.Builder request = request(path, authorization);
 		if (body != null) {
-			request.method(method, BodyPublishers.ofByteArray(body));
 			request.header(HttpHeaders.CONTENT_TYPE, "application/json");
 		}
+		request.method(method,
+				(body != null) ? HttpRequest.BodyPublishers.ofByteArray(body) : HttpRequest.BodyPublishers.noBody());
 		long most = this.properties.lockServiceMaxAnswer().toBytes();
 		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(most)));
 	}

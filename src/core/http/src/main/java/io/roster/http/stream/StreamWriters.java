@@ -1,6 +1,5 @@
 package io.roster.http.stream;
 
-import java.io.Flushable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -51,11 +50,11 @@ final class StreamWriters implements Executor {
 	 * Waits for a reader. Meanwhile, another stream may write. To be called by a task.
 	 * @param write blocks until the reader has read
 	 */
-	void await(Flushable write) throws IOException {
+	void await(BlockingWrite write) throws IOException {
 		addWorking(-1);
 		try {
 			startThread();
-			write.flush();
+			write.run();
 		}
 		finally {
 			addWorking(1);
@@ -104,6 +103,13 @@ final class StreamWriters implements Executor {
 			this.working--;
 		}
 		return task;
+	}
+
+	/** A write that may block. */
+	interface BlockingWrite {
+
+		void run() throws IOException;
+
 	}
 
 }
