@@ -215,7 +215,7 @@ class CommandIT {
 			.awaitReady()) {
 			String url = "--url=" + other.uri("");
 			assertThat(roster("restore", url, backup.toString())).satisfies((asks) -> {
-				assertThat(asks.output()).contains("Type yes");
+				assertThat(asks.errors()).contains("Type yes");
 				assertThat(asks.code()).isEqualTo(1);
 			});
 			assertThat(roster("restore", url, "--dry-run", backup.toString()).output())
