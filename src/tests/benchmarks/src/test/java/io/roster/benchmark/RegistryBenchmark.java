@@ -165,10 +165,12 @@ final class RegistryBenchmark {
 		try (EventStreams streams = new EventStreams()) {
 			streams.open(server.uri("/api/v1/services/none/stream"), STREAMS, "snapshot", BOUND.toNanos());
 			long all = LiveHeap.bytes(server.pid());
+			// In a shortened run, the first figure may still hold the earlier streams.
+			String each = Factor.ENLARGED ? ""
+					: String.format(Locale.ROOT, ", of which %,d bytes for each instance and %,d for each stream",
+							(instances - empty) / 10_000, (all - instances) / STREAMS);
 			this.report.row(String.format(Locale.ROOT, "heap with 10,000 instances and %,d open streams", STREAMS),
-					String.format(Locale.ROOT, "%,d MB, of which %,d bytes for each instance and %,d for each stream",
-							all >> 20, (instances - empty) / 10_000, (all - instances) / STREAMS),
-					"", "");
+					(all >> 20) + " MB" + each, "", "");
 		}
 	}
 
