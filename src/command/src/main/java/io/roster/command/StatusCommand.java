@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
 				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand extends Subcommand implements Callable<Integer> {
 
-	static final String NO_NEW_CONNECTIONS = "The server's session works, but no member answers a new connection.";
+	static final String NO_NEW_CONNECTIONS = "The server's session works, but too few members answer a new connection.";
 
 	/** Is named, and leaves the exit code as it is. */
 	private static final int NOTICE = 0;
@@ -159,8 +159,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	static boolean refusesNewConnections(JsonObject ensemble, boolean sessionWorks) {
 		List<JsonObject> members = Api.entries(ensemble, "members");
 		List<JsonObject> voters = members.stream().filter((member) -> member.getBoolean("voter", true)).toList();
-		return sessionWorks && !voters.isEmpty()
-				&& voters.stream().allMatch((voter) -> voter.getString("role", "").equals("unreachable"));
+		long silent = voters.stream().filter((voter) -> voter.getString("role", "").equals("unreachable")).count();
+		return sessionWorks && !ensemble.getBoolean("quorum") && silent > 0 && 2 * silent >= voters.size();
 	}
 
 	private String ofServices(Api api, List<JsonObject> services) {

@@ -53,7 +53,8 @@ class StatusCommandTest {
 					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'}]}
 					1 | fill 83%. See | /ensemble/limits | {'near':['The names fill 83%.'],'unknown':[]}
 					2 | no quorum | /ensemble | {'quorum':false,'members':[]}
-					2 | no member answers a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}
+					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}
+					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'},{'address':'zk3','role':'unreachable'}]}
 					2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
 					1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
 					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
