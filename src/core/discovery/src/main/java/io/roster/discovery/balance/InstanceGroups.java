@@ -133,6 +133,7 @@ final class InstanceGroups<T> {
 
 		private void consider(Group<T> group, int index) {
 			Entry<T> entry = group.entries.get(index);
+			entry.load().followWarmUp(this.now);
 			Standing its = entry.load().standing(this.now, this.probes, this.leaves);
 			if ((entry.load() == this.skipped || this.attempts.avoids(entry.candidate())) && !its.isLastResort()) {
 				its = Standing.RESTING;

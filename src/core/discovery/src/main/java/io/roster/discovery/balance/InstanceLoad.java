@@ -79,6 +79,13 @@ final class InstanceLoad {
 		return (age >= this.warmUp) ? divisor() : divisor() * Math.max(COLDEST, age / (double) this.warmUp);
 	}
 
+	/** Among many instances, a cold instance's turn would come long after its warm-up. */
+	void followWarmUp(long now) {
+		if (this.warmUp > 0) {
+			this.turn.grow(weightAt(now));
+		}
+	}
+
 	void chosen(double allWeights, long now) {
 		this.turn.take(weightAt(now), allWeights);
 		this.chosenAt = now;

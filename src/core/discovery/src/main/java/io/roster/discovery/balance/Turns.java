@@ -38,6 +38,9 @@ final class Turns {
 
 		private double due;
 
+		/** The length of its part of the round. */
+		private double step;
+
 		/** The number of the service's request from which on it is within its share. */
 		private double withinShareFrom;
 
@@ -65,8 +68,20 @@ final class Turns {
 					: later(this.withinShareFrom + this.gap, number);
 		}
 
+		/** Brings the next turn nearer, by as much as the weight has grown. */
+		void grow(double weight) {
+			double shorter = 1 / weight;
+			if (shorter < this.step) {
+				double now = Turns.this.round;
+				this.start = now + (this.start - now) * shorter / this.step;
+				this.due = now + (this.due - now) * shorter / this.step;
+				this.step = shorter;
+			}
+		}
+
 		private void place(double from, double step) {
 			this.start = from;
+			this.step = step;
 			this.due = from + step * ((double) Turns.this.random.applyAsLong(PLACES) / PLACES);
 		}
 

@@ -11,6 +11,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -130,6 +132,24 @@ class PreferenceTests {
 		counts(1_000, List.of(weighing(1, "a"), weighing(1, "b"), weighing(0, "c")));
 		List<Candidate> after = List.of(weighing(1, "a"), weighing(8, "b"), weighing(1, "c"));
 		assertThat(counts(1_000, after)).isEqualTo(Map.of("a", 100, "b", 800, "c", 100));
+	}
+
+	/** The caller sends so few requests that no turn comes during the warm-up. */
+	@ParameterizedTest
+	@ValueSource(ints = { 4, 40 })
+	void aNewInstanceHasItsFullShareWhenItsWarmUpEnds(int size) {
+		List<Candidate> old = IntStream.range(1, size).mapToObj(Candidate::of).toList();
+		int received = 0;
+		for (int start = 0; start < 40; start++) {
+			counts(size, old);
+			String name = "new-" + start;
+			List<Candidate> all = new ArrayList<>(old);
+			all.add(new Candidate(name, null, 1, false, Duration.ofMinutes(1), Duration.ZERO));
+			counts(1, all);
+			pass(Duration.ofMinutes(1));
+			received += counts(10 * size, all).getOrDefault(name, 0);
+		}
+		assertThat(received / 40.0).isBetween(7.0, 11.0);
 	}
 
 	@Test
