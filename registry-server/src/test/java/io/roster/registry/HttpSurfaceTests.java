@@ -130,7 +130,7 @@ class HttpSurfaceTests extends RegistryTest {
 		assertThat(ensemble.get("members")).hasSize(1);
 		JsonNode member = ensemble.get("members").get(0);
 		assertThat(member.propertyNames()).containsExactly("id", "address", "role", "voter", "epoch", "zxid", "version",
-				"connections", "latencyMs");
+				"connections", "latencyMs", "answers");
 		assertThat(member.get("role").asString()).isEqualTo("standalone");
 		assertThat(member.get("zxid").isString()).isTrue();
 		assertThat(member.get("version").asString()).startsWith("3.10");

@@ -2,6 +2,7 @@ package io.roster.registry.ensemble;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import io.roster.coordination.znode.TaskThread;
 import io.roster.ensemble.ElectionWatch;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
+import io.roster.ensemble.status.MemberStatus;
 import jakarta.annotation.PreDestroy;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,9 @@ public class EnsembleMonitor {
 
 	/** Of all members that were asked. One that has stopped does not tell its own. */
 	private final Map<MemberAddress, Integer> ids = new HashMap<>();
+
+	/** As of the last quorum, by their ids. A member without a leader names no others. */
+	private List<MemberAddress> voters = List.of();
 
 	private volatile @Nullable EnsembleStatus status;
 
@@ -159,6 +164,20 @@ public class EnsembleMonitor {
 	private EnsembleStatus ask() {
 		List<MemberAddress> members = MemberAddress
 			.parseAll(this.coordination.client().getZookeeperClient().getCurrentConnectionString());
+		EnsembleStatus asked = ask(members);
+		if (asked.quorum()) {
+			this.voters = asked.members()
+				.stream()
+				.filter(MemberStatus::voter)
+				.sorted(Comparator.comparingInt((member) -> Objects.requireNonNullElse(member.id(), 0)))
+				.map(MemberStatus::address)
+				.toList();
+		}
+		boolean isIncomplete = asked.members().stream().filter(MemberStatus::voter).count() < this.voters.size();
+		return isIncomplete ? ask(this.voters) : asked;
+	}
+
+	private EnsembleStatus ask(List<MemberAddress> members) {
 		EnsembleStatus asked = EnsembleStatus.of(members, this.properties.observerAddresses(), BOUND, tls())
 			.withIds(this.ids);
 		asked.members().forEach((member) -> {

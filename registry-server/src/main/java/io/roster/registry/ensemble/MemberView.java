@@ -15,15 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param version ZooKeeper's version
  * @param connections its open client connections
  * @param latencyMs the average time in milliseconds that its requests took
+ * @param answers whether its process answers. An unreachable member that answers has
+ * found no leader, or does not tell its role
  */
 public record MemberView(@Nullable Integer id, String address, String role, boolean voter, @Nullable Long epoch,
-		@Nullable String zxid, @Nullable String version, @Nullable Integer connections, @Nullable Double latencyMs) {
+		@Nullable String zxid, @Nullable String version, @Nullable Integer connections, @Nullable Double latencyMs,
+		boolean answers) {
 
 	static MemberView of(MemberStatus member) {
 		Long zxid = member.zxid();
 		return new MemberView(member.id(), member.address().toString(), member.role().text(), member.voter(),
 				member.epoch(), (zxid != null) ? zxid.toString() : null, member.version(), member.connections(),
-				member.latencyMs());
+				member.latencyMs(), member.answers());
 	}
 
 }

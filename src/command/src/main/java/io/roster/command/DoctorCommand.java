@@ -134,11 +134,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	private void ensemble(Api api) {
 		JsonObject ensemble = api.get("/ensemble");
-		Api.entries(ensemble, "members")
-			.stream()
-			.filter((member) -> member.getString("role", "").equals("unreachable"))
-			.forEach((member) -> bad("ZooKeeper member " + member.getString("address") + " does not answer.",
-					"See 'Check the members' in 'Operate Roster'."));
+		StatusCommand.troubledMembers(ensemble)
+			.forEach((trouble) -> bad(trouble, "See 'Check the members' in 'Operate Roster'."));
 		boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
 		if (ensemble.getBoolean("quorum")) {
 			good("ZooKeeper has a quorum.");

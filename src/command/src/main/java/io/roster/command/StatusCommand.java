@@ -122,17 +122,14 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private String ofEnsemble(JsonObject ensemble, JsonObject services) {
+		troubledMembers(ensemble).forEach((trouble) -> found(WARNING, trouble));
 		int voters = 0;
 		int there = 0;
 		String leader = "";
 		for (JsonObject member : Api.entries(ensemble, "members")) {
-			boolean answers = !member.getString("role", "").equals("unreachable");
-			if (!answers) {
-				found(WARNING, "ZooKeeper member %s does not answer.".formatted(member.getString("address")));
-			}
 			if (member.getBoolean("voter", true)) {
 				voters++;
-				there += answers ? 1 : 0;
+				there += answers(member) ? 1 : 0;
 			}
 			if (member.getString("role", "").equals("leader")) {
 				leader = ", " + member.getString("address") + " leads";
@@ -152,6 +149,28 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return "%d of %d members answer%s".formatted(there, voters, leader);
 	}
 
+	/** A sentence for each member that does not serve in the ensemble. */
+	static List<String> troubledMembers(JsonObject ensemble) {
+		List<JsonObject> members = Api.entries(ensemble, "members");
+		List<String> troubles = new ArrayList<>();
+		for (JsonObject member : members) {
+			String name = "ZooKeeper member " + member.getString("address");
+			String role = member.getString("role", "");
+			if (role.equals("unreachable")) {
+				troubles.add(name + (answers(member) ? " runs, but reports no role." : " does not answer."));
+			}
+			else if (role.equals("standalone") && members.size() > 1) {
+				troubles.add(name + " runs alone, with data and locks of its own.");
+			}
+		}
+		return troubles;
+	}
+
+	/** Servers up to 0.1.0-preview.3 lack the field. */
+	private static boolean answers(JsonObject member) {
+		return member.getBoolean("answers", !member.getString("role", "").equals("unreachable"));
+	}
+
 	/**
 	 * The server asks each member over a new connection, which a member refuses at
 	 * {@code maxClientCnxns}. A session works only with a quorum.
@@ -159,7 +178,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	static boolean refusesNewConnections(JsonObject ensemble, boolean sessionWorks) {
 		List<JsonObject> members = Api.entries(ensemble, "members");
 		List<JsonObject> voters = members.stream().filter((member) -> member.getBoolean("voter", true)).toList();
-		long silent = voters.stream().filter((voter) -> voter.getString("role", "").equals("unreachable")).count();
+		long silent = voters.stream().filter((voter) -> !answers(voter)).count();
 		return sessionWorks && !ensemble.getBoolean("quorum") && silent > 0 && 2 * silent >= voters.size();
 	}
 

@@ -52,6 +52,8 @@ class StatusCommandTest {
 			textBlock = """
 					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'}]}
 					1 | fill 83%. See | /ensemble/limits | {'near':['The names fill 83%.'],'unknown':[]}
+					1 | zk2 runs, but reports no role | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable','answers':true}]}
+					1 | zk2 runs alone | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'standalone'}]}
 					2 | no quorum | /ensemble | {'quorum':false,'members':[]}
 					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}
 					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'},{'address':'zk3','role':'unreachable'}]}
