@@ -167,7 +167,7 @@
                 <argument>command -v setsid &gt; /dev/null &amp;&amp; exec setsid "$@"; exec "$@"</argument>
                 <argument>benchmark</argument>
                 <argument>${java.home}/bin/java</argument>
-                <argument>-Xmx1g</argument>
+                <argument>-Xmx${benchmark.factor}g</argument>
                 <argument>-Dconsole.browser=${console.browser}</argument>
                 <argument>-Dbenchmark.factor=${benchmark.factor}</argument>
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
