@@ -101,7 +101,8 @@ class DirectoryLayoutsTest {
 			.build();
 		Directory directory = directory("/servers", "/services");
 		try (directory; discovery) {
-			discovery.start();
+			// Not started: a late CONNECTED event would make Curator register again, and
+			// a sequential instance would then have two znodes.
 			discovery.registerService(instance);
 			await().atMost(Application.BOUND).until(() -> directory.instances("bikesvc").instances().size() == 1);
 			assertThat(directory.instances("bikesvc").instances()).singleElement()
