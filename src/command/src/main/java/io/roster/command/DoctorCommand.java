@@ -134,14 +134,14 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	private void ensemble(Api api) {
 		JsonObject ensemble = api.get("/ensemble");
-		StatusCommand.troubledMembers(ensemble)
-			.forEach((trouble) -> bad(trouble, "See 'Check the members' in 'Operate Roster'."));
+		EnsembleReport report = new EnsembleReport(ensemble);
+		report.troubledMembers().forEach((trouble) -> bad(trouble, "See 'Check the members' in 'Operate Roster'."));
 		boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
 		if (ensemble.getBoolean("quorum")) {
 			good("ZooKeeper has a quorum.");
 		}
-		else if (StatusCommand.refusesNewConnections(ensemble, sessionWorks)) {
-			bad(StatusCommand.NO_NEW_CONNECTIONS, "See maxClientCnxns in 'Run many applications'.");
+		else if (report.refusesNewConnections(sessionWorks)) {
+			bad(EnsembleReport.NO_NEW_CONNECTIONS, "See maxClientCnxns in 'Run many applications'.");
 		}
 		else {
 			bad("ZooKeeper has no quorum: nothing can be written.", "See 'RosterNoQuorum' in 'Operate Roster'.");

@@ -33,8 +33,6 @@ import picocli.CommandLine.Command;
 				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand extends Subcommand implements Callable<Integer> {
 
-	static final String NO_NEW_CONNECTIONS = "The server's session works, but too few members answer a new connection.";
-
 	/** Is named, and leaves the exit code as it is. */
 	private static final int NOTICE = 0;
 
@@ -122,21 +120,22 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private String ofEnsemble(JsonObject ensemble, JsonObject services) {
-		troubledMembers(ensemble).forEach((trouble) -> found(WARNING, trouble));
+		EnsembleReport report = new EnsembleReport(ensemble);
+		report.troubledMembers().forEach((trouble) -> found(WARNING, trouble));
 		int voters = 0;
 		int there = 0;
 		String leader = "";
 		for (JsonObject member : Api.entries(ensemble, "members")) {
 			if (member.getBoolean("voter", true)) {
 				voters++;
-				there += answers(member) ? 1 : 0;
+				there += EnsembleReport.answers(member) ? 1 : 0;
 			}
 			if (member.getString("role", "").equals("leader")) {
 				leader = ", " + member.getString("address") + " leads";
 			}
 		}
-		if (refusesNewConnections(ensemble, !services.getBoolean("stale"))) {
-			found(CRITICAL, NO_NEW_CONNECTIONS + " See maxClientCnxns.");
+		if (report.refusesNewConnections(!services.getBoolean("stale"))) {
+			found(CRITICAL, EnsembleReport.NO_NEW_CONNECTIONS + " See maxClientCnxns.");
 		}
 		else if (!ensemble.getBoolean("quorum")) {
 			found(CRITICAL, "ZooKeeper has no quorum: %d of %d members answer. Nothing can be written.".formatted(there,
@@ -147,39 +146,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				.formatted(Terminal.span(Duration.ofMillis(services.getLong("ageMs")))));
 		}
 		return "%d of %d members answer%s".formatted(there, voters, leader);
-	}
-
-	/** A sentence for each member that does not serve in the ensemble. */
-	static List<String> troubledMembers(JsonObject ensemble) {
-		List<JsonObject> members = Api.entries(ensemble, "members");
-		List<String> troubles = new ArrayList<>();
-		for (JsonObject member : members) {
-			String name = "ZooKeeper member " + member.getString("address");
-			String role = member.getString("role", "");
-			if (role.equals("unreachable")) {
-				troubles.add(name + (answers(member) ? " runs, but reports no role." : " does not answer."));
-			}
-			else if (role.equals("standalone") && members.size() > 1) {
-				troubles.add(name + " runs alone, with data and locks of its own.");
-			}
-		}
-		return troubles;
-	}
-
-	/** Servers up to 0.1.0-preview.3 lack the field. */
-	private static boolean answers(JsonObject member) {
-		return member.getBoolean("answers", !member.getString("role", "").equals("unreachable"));
-	}
-
-	/**
-	 * The server asks each member over a new connection, which a member refuses at
-	 * {@code maxClientCnxns}. A session works only with a quorum.
-	 */
-	static boolean refusesNewConnections(JsonObject ensemble, boolean sessionWorks) {
-		List<JsonObject> members = Api.entries(ensemble, "members");
-		List<JsonObject> voters = members.stream().filter((member) -> member.getBoolean("voter", true)).toList();
-		long silent = voters.stream().filter((voter) -> !answers(voter)).count();
-		return sessionWorks && !ensemble.getBoolean("quorum") && silent > 0 && 2 * silent >= voters.size();
 	}
 
 	private String ofServices(Api api, List<JsonObject> services) {
