@@ -9,7 +9,7 @@ import { refusal } from '../dialog.js';
 import { decide, reason, stood, story } from './election.js';
 import { backOf, known } from '../model.js';
 import { activityList, gathered } from '../shared/activity.js';
-import { drawing, label, refusing, table, voters } from '../shared/members.js';
+import { drawing, inState, label, refusing, table, voters } from '../shared/members.js';
 import { backups } from './backup.js';
 import { settings } from './settings.js';
 import { enterSimulator, simulator } from './simulator.js';
@@ -102,12 +102,12 @@ function health() {
 	if (refusing(ensemble)) {
 		return html`<p class="verdict bad" role="status">${t('ensemble.refusing')}</p>`;
 	}
-	const { all, there, needed } = voters(ensemble.members);
-	const spare = there - needed;
+	const { all, there, serving, needed } = voters(ensemble.members);
+	const spare = serving - needed;
 	const observers = ensemble.members.filter((one) => !one.voter);
 	return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">${t(ensemble.quorum ? 'ensemble.quorum' : 'ensemble.noquorum')}
-		<span>${t('ensemble.there', { there, all, needed })} ${!ensemble.quorum ? t('ensemble.readonly', { count: Math.max(1, -spare) }) : spare > 0 ? t('ensemble.spare', { count: spare }) : t('ensemble.nospare')}
-		${observers.length ? t('ensemble.observers', { there: observers.filter((one) => one.role !== 'unreachable').length, count: observers.length }) : nothing}</span></p>`;
+		<span>${t('ensemble.there', { there, all, needed })} ${!ensemble.quorum ? t('ensemble.readonly') : spare > 0 ? t('ensemble.spare', { count: spare }) : t('ensemble.nospare')}
+		${observers.length ? t('ensemble.observers', { there: observers.length - inState(observers, 'unreachable').length, count: observers.length }) : nothing}</span></p>`;
 }
 
 /** Why there was an election: what became of the leader before. */
@@ -149,9 +149,9 @@ function allElections([, wanted]) {
 		: html`<p class="soft">${t('story.none')}</p>`}</section>`;
 }
 
-function silent() {
-	const names = (ensemble?.members ?? []).filter(({ role }) => role === 'unreachable').map(label);
-	return names.length > 0 ? html`<p class="note warn" role="status">${t('settings.silent', { names: names.join(t('list.and')) })}</p>` : nothing;
+function missingSettings(state) {
+	const names = inState(ensemble?.members ?? [], state).map(label);
+	return names.length > 0 ? html`<p class="note warn" role="status">${t('settings.' + state, { count: names.length, names: names.join(t('list.and')) })}</p>` : nothing;
 }
 
 function part(route) {
@@ -171,6 +171,6 @@ export function view(route) {
 	return html`<h1>${t('view.ensemble')}</h1>
 		<nav class="segments" aria-label=${t('ensemble.parts')}>${PARTS.map((one) => html`<a href=${link('ensemble', one === 'members' ? [] : [one])} aria-current=${one === shown ? 'true' : nothing}>${t('ensemble.' + one)}</a>`)}</nav>
 		${error ? refusal(error.failure) : nothing}
-		${shown === 'configuration' ? silent() : nothing}
+		${shown === 'configuration' ? ['unreachable', 'roleless'].map(missingSettings) : nothing}
 		${part(route)}`;
 }

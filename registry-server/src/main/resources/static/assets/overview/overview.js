@@ -10,7 +10,7 @@ import { attention, readAccess } from './attention.js';
 import { lanes, period } from './lanes.js';
 import { allCalls } from '../calls/calls.js';
 import { activityList, gathered, within } from '../shared/activity.js';
-import { label, refusing, voters } from '../shared/members.js';
+import { inState, label, refusing, voters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
 
@@ -74,11 +74,11 @@ function ensemble() {
 		return html`<p class="soft">${t('overview.unknown')}</p>`;
 	}
 	const { members, quorum } = known.ensemble;
-	const { all, there } = voters(members);
+	const { all, there, serving } = voters(members);
 	const verdict = quorum ? 'overview.quorum' : refusing(known.ensemble) ? 'overview.refusing' : 'overview.noquorum';
 	const leader = members.find((one) => one.role === 'leader');
-	return html`<div class="figures">${figure(t('overview.members', { there, all }), t(verdict, { all }), !quorum ? 'bad' : (there < all) ? 'warn' : '')}</div>
-		<p class="soft">${leader ? t('overview.leads', { leader: label(leader), epoch: leader.epoch }) : (members.some((one) => one.role === 'standalone')) ? t('overview.alone') : nothing}</p>`;
+	return html`<div class="figures">${figure(t('overview.members', { there, all }), t(verdict, { all }), !quorum ? 'bad' : (serving < all) ? 'warn' : '')}</div>
+		<p class="soft">${leader ? t('overview.leads', { leader: label(leader), epoch: leader.epoch }) : (inState(members, 'standalone').length > 0) ? t('overview.alone') : nothing}</p>`;
 }
 
 function locks() {

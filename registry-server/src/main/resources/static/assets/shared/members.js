@@ -5,14 +5,19 @@ import { t } from '../i18n.js';
 import { known } from '../model.js';
 import { zxid } from './zxid.js';
 
-const TONE = { leader: 'good', standalone: 'good', unreachable: 'bad' };
+const TONE = { leader: 'good', standalone: 'good', roleless: 'warn', alone: 'bad', unreachable: 'bad' };
 
 export const label = (member) => (member.id === null) ? member.address : t('election.m', { id: member.id });
 
-/** How many vote, how many of them are there, and how many are needed. */
+/** The role, or 'roleless' for a member that answers without a role, or 'alone' for a standalone member among several. */
+const state = ({ role, answers }, members) => (role === 'unreachable' && answers) ? 'roleless' : (role === 'standalone' && members.length > 1) ? 'alone' : role;
+
+export const inState = (members, ...states) => members.filter((one) => states.includes(state(one, members)));
+
+/** How many vote, how many of them answer, how many serve in the ensemble, and how many are needed. */
 export function voters(members) {
 	const all = members.filter((one) => one.voter);
-	return { all: all.length, there: all.filter((one) => one.role !== 'unreachable').length, needed: Math.floor(all.length / 2) + 1 };
+	return { all: all.length, there: all.length - inState(all, 'unreachable').length, serving: inState(members, 'leader', 'follower', 'standalone').length, needed: Math.floor(all.length / 2) + 1 };
 }
 
 /** Whether too few members answer although the server's session works. At maxClientCnxns, members refuse only new connections. */
@@ -21,13 +26,12 @@ export function refusing({ quorum, members }) {
 	return !quorum && there < needed && known.loaded && !known.freshness.stale;
 }
 
-function box(member) {
-	return html`<div class="member ${member.role}"><strong>${label(member)}</strong> <span class="pill ${TONE[member.role] ?? ''}">${t('role.' + member.role)}</span><small>${member.address}</small></div>`;
-}
+const pill = (name) => html`<span class="pill ${TONE[name] ?? ''}">${t('role.' + name)}</span>`;
 
 export function drawing(ensemble) {
 	const { members } = ensemble;
-	const leader = members.find((one) => one.role === 'leader' || one.role === 'standalone');
+	const box = (one) => html`<div class="member ${state(one, members)}"><strong>${label(one)}</strong> ${pill(state(one, members))}<small>${one.address}</small></div>`;
+	const [leader] = inState(members, 'leader', 'standalone');
 	const following = leader ? members.filter((one) => ['follower', 'observer'].includes(one.role)) : [];
 	const others = members.filter((one) => one !== leader && !following.includes(one));
 	return html`<div class="drawing">
@@ -39,7 +43,7 @@ export function drawing(ensemble) {
 
 function behind(member, leader) {
 	const lag = (leader && member !== leader && member.zxid !== null && leader.zxid !== null) ? BigInt(leader.zxid) - BigInt(member.zxid) : 0n;
-	return (lag > 0n && member.epoch === leader.epoch) ? html` <small>${t('ensemble.behind', { count: Number(lag) })}</small>` : nothing;
+	return (lag > 0n && member.role !== 'standalone' && member.epoch === leader.epoch) ? html` <small>${t('ensemble.behind', { count: Number(lag) })}</small>` : nothing;
 }
 
 export function table(members) {
@@ -47,8 +51,8 @@ export function table(members) {
 	return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('ensemble.members')}><table class="unbroken stack"><thead><tr>
 		<th scope="col">${t('election.member')}</th><th scope="col">${t('ensemble.address')}</th><th scope="col">${t('ensemble.role')}</th><th scope="col" class="number">${t('election.epoch')}</th>
 		<th scope="col">zxid</th><th scope="col" class="number">${t('ensemble.latency')}</th><th scope="col" class="number">${t('ensemble.connections')}</th><th scope="col">${t('ensemble.version')}</th></tr></thead>
-		<tbody>${members.map((one) => html`<tr><th scope="row"><span class="on-card">${t('election.member')}</span> ${one.id ?? '–'}</th><td data-label=${t('ensemble.address')}><code>${one.address}</code></td><td data-label=${t('ensemble.role')}><span class="pill ${TONE[one.role] ?? ''}">${t('role.' + one.role)}</span></td>
-			${one.role === 'unreachable' ? html`<td colspan="5" class="soft">${t('ensemble.silent')}</td>` : html`
+		<tbody>${members.map((one) => html`<tr><th scope="row"><span class="on-card">${t('election.member')}</span> ${one.id ?? '–'}</th><td data-label=${t('ensemble.address')}><code>${one.address}</code></td><td data-label=${t('ensemble.role')}>${pill(state(one, members))}</td>
+			${one.role === 'unreachable' ? html`<td colspan="5" class="soft">${t(one.answers ? 'ensemble.roleless' : 'ensemble.silent')}</td>` : html`
 			<td class="number" data-label=${t('election.epoch')}>${one.epoch ?? '–'}</td><td data-label="zxid">${one.zxid === null ? '–' : html`<code>${zxid(one.zxid).hex}</code>${behind(one, leader)}`}</td>
 			<td class="number" data-label=${t('ensemble.latency')}>${one.latencyMs === null ? '–' : t('ensemble.ms', { ms: one.latencyMs.toFixed(1) })}</td><td class="number" data-label=${t('ensemble.connections')}>${one.connections ?? '–'}</td><td data-label=${t('ensemble.version')}>${one.version?.split('-')[0] ?? '–'}</td>`}</tr>`)}</tbody></table></div>`;
 }

@@ -198,7 +198,7 @@ public class EnsembleMonitor {
 				status.members()
 					.stream()
 					.map((member) -> Objects.hash(member.id(), member.address(), member.role(), member.epoch(),
-							member.version()))
+							member.version(), member.answers()))
 					.toList());
 		if (!essence.equals(this.told)) {
 			this.told = essence;

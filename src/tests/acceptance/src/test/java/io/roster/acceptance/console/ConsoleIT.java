@@ -533,7 +533,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 				assertThat(settings.text("tickTime").first()).isVisible();
 			}
 			demo.member("start", leader);
-			assertThat(console.text("3 of 3 members answer; 2 are needed.")).isVisible();
+			assertThat(console.text("3 of 3 members answer; 2 are needed. One member may fail.")).isVisible();
 			assertThat(console.isMarked()).isTrue();
 		}
 	}

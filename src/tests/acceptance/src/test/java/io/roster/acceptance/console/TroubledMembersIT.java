@@ -1,0 +1,74 @@
+package io.roster.acceptance.console;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.function.BiConsumer;
+
+import io.roster.acceptance.FreePorts;
+import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.MemberConfig;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+/** A member can answer without serving in the ensemble. */
+@Tag("console")
+class TroubledMembersIT {
+
+	@TempDir
+	Path folder;
+
+	@Test
+	void aMemberWithoutAQuorumAnswersUntilItStops() {
+		withThreeMembers((ensemble, console) -> {
+			ensemble.stop(1);
+			ensemble.stop(2);
+			assertThat(console.row(ensemble.connectString(3))).containsText("runs, but reports no role");
+			assertThat(console.row(ensemble.connectString(1))).containsText("does not answer");
+			assertThat(console.main()).containsText("1 of 3 members answers; 2 are needed.");
+			assertThat(console.go("ensemble/configuration").main()).containsText("member 3 reports no role.");
+			assertThat(console.go("overview").main())
+				.containsText("Member 3 of the ensemble runs, but reports no role.");
+			assertThat(console.main()).containsText("2 members of the ensemble do not answer");
+			ensemble.stop(3);
+			assertThat(console.main()).containsText("3 members of the ensemble do not answer");
+		});
+	}
+
+	@Test
+	void aMemberThatRunsAloneIsAProblem() {
+		withThreeMembers((ensemble, console) -> {
+			String address = ensemble.connectString(1);
+			MemberConfig config = MemberConfig.standalone(this.folder.resolve("alone"),
+					URI.create("//" + address).getPort());
+			ensemble.stop(1);
+			try (EmbeddedMember alone = new EmbeddedMember(config)) {
+				alone.start();
+				assertThat(console.row(address).locator(".pill.bad")).hasText("runs alone");
+				assertThat(console.main().locator(".apart")).containsText(address);
+				assertThat(console.main())
+					.containsText("3 of 3 members answer; 2 are needed. No other member may fail.");
+				assertThat(console.row(address)).not().containsText("behind");
+				assertThat(console.go("overview").main())
+					.containsText("Member " + address + " runs alone, with data and locks of its own.");
+			}
+		});
+	}
+
+	private void withThreeMembers(BiConsumer<LocalEnsemble, ConsolePage> test) {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3);
+				RunningApplication server = RunningApplication.launch("registry-server", FreePorts.next(), this.folder,
+						"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
+						"roster.console.lock-service=");
+				Chromium chromium = new Chromium();
+				ConsolePage console = ConsolePage.open(chromium.browser(), server.awaitReady().uri("/"))) {
+			assertThat(console.go("ensemble").main()).containsText("One member may fail.");
+			test.accept(ensemble, console);
+		}
+	}
+
+}
