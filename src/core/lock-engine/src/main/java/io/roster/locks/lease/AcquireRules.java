@@ -65,8 +65,10 @@ final class AcquireRules {
 			}
 			boolean isDeleted = request.owns(leaseNodes) && request.equals(lease.refused());
 			if (lease.releases.isEmpty() && !isDeleted) {
-				return (request.decided instanceof AcquireResult.Refused) ? stillWaiting(request, input, leaseNodes)
-						: Step.Answer.ended(request);
+				boolean mayWait = request.decided instanceof AcquireResult.Refused
+						|| (request.decided instanceof AcquireResult.WrongKind
+								&& !(KindRules.checkKinds(input, leaseNodes, request) instanceof Step.Refuse));
+				return mayWait ? stillWaiting(request, input, leaseNodes) : Step.Answer.ended(request);
 			}
 		}
 		return null;

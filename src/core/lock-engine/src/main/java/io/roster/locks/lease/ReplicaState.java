@@ -301,13 +301,19 @@ public final class ReplicaState {
 		}
 	}
 
-	/** Wakes the leases that come to hold the lock: their acquires may be answered. */
+	/**
+	 * Wakes the leases that come to hold the lock: their acquires may be answered. If the
+	 * lock has become another kind, also wakes those that wait: see {@link KindRules}.
+	 */
 	void replaceAndWakeHolders(LockQueue queue) {
 		LockQueue before = this.queues.find(queue.lock());
 		this.queues = this.queues.with(queue);
 		for (QueueNode holder : queue.newHolders(before)) {
 			wakeLeaseOf(holder);
 			this.changed.accept(holder);
+		}
+		if (queue.isMixed() && before != null && before.kind() != queue.kind()) {
+			queue.waiting().forEach(this::wakeLeaseOf);
 		}
 	}
 
@@ -342,13 +348,15 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * The clients of nodes have released them, and the deletes are on their way.
+	 * The clients of nodes have released them, and the deletes are on their way. A queue
+	 * of two kinds waits for the deletes: a replica that still sees such a node in front
+	 * might move the next holder to the end.
 	 * @param nodes the nodes
 	 */
 	public void handOver(Collection<QueueNode> nodes) {
 		for (QueueNode node : nodes) {
 			LockQueue queue = this.queues.find(node.lock());
-			if (queue != null && queue.line().containsKey(node.name())) {
+			if (queue != null && !queue.isMixed() && queue.line().containsKey(node.name())) {
 				this.changed.accept(node);
 				replaceAndWakeHolders(queue.handedOver(node.name(), now()));
 			}

@@ -419,7 +419,6 @@ public final class StateUpdates {
 		if (step.reason() == Step.Reason.MISPLACED) {
 			// They go on in other nodes, whatever becomes of these.
 			lease.acquires.forEach(PendingRequest::forgetWrite);
-			lease.moves++;
 		}
 		if (reply.isDone()) {
 			tell(step);

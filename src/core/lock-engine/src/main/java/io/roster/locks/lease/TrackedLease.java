@@ -68,9 +68,6 @@ public final class TrackedLease {
 	/** The czxid of the nodes whose grant listeners were told. */
 	long czxidOfToldGrant = NEVER;
 
-	/** How often the nodes turned out to be of a kind that the lock no longer is. */
-	int moves;
-
 	/** What was known of the nodes is in doubt: they are read again. */
 	boolean isInDoubt;
 

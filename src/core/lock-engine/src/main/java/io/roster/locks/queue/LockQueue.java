@@ -336,12 +336,23 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		if (declared != null) {
 			return declared;
 		}
+		if (!isMixed()) {
+			return (this.readWrites > 0) ? LockKind.READ_WRITE : LockKind.MUTEX;
+		}
 		return Stream.of(this.line, this.released)
 			.filter((nodes) -> !nodes.isEmpty())
 			.map(TreePMap::firstKey)
 			.min(NodeName::compareTo)
 			.map(NodeName::kind)
-			.orElse(LockKind.MUTEX);
+			.orElseThrow();
+	}
+
+	/**
+	 * Whether nodes of a mutex and nodes of a read-write lock stand here.
+	 * @return whether both do
+	 */
+	public boolean isMixed() {
+		return this.readWrites > 0 && this.readWrites < this.line.size() + this.released.size();
 	}
 
 	/**

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Kinds never mix in a queue, whoever lags. */
+/** No lease is granted as another kind than its lock, whoever lags. */
 class KindsTest extends ReplicasTest {
 
 	private final UUID lease = UUID.randomUUID();
@@ -65,6 +65,115 @@ class KindsTest extends ReplicasTest {
 		assertThat(late).isNotDone();
 		this.b.release(this.lock, this.other);
 		Results.held(TestReplica.get(late));
+	}
+
+	@Test
+	void aReaderWaitsBehindTheWriterOfALaggingReplica() throws Exception {
+		lagBehindAnEmptyQueue();
+		Results.held(TestReplica.get(this.b.shared(this.lock, this.other, Duration.ZERO)));
+		CompletableFuture<AcquireResult> writer = this.a.acquire(this.lock, this.lease, TestReplica.LONG);
+		awaitNodesOf(this.lease, 1);
+		UUID second = UUID.randomUUID();
+		CompletableFuture<AcquireResult> reader = this.b.shared(this.lock, second, TestReplica.LONG);
+		assertThat(TestReplica.get(this.b.shared(this.lock, UUID.randomUUID(), Duration.ZERO)))
+			.isInstanceOf(AcquireResult.Refused.class);
+		assertThat(reader).isNotDone();
+		this.a.link.passAnswers();
+		Results.held(TestReplica.get(reader));
+		this.b.release(this.lock, this.other);
+		assertThat(writer).isNotDone();
+		this.b.release(this.lock, second);
+		Results.held(TestReplica.get(writer));
+	}
+
+	@Test
+	void aMutexIsJoinedBehindAReaderThatIsNotRefusedYet() throws Exception {
+		lagBehindAnEmptyQueue();
+		this.b.held(this.lock, this.other);
+		UUID refused = UUID.randomUUID();
+		CompletableFuture<AcquireResult> reader = this.a.shared(this.lock, refused, TestReplica.LONG);
+		awaitNodesOf(refused, 1);
+		this.b.waiting(this.lock, this.lease);
+		this.a.link.passAnswers();
+		assertThat(TestReplica.get(reader)).isEqualTo(new AcquireResult.WrongKind(LockKind.MUTEX));
+		this.b.release(this.lock, this.other);
+		this.b.held(this.lock, this.lease);
+	}
+
+	@Test
+	void aDeclaredLockIsJoinedBehindANodeOfItsFormerKind() throws Exception {
+		lagBehindAnEmptyQueue();
+		TestReplica.get(this.b.locks.declare(this.lock, LockKind.READ_WRITE));
+		CompletableFuture<AcquireResult> late = this.a.acquire(this.lock, this.lease, TestReplica.LONG);
+		awaitNodesOf(this.lease, 1);
+		this.b.waiting(this.lock, this.other);
+		this.a.link.passAnswers();
+		Results.held(TestReplica.get(this.b.acquire(this.lock, this.other, TestReplica.LONG)));
+		this.b.release(this.lock, this.other);
+		Results.held(TestReplica.get(late));
+	}
+
+	@Test
+	void waitersFollowAtOnceWhenAMisplacedNodeComesToStandFirst() throws Exception {
+		UUID writer = UUID.randomUUID();
+		CompletableFuture<AcquireResult> write = waitBehindAMisplacedWriter(writer);
+		this.b.release(this.lock, this.other);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(5))
+			.untilAsserted(() -> assertThat(nodesOf(writer)).singleElement().asString().contains("-lock-"));
+		this.b.release(this.lock, this.lease);
+		Results.held(TestReplica.get(write));
+		this.a.link.passAnswers();
+	}
+
+	/** A replica that still sees the misplaced node would move the new holder. */
+	@Test
+	void aQueueOfTwoKindsIsNotHandedOver() throws Exception {
+		CompletableFuture<AcquireResult> write = waitBehindAMisplacedWriter(UUID.randomUUID());
+		this.b.link.holdAnswers();
+		CompletableFuture<?> releases = CompletableFuture.allOf(this.b.locks.release(this.lock, this.other),
+				this.b.locks.release(this.lock, this.lease));
+		awaitNodesOf(this.other, 0);
+		assertThat(write).isNotDone();
+		this.b.link.passAnswers();
+		TestReplica.get(releases);
+		Results.held(TestReplica.get(write));
+		this.a.link.passAnswers();
+	}
+
+	@Test
+	void aReaderThatWasToldToWaitKeepsItsPlaceWhenTheLockBecomesAMutex() throws Exception {
+		misplaceAWriterBehindAReader();
+		UUID reader = UUID.randomUUID();
+		Results.waiting(TestReplica.get(this.b.shared(this.lock, reader, Duration.ofMillis(1))));
+		this.b.release(this.lock, this.other);
+		Results.waiting(TestReplica.get(this.b.shared(this.lock, reader, Duration.ofMillis(1))));
+		this.b.release(this.lock, this.lease);
+		Results.held(TestReplica.get(this.b.shared(this.lock, reader, Duration.ZERO)));
+		this.a.link.passAnswers();
+	}
+
+	/** The queue has a reader, a writer that is named as a mutex, and this writer. */
+	private CompletableFuture<AcquireResult> waitBehindAMisplacedWriter(UUID writer) throws Exception {
+		misplaceAWriterBehindAReader();
+		CompletableFuture<AcquireResult> write = this.b.acquire(this.lock, writer, TestReplica.LONG);
+		this.b.waiting(this.lock, writer);
+		return write;
+	}
+
+	private void misplaceAWriterBehindAReader() throws Exception {
+		lagBehindAnEmptyQueue();
+		Results.held(TestReplica.get(this.b.shared(this.lock, this.other, Duration.ZERO)));
+		CompletableFuture<AcquireResult> unused = this.a.acquire(this.lock, this.lease, TestReplica.LONG);
+		awaitNodesOf(this.lease, 1);
+	}
+
+	/** Replica a knows the lock as unused, and hears nothing more. */
+	private void lagBehindAnEmptyQueue() throws Exception {
+		UUID first = UUID.randomUUID();
+		this.a.held(this.lock, first);
+		this.a.release(this.lock, first);
+		this.a.link.holdAnswers();
 	}
 
 	@Test

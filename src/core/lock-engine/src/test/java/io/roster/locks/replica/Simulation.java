@@ -114,6 +114,11 @@ final class Simulation {
 	/** In every fifth history calls come with the token of an earlier lease. */
 	private final boolean hasOldTokens;
 
+	/**
+	 * In every seventh history the read-write lock is not declared, so its kind changes.
+	 */
+	private final boolean isUndeclared;
+
 	/** The calls that their replicas have not got yet. They may overtake each other. */
 	private final List<Letter> underway = new ArrayList<>();
 
@@ -138,6 +143,7 @@ final class Simulation {
 		this.isImpatient = seed % 2 != 0;
 		this.isBusy = seed / 2 % 2 != 0;
 		this.hasOldTokens = seed % 5 == 0;
+		this.isUndeclared = seed % 7 == 0;
 		this.start = this.random.nextLong();
 		this.now = this.start;
 	}
@@ -158,7 +164,9 @@ final class Simulation {
 	}
 
 	private int play() {
-		declareShared();
+		if (!this.isUndeclared) {
+			declareShared();
+		}
 		for (int i = 0; i < 3; i++) {
 			this.replicas.add(new Node(i));
 		}
@@ -247,7 +255,11 @@ final class Simulation {
 			this.clients.stream().filter(Client::hasNoAnswer).forEach(Client::release);
 			advance(Duration.ofMillis(500));
 		}
-		assertThat(this.ensemble.names("/locks/a")).as("left behind").isEmpty();
+		assertThat(this.ensemble.names("/locks/" + busyLock())).as("left behind").isEmpty();
+	}
+
+	private String busyLock() {
+		return this.isUndeclared ? SHARED : "a";
 	}
 
 	private Node any() {
@@ -301,6 +313,11 @@ final class Simulation {
 			if (Refusals.leavesAChange(step, lease, queues, now)) {
 				note("%s is refused after a write: %s", String.valueOf(lease.id()), step);
 				Simulation.this.refusedTooLate.add(step);
+			}
+			if (step instanceof Step.Refuse refuse && refuse.refusal() instanceof AcquireResult.WrongKind
+					&& Objects.requireNonNull(queues.find(SHARED)).kind().has(refuse.request().request().mode())) {
+				note("%s is refused a mode that the lock has", String.valueOf(lease.id()));
+				Simulation.this.refusedForNothing.add(refuse.refusal());
 			}
 			if (step instanceof Step.Refuse refuse && refuse.refusal() instanceof AcquireResult.Refused refused
 					&& now.time() - refuse.request().arrival() < MOST_FOR_DELETES) {
@@ -464,7 +481,7 @@ final class Simulation {
 			this.sent = now();
 			switch (this.state) {
 				case IDLE -> {
-					this.locks = Simulation.this.isBusy ? List.of("a")
+					this.locks = Simulation.this.isBusy ? List.of(busyLock())
 							: WANTED.get(Simulation.this.random.nextInt(WANTED.size()));
 					this.mode = (this.locks.contains(SHARED) && Simulation.this.random.nextInt(3) > 0) ? Mode.SHARED
 							: Mode.EXCLUSIVE;
@@ -568,7 +585,8 @@ final class Simulation {
 				holds(renewed.lease());
 			}
 			else if (result instanceof ReleaseResult || result instanceof AcquireResult.Refused
-					|| result instanceof AcquireResult.Gone) {
+					|| result instanceof AcquireResult.Gone
+					|| (result instanceof AcquireResult.WrongKind && Simulation.this.isUndeclared)) {
 				this.token = null;
 				boolean mayHaveOtherPlaces = !(result instanceof ReleaseResult) && this.acquires.size() > 1;
 				this.state = mayHaveOtherPlaces ? State.LEAVING : State.IDLE;
