@@ -95,7 +95,8 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 */
 	private static List<MemberStatus> inEpoch(long epoch, List<MemberStatus> members) {
 		return members.stream()
-			.map((member) -> (member.isServing() && epoch(member) < epoch) ? member.withEpoch(epoch) : member)
+			.map((member) -> (member.isServing() && member.role() != Role.STANDALONE && epoch(member) < epoch)
+					? member.withEpoch(epoch) : member)
 			.toList();
 	}
 

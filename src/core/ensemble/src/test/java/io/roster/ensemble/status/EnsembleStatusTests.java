@@ -128,6 +128,13 @@ class EnsembleStatusTests {
 		assertThat(status.members().get(1).zxid()).isEqualTo(6L << 32);
 	}
 
+	@Test
+	void aMemberThatRunsAloneKeepsItsOwnEpoch() {
+		EnsembleStatus status = EnsembleStatus.judge(List.of(member(1, Role.LEADER, 7), member(2, Role.STANDALONE, 0)),
+				3);
+		assertThat(status.members()).extracting(MemberStatus::epoch).containsExactly(7L, 0L);
+	}
+
 	private static boolean quorum(int voters, MemberStatus... members) {
 		return EnsembleStatus.judge(List.of(members), voters).quorum();
 	}
