@@ -97,7 +97,7 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 			.filter((entry) -> entry.path("property").asString().equals(key))
 			.map((entry) -> entry.path("kind").asString("refused") + ": " + entry.path("reason").asString())
 			.findFirst()
-			.orElse("in use");
+			.orElse(report.isMissingNode() ? "no report" : "in use");
 	}
 
 	private JsonNode report() throws Exception {
