@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * lock and read lock are all granted at the same time in one queue.
  * <p>
  * A node is named before its place is known, so the node of a lease may turn out to be of
- * another kind. Its own acquire then moves it, or is refused. Until then it counts in the
+ * another kind. Its own acquire then moves it, or is refused. Meanwhile it counts in the
  * queue like any other, and nobody is refused for its kind.
  */
 final class KindRules {
@@ -28,17 +28,26 @@ final class KindRules {
 	 * be had there too, at the end of the queue.
 	 */
 	static @Nullable Step recreateAsOtherKind(RuleInput input, LeaseNodes leaseNodes) {
-		if (input.openAcquires().stream().noneMatch((request) -> request.hasWrittenTo(leaseNodes))) {
-			return null;
-		}
-		for (QueueNode node : leaseNodes.nodes()) {
-			LockKind wanted = input.queue(node).kindFor(node.mode());
-			if (wanted.named() != node.name().kind() && wanted.has(node.mode())) {
-				return new Step.Delete(leaseNodes.nodes(), input.lease().lastOwnWrite.version(), Step.Reason.MISPLACED,
-						List.of());
+		for (PendingRequest.Acquire request : input.openAcquires()) {
+			for (QueueNode node : leaseNodes.nodes()) {
+				LockKind wanted = input.queue(node).kindFor(node.mode());
+				if (wanted.named() != node.name().kind() && wanted.has(node.mode()) && request.hasWrittenTo(leaseNodes)
+						&& mustFit(input.queue(node), leaseNodes, request)) {
+					return new Step.Delete(leaseNodes.nodes(), input.lease().lastOwnWrite.version(),
+							Step.Reason.MISPLACED, List.of());
+				}
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * The kind of an undeclared lock changes with its first node. So a node keeps its
+	 * place there once another call has written to it: that call may have seen a later
+	 * kind, and have got the lock.
+	 */
+	private static boolean mustFit(LockQueue queue, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
+		return queue.declared() != null || request.owns(leaseNodes);
 	}
 
 	/** The lock lacks the mode, or a client of ZooKeeper uses it as another kind. */
@@ -46,36 +55,33 @@ final class KindRules {
 		return input.openAcquires().isEmpty() ? null : checkKinds(input, leaseNodes, input.openAcquires().get(0));
 	}
 
-	/**
-	 * The refusal of a request, or the read that decides on it. A reader that may not
-	 * delete its node waits behind the leases of an undeclared mutex: after a refusal,
-	 * the node would get the lock for nobody.
-	 */
+	/** The refusal of a request, or the read that decides on it. */
 	static @Nullable Step checkKinds(RuleInput input, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
 		for (QueueNode node : leaseNodes.nodes()) {
 			LockQueue queue = input.queue(node);
-			if (!queue.kind().has(node.mode()) && (queue.declared() != null || request.owns(leaseNodes))) {
+			if (!queue.kind().has(node.mode()) && mustFit(queue, leaseNodes, request)) {
 				return new Step.Refuse(request, new AcquireResult.WrongKind(queue.kind()));
 			}
-			QueueNode other = queue.isMixed() ? olderOfOtherKind(queue, node) : null;
-			if (other != null) {
-				// Curator names its nodes like leases. Only a read tells them apart.
-				return (other.lease() != null) ? input.read(List.of(other))
-						: new Step.Refuse(request, new AcquireResult.WrongKind(other.name().kind()));
+			if (queue.isMixed()) {
+				for (QueueNode older : queue.line().headMap(node.name()).values()) {
+					if (older.name().kind() != node.name().kind() && older.type() != QueueNode.Type.LEASE) {
+						return readOrRefuse(older, request);
+					}
+				}
 			}
 		}
 		return null;
 	}
 
-	/** Leaves out leases, and nodes that may be leases and cannot be read. */
-	private static @Nullable QueueNode olderOfOtherKind(LockQueue queue, QueueNode node) {
-		for (QueueNode other : queue.line().headMap(node.name()).values()) {
-			boolean isLeftOut = other.type() == QueueNode.Type.LEASE || (other.isHidden() && other.lease() != null);
-			if (other.name().kind() != node.name().kind() && !isLeftOut) {
-				return other;
-			}
+	/**
+	 * Curator names its nodes like leases: only a read tells them apart. A node that is
+	 * still hidden after the read is no lease.
+	 */
+	private static Step readOrRefuse(QueueNode older, PendingRequest.Acquire request) {
+		if (older.lease() == null || (older.isHidden() && request.holdersRead)) {
+			return new Step.Refuse(request, new AcquireResult.WrongKind(older.name().kind()));
 		}
-		return null;
+		return new Step.Read(List.of(older), List.of(), older.isHidden() ? request : null);
 	}
 
 }

@@ -200,7 +200,7 @@ public abstract sealed class PendingRequest<R> {
 		/** The cycle that was found. */
 		@Nullable Deadlock cycle;
 
-		/** Those who hold the locks were read, to name them in a refusal. */
+		/** The nodes that are in its way were read, to give the reason of a refusal. */
 		boolean holdersRead;
 
 		/**
@@ -296,6 +296,7 @@ public abstract sealed class PendingRequest<R> {
 			this.waitBegunAtResync = -1;
 			this.isSearched = false;
 			this.cycle = null;
+			this.holdersRead = false;
 			this.ownVersion = NOT_OWN;
 		}
 

@@ -349,8 +349,8 @@ public final class ReplicaState {
 
 	/**
 	 * The clients of nodes have released them, and the deletes are on their way. A queue
-	 * of two kinds waits for the deletes: a replica that still sees such a node in front
-	 * might move the next holder to the end.
+	 * of two kinds waits for the deletes: a replica up to 0.1.0-preview.3 that still sees
+	 * such a node in front might move the next holder to the end.
 	 * @param nodes the nodes
 	 */
 	public void handOver(Collection<QueueNode> nodes) {

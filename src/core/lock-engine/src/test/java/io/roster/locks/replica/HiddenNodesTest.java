@@ -10,6 +10,7 @@ import io.roster.coordination.ZnodeAccess;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.FindResult;
 import io.roster.locks.LeaseState;
+import io.roster.locks.LockKind;
 import io.roster.locks.contract.Results;
 import io.roster.locks.queue.LockConfig;
 import org.apache.curator.framework.CuratorFramework;
@@ -62,6 +63,16 @@ class HiddenNodesTest extends ReplicasTest {
 		assertThat(next).isNotDone();
 		this.mutex.release();
 		Results.held(TestReplica.get(next));
+	}
+
+	@Test
+	void aQueueWithAHiddenNodeOfAnotherKindIsNotJoined() throws Exception {
+		this.mutex.release();
+		TestReplica.get(this.a.locks.declare(this.lock, LockKind.READ_WRITE));
+		assertThat(this.mutex.acquire(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(TestReplica.get(this.a.acquire(this.lock, UUID.randomUUID(), Duration.ofMillis(1))))
+			.isEqualTo(new AcquireResult.WrongKind(LockKind.MUTEX));
+		assertThat(nodes()).hasSize(1);
 	}
 
 	/**

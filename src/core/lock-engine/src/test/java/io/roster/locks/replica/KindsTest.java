@@ -1,6 +1,7 @@
 package io.roster.locks.replica;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -126,7 +127,19 @@ class KindsTest extends ReplicasTest {
 		this.a.link.passAnswers();
 	}
 
-	/** A replica that still sees the misplaced node would move the new holder. */
+	/** Another replica may have seen the queue go on, and have granted the lease. */
+	@Test
+	void aRepeatedCallDoesNotMoveItsWriter() throws Exception {
+		misplaceAWriterBehindAReader();
+		UUID writer = UUID.randomUUID();
+		this.b.waiting(this.lock, writer);
+		List<String> before = nodesOf(writer);
+		this.b.release(this.lock, this.other);
+		this.b.waiting(this.lock, writer);
+		this.a.link.passAnswers();
+		assertThat(nodesOf(writer)).isEqualTo(before);
+	}
+
 	@Test
 	void aQueueOfTwoKindsIsNotHandedOver() throws Exception {
 		CompletableFuture<AcquireResult> write = waitBehindAMisplacedWriter(UUID.randomUUID());
@@ -157,7 +170,8 @@ class KindsTest extends ReplicasTest {
 	private CompletableFuture<AcquireResult> waitBehindAMisplacedWriter(UUID writer) throws Exception {
 		misplaceAWriterBehindAReader();
 		CompletableFuture<AcquireResult> write = this.b.acquire(this.lock, writer, TestReplica.LONG);
-		this.b.waiting(this.lock, writer);
+		assertThat(TestReplica.get(this.b.acquire(this.lock, UUID.randomUUID(), Duration.ZERO)))
+			.isInstanceOf(AcquireResult.Refused.class);
 		return write;
 	}
 
