@@ -90,8 +90,9 @@ final class AcquireRules {
 	}
 
 	/**
-	 * An acquire needs the kinds of its locks. Other requests need the number of permits,
-	 * if the lease would wait with one permit.
+	 * A request needs the kinds of its locks, unless a token shows that the lease was
+	 * granted. Then it needs the number of permits, if the lease would wait with one
+	 * permit.
 	 */
 	static @Nullable Step readLocks(RuleInput input) {
 		TrackedLease lease = input.lease();
@@ -102,7 +103,8 @@ final class AcquireRules {
 		if (!acquires.isEmpty()) {
 			outdated = input.outdatedLocks(acquires.get(0).locks());
 		}
-		else if (isAsked && leaseNodes != null && !input.holds(leaseNodes)) {
+		else if (isAsked && leaseNodes != null && (!input.holds(leaseNodes) || !lease.finds.isEmpty()
+				|| lease.renewals.stream().anyMatch((renewal) -> renewal.token == null))) {
 			outdated = input.outdatedLocks(leaseNodes.locks());
 		}
 		return outdated.isEmpty() ? null : new Step.Read(List.of(), outdated, null);

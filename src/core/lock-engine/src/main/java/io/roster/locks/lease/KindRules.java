@@ -44,10 +44,11 @@ final class KindRules {
 	/**
 	 * The kind of an undeclared lock changes with its first node. So a node keeps its
 	 * place there once another call has written to it: that call may have seen a later
-	 * kind, and have got the lock.
+	 * kind, and have got the lock. It also keeps its place once it waits, or it could be
+	 * moved again and again.
 	 */
 	private static boolean mustFit(LockQueue queue, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
-		return queue.declared() != null || request.owns(leaseNodes);
+		return queue.declared() != null || (request.owns(leaseNodes) && !request.queued);
 	}
 
 	/** The lock lacks the mode, or a client of ZooKeeper uses it as another kind. */

@@ -44,12 +44,12 @@ import org.jspecify.annotations.Nullable;
  * <li>A lease that nobody renews: readOutdated, expire.
  * </ul>
  * An acquire needs readLocks first if a lock has a znode that this replica has neither
- * read nor made, or that somebody may have written to since. So does a renewal or a find
- * of a lease that seems to wait. If nodes may be hidden from this replica, listNames
- * comes before anybody is told who holds the lock. The rules in {@code OwnershipRules}
- * and {@code KindRules} let all of these pass: they apply to nodes that others have made,
- * or that have become wrong. After a create, renew lets its requests pass: this replica
- * has just written.
+ * read nor made, or that somebody may have written to since. So does a find, a renewal
+ * without a token, and the renewal of a lease that seems to wait. If nodes may be hidden
+ * from this replica, listNames comes before anybody is told who holds the lock. The rules
+ * in {@code OwnershipRules} and {@code KindRules} let all of these pass: they apply to
+ * nodes that others have made, or that have become wrong. After a create, renew lets its
+ * requests pass: this replica has just written.
  * <p>
  * When a node is gone, {@link ReplicaState} lets the next one in, and wakes its lease. If
  * an acquire of that lease waits at this replica, grant answers it. Otherwise its client
@@ -75,11 +75,11 @@ public final class LeaseProtocol {
 			withNodes(RenewalRules::listNames), withNodes(RenewalRules::find),
 			withNodes(OwnershipRules::deleteIncomplete), withNodes(KindRules::recreateAsOtherKind),
 			withNodes(RenewalRules::refuseOtherTokenOrMode), withNodes(RenewalRules::answerRenewed),
-			withNodes(RenewalRules::renew), withNodes(AcquireRules::answerRevoked),
+			withNodes(RenewalRules::renew), withNodes(AcquireRules::answerRevoked), withNodes(AcquireRules::listNames),
 			withNodes(KindRules::refuseWrongKind),
 			// An acquire holds its locks, or waits for them
-			withNodes(AcquireRules::listNames), withNodes(AcquireRules::grant), withNodes(AcquireRules::refuseToWait),
-			withNodes(AcquireRules::beginWait), withNodes(AcquireRules::endWait), withNodes(AcquireRules::keepWaiting),
+			withNodes(AcquireRules::grant), withNodes(AcquireRules::refuseToWait), withNodes(AcquireRules::beginWait),
+			withNodes(AcquireRules::endWait), withNodes(AcquireRules::keepWaiting),
 			// What others have written is read, also while an acquire waits
 			ExpiryRules::readOutdated,
 			// Nobody keeps the lease

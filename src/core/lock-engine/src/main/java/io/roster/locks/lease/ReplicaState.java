@@ -301,19 +301,13 @@ public final class ReplicaState {
 		}
 	}
 
-	/**
-	 * Wakes the leases that come to hold the lock: their acquires may be answered. If the
-	 * lock has become another kind, also wakes those that wait: see {@link KindRules}.
-	 */
+	/** Wakes the leases that come to hold the lock: their acquires may be answered. */
 	void replaceAndWakeHolders(LockQueue queue) {
 		LockQueue before = this.queues.find(queue.lock());
 		this.queues = this.queues.with(queue);
 		for (QueueNode holder : queue.newHolders(before)) {
 			wakeLeaseOf(holder);
 			this.changed.accept(holder);
-		}
-		if (queue.isMixed() && before != null && before.kind() != queue.kind()) {
-			queue.waiting().forEach(this::wakeLeaseOf);
 		}
 	}
 

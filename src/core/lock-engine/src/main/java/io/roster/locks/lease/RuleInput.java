@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
+import io.roster.locks.LockKind;
 import io.roster.locks.lease.LeaseProtocol.Conditions;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.Durations;
@@ -56,10 +57,13 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return this.nodesByTransaction.isEmpty() ? null : this.nodesByTransaction.get(0);
 	}
 
-	/** Whether all nodes hold their locks. */
+	/**
+	 * Whether all nodes hold their locks, and no declaration will move or refuse them.
+	 */
 	boolean holds(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {
-			if (!this.queues.holds(node)) {
+			LockKind declared = queue(node).declared();
+			if (!this.queues.holds(node) || (declared != null && declared.named() != node.name().kind())) {
 				return false;
 			}
 		}

@@ -15,6 +15,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.RenewResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
+import io.roster.locks.queue.LockConfig;
 import io.roster.locks.store.StoreReply;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +92,7 @@ class RenewalRulesTest extends OneLeaseTest {
 		created(ask(Step.Create.class));
 		this.lease.remove(this.lease.acquires.get(0));
 		resync(true);
+		declare("a", LockConfig.NONE);
 		add(new PendingRequest.Find(new Claim(this.id, null)));
 		read(ask(Step.Read.class));
 		synced();

@@ -17,6 +17,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,18 @@ class HiddenNodesTest extends ReplicasTest {
 		assertThat(TestReplica.get(this.a.acquire(this.lock, UUID.randomUUID(), Duration.ofMillis(1))))
 			.isEqualTo(new AcquireResult.WrongKind(LockKind.MUTEX));
 		assertThat(nodes()).hasSize(1);
+	}
+
+	@Test
+	void aHiddenNodeOfAnotherKindRefusesNobodyOnceItIsGone() throws Exception {
+		this.mutex.release();
+		String node = this.application.create()
+			.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
+			.forPath("/locks/" + this.lock + "/lock-");
+		assertThat(TestReplica.get(this.a.shared(this.lock, UUID.randomUUID(), Duration.ZERO)))
+			.isEqualTo(new AcquireResult.WrongKind(LockKind.MUTEX));
+		this.application.delete().forPath(node);
+		Results.held(TestReplica.get(this.a.shared(this.lock, UUID.randomUUID(), Duration.ZERO)));
 	}
 
 	/**

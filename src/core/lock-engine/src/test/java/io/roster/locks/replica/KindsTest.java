@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.DeclareResult;
 import io.roster.locks.Lease;
+import io.roster.locks.LeaseState;
 import io.roster.locks.LockKind;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.Mode;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** No lease is granted as another kind than its lock, whoever lags. */
+/** How a lease joins a lock whose kind changes, whoever lags. */
 class KindsTest extends ReplicasTest {
 
 	private final UUID lease = UUID.randomUUID();
@@ -115,16 +116,31 @@ class KindsTest extends ReplicasTest {
 	}
 
 	@Test
-	void waitersFollowAtOnceWhenAMisplacedNodeComesToStandFirst() throws Exception {
+	void aWaitingWriterKeepsItsPlaceWhenTheLockBecomesAMutex() throws Exception {
 		UUID writer = UUID.randomUUID();
 		CompletableFuture<AcquireResult> write = waitBehindAMisplacedWriter(writer);
+		List<String> before = nodesOf(writer);
 		this.b.release(this.lock, this.other);
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(5))
-			.untilAsserted(() -> assertThat(nodesOf(writer)).singleElement().asString().contains("-lock-"));
+		// A find lets all rules look at the lease.
+		TestReplica.get(this.b.locks.find(this.lock, writer));
 		this.b.release(this.lock, this.lease);
 		Results.held(TestReplica.get(write));
 		this.a.link.passAnswers();
+		assertThat(nodesOf(writer)).isEqualTo(before);
+	}
+
+	@Test
+	void aNodeThatADeclarationWillMoveIsNotCalledTheHolder() throws Exception {
+		lagBehindAnEmptyQueue();
+		try (TestReplica third = TestReplica.start(this.ensemble)) {
+			TestReplica.get(third.locks.declare(this.lock, LockKind.READ_WRITE));
+		}
+		CompletableFuture<AcquireResult> late = this.a.acquire(this.lock, this.lease, TestReplica.LONG);
+		awaitNodesOf(this.lease, 1);
+		Lease renewed = Results.renewed(this.b.renew(this.lock, this.lease, null));
+		this.a.link.passAnswers();
+		assertThat(renewed.state()).isEqualTo(LeaseState.WAITING);
+		Results.held(TestReplica.get(late));
 	}
 
 	/** Another replica may have seen the queue go on, and have granted the lease. */
