@@ -3,7 +3,6 @@ package io.roster.locks.lease;
 import java.util.List;
 
 import io.roster.locks.AcquireResult;
-import io.roster.locks.LockKind;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.QueueNode;
@@ -24,15 +23,15 @@ final class KindRules {
 	}
 
 	/**
-	 * A lock has become another kind since the nodes were named. What was asked for can
-	 * be had there too, at the end of the queue.
+	 * A lock has become another kind since the nodes were named. The request starts
+	 * again: it joins the end of the queue, or learns that the declared kind lacks its
+	 * mode.
 	 */
 	static @Nullable Step recreateAsOtherKind(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
 			for (QueueNode node : leaseNodes.nodes()) {
-				LockKind wanted = input.queue(node).kindFor(node.mode());
-				if (wanted.named() != node.name().kind() && wanted.has(node.mode()) && request.hasWrittenTo(leaseNodes)
-						&& mustFit(input.queue(node), leaseNodes, request)) {
+				LockQueue queue = input.queue(node);
+				if (!queue.fits(node) && request.hasWrittenTo(leaseNodes) && mustFit(queue, leaseNodes, request)) {
 					return new Step.Delete(leaseNodes.nodes(), input.lease().lastOwnWrite.version(),
 							Step.Reason.MISPLACED, List.of());
 				}

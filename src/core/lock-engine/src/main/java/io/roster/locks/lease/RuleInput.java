@@ -7,7 +7,6 @@ import java.util.Objects;
 
 import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
-import io.roster.locks.LockKind;
 import io.roster.locks.lease.LeaseProtocol.Conditions;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.Durations;
@@ -62,8 +61,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	 */
 	boolean holds(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {
-			LockKind declared = queue(node).declared();
-			if (!this.queues.holds(node) || (declared != null && declared.named() != node.name().kind())) {
+			LockQueue queue = queue(node);
+			if (!queue.holds(node.name()) || (queue.declared() != null && !queue.fits(node))) {
 				return false;
 			}
 		}

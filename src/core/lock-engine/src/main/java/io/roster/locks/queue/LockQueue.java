@@ -366,4 +366,14 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		return (declared != null) ? declared : (mode == Mode.SHARED) ? LockKind.READ_WRITE : kind();
 	}
 
+	/**
+	 * Whether a node would be created now, and named as it is.
+	 * @param node the node
+	 * @return whether it would
+	 */
+	public boolean fits(QueueNode node) {
+		LockKind wanted = kindFor(node.mode());
+		return wanted.named() == node.name().kind() && wanted.has(node.mode());
+	}
+
 }

@@ -143,6 +143,20 @@ class KindsTest extends ReplicasTest {
 		Results.held(TestReplica.get(late));
 	}
 
+	@Test
+	void aRepeatedCallOfAReaderLeavesNothingInADeclaredMutex() throws Exception {
+		lagBehindAnEmptyQueue();
+		TestReplica.get(this.b.locks.declare(this.lock, LockKind.MUTEX));
+		CompletableFuture<AcquireResult> first = this.a.shared(this.lock, this.lease, TestReplica.LONG);
+		awaitNodesOf(this.lease, 1);
+		this.b.awaitPlaces(this.lock, 1);
+		AcquireResult repeated = TestReplica.get(this.b.shared(this.lock, this.lease, TestReplica.LONG));
+		this.a.link.passAnswers();
+		TestReplica.get(first);
+		assertThat(repeated).isEqualTo(new AcquireResult.WrongKind(LockKind.MUTEX));
+		assertThat(nodes()).isEmpty();
+	}
+
 	/** Another replica may have seen the queue go on, and have granted the lease. */
 	@Test
 	void aRepeatedCallDoesNotMoveItsWriter() throws Exception {
