@@ -37,7 +37,11 @@ final class ScriptLines {
 			"lock free -- printenv ROSTER_FENCING_TOKEN", "lock free -- test 1 -eq x", "lock held --wait 0s -- true",
 			"lock free --ttl 1s -- true", "revoke held --why hangs --json", "lanes share canary 5% --json",
 			"lanes --json", "config export maps", "config import maps maps.properties --json",
-			"inspect script.snapshot --json", "raise-tokens --why loss --json");
+			"inspect script.snapshot --json", "raise-tokens --why loss --json",
+			"config set maps zoom 4 --require-use --wait 1s --json", "config export maps --format properties",
+			"lanes share unknown 0%", "events maps --json", "restore script.snapshot /config/maps --dry-run --json",
+			"inspect script.snapshot --list", "teams add red", "teams passwords red --json",
+			"teams passwords red --finish --json", "completion");
 
 	private final SortedSet<String> lines = new TreeSet<>();
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,6 +33,14 @@ final class StoredData {
 	static final String LANES = "/api/v1/lanes";
 
 	static final String RESERVES = "/api/v1/reserves";
+
+	private static final String CALLS = "/api/v1/calls";
+
+	/** The lock with the claims of a scheduled task. */
+	static final String TASK = "task:Subscriptions.charge:5f0c7c2e";
+
+	/** The occurrence of the task that is claimed. */
+	static final Instant DUE = Instant.parse("2026-01-05T04:00:00Z");
 
 	/** A lease and an instance stay for so long without a sign of life. */
 	private static final String TTL = "24h";
@@ -58,12 +67,13 @@ final class StoredData {
 	 * @return the calls whose answers show the data
 	 */
 	static List<String> write(Build build, RunningApplication server, RunningApplication west, String connectString,
-			DataFolder folder, Path logs) throws IOException {
+			DataFolder folder, Path logs) throws IOException, InterruptedException {
 		StoredData data = new StoredData(server);
 		data.writeConfiguration();
 		data.writeStep();
 		data.writeInstances();
 		data.writeLocks();
+		data.writeClaim(build);
 		data.writeTeam();
 		data.writeLanes();
 		data.writeReserves(new StoredData(west));
@@ -178,12 +188,32 @@ final class StoredData {
 		this.reads.add(path);
 	}
 
+	private void writeClaim(Build build) throws IOException, InterruptedException {
+		assertThat(claim(build, this.server, DUE)).as("the first claim").containsExactly(true);
+		this.reads.add("/api/v1/locks/" + TASK);
+	}
+
+	/**
+	 * Claims occurrences of the task with the lock client of a build.
+	 * @return for each occurrence, whether the claim has won
+	 */
+	static List<Boolean> claim(Build build, RunningApplication server, Instant... occurrences)
+			throws IOException, InterruptedException {
+		List<String> arguments = new ArrayList<>(List.of(server.uri("").toString(), TASK));
+		Stream.of(occurrences).map(Instant::toString).forEach(arguments::add);
+		return Build.run(build.root(), build.java(ClaimProgram.class, arguments).toArray(String[]::new))
+			.lines()
+			.filter((line) -> line.startsWith(ClaimProgram.RESULT))
+			.map((line) -> Boolean.valueOf(line.substring(ClaimProgram.RESULT.length())))
+			.toList();
+	}
+
 	static String lease(int number) {
 		return "00000000-0000-4000-8000-%012d".formatted(number);
 	}
 
 	/**
-	 * The instance and the report of an application end with its session. So their data
+	 * The instance and the reports of an application end with its session. So their data
 	 * is stored in znodes that stay.
 	 */
 	private void runApplications(Build build, String connectString, DataFolder folder, Path logs) throws IOException {
@@ -197,6 +227,8 @@ final class StoredData {
 			Awaitility.await("the instance").until(() -> !instances("bikesvc").isEmpty());
 			setStatus("bikesvc", instances("bikesvc").get(0).path("id").asString(), "DRAINING");
 			String inLane;
+			String callReport;
+			String calls;
 			try (RunningApplication consumer = RunningApplication.launchJar(build.jar("demo-consumer"),
 					FreePorts.next(), logs,
 					folder.properties(zookeeper, "roster.lane=canary", "spring.application.name=rider",
@@ -213,6 +245,12 @@ final class StoredData {
 					.get(0)
 					.path("path")
 					.asString());
+				Http.get(consumer.uri("/rides"));
+				Awaitility.await("the report of the calls")
+					.atMost(Duration.ofMinutes(1))
+					.until(() -> send("GET", CALLS, "").path("calls").toString().contains("rider"));
+				callReport = report("rider", "\"calls\"");
+				calls = data(callReport);
 				consumer.stop();
 			}
 			String sequential = data(instances("bikesvc").get(0).path("path").asString());
@@ -220,20 +258,25 @@ final class StoredData {
 			String byService = data("/services/bikesvc/" + id);
 			Awaitility.await("the refusal")
 				.until(() -> send("GET", "/api/v1/config", "").at("/refused/count").asInt() > 0);
-			String report = below("/roster").flatMap((path) -> switch (path) {
-				case "/roster/refusals" -> below(path);
-				case "/roster/reports" -> below(path).flatMap(this::below);
-				default -> Stream.<String>empty();
-			}).filter((path) -> data(path).contains("max-wait")).findFirst().orElseThrow();
+			String report = report("max-wait");
 			String refusal = data(report);
 			assertThat(refusal).contains("max-wait", "revision", "contexts");
 			bikes.stop();
 			create("/servers/rider@canary", "PERSISTENT_SEQUENTIAL", inLane);
 			create(report.replaceFirst("[^/]+$", "stored"), "PERSISTENT", refusal);
+			create(callReport + "-stored", "PERSISTENT", calls);
 			create("/servers/bikesvc", "PERSISTENT_SEQUENTIAL", sequential);
 			create("/services/bikesvc/" + id, "PERSISTENT", byService);
 		}
-		this.reads.add("/api/v1/services/bikesvc");
+		this.reads.addAll(List.of("/api/v1/services/bikesvc", CALLS));
+	}
+
+	/** Returns the path of a report that contains all the words. */
+	private String report(String... words) {
+		return below("/roster/reports").flatMap(this::below)
+			.filter((path) -> Stream.of(words).allMatch(data(path)::contains))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	private JsonNode instances(String service) {

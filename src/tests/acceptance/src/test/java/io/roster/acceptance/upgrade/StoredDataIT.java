@@ -51,6 +51,9 @@ class StoredDataIT {
 				});
 			}
 			aHolderKeepsItsLockAndTheNextOneFollows(server);
+			if (data.readAnswers().has("/api/v1/locks/" + StoredData.TASK)) {
+				aClaimedOccurrenceIsSkippedAndTheNextOneRuns(server);
+			}
 			if (data.readAnswers().has(TEAMS)) {
 				theTeamIsRemoved(server);
 			}
@@ -79,6 +82,11 @@ class StoredDataIT {
 		Http.Answer next = Http.put(server.uri(leases + StoredData.lease(6)), "{\"wait\":\"30s\",\"ttl\":\"24h\"}");
 		assertThat(next.status()).as(next.body()).isEqualTo(200);
 		assertThat(next.json().path("fencingToken").asLong()).isGreaterThan(held.path("fencingToken").asLong());
+	}
+
+	private static void aClaimedOccurrenceIsSkippedAndTheNextOneRuns(RunningApplication server) throws Exception {
+		assertThat(StoredData.claim(Build.present(), server, StoredData.DUE, StoredData.DUE.plus(Duration.ofDays(1))))
+			.containsExactly(false, true);
 	}
 
 	/** The removal needs the stored passwords of the team. */
