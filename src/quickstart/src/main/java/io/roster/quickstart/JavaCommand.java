@@ -53,8 +53,8 @@ final class JavaCommand {
 	static List<String> archive(DemoFolder folder, Path archive) {
 		List<String> command = java();
 		// This collector alone writes objects into the archive; each one reads them.
-		// Since Java 24, the archive can also keep the links between classes.
-		command.addAll(List.of("-XX:+UseG1GC", "-XX:+AOTClassLinking", "-Xshare:dump",
+		// No -XX:+AOTClassLinking: Java refuses to start if such an archive does not fit.
+		command.addAll(List.of("-XX:+UseG1GC", "-Xshare:dump",
 				"-XX:SharedClassListFile=" + folder.program(UnpackedJar.CLASS_LIST), "-XX:SharedArchiveFile=" + archive,
 				"@" + folder.program(UnpackedJar.SHARED)));
 		return command;

@@ -42,6 +42,8 @@ class FastStartIT {
 		assertThat(run(0, "./fast-start --prepare \"$JAVA\"")).isEmpty();
 		assertThat(run(0, "./fast-start \"$JAVA\" -Xlog:class+load -jar roster.jar completion"))
 			.contains("RosterServer source: shared objects file");
+		assertThat(run(0, "./fast-start echo -XX:AOTCache=own.aot -jar roster.jar"))
+			.isEqualTo("-XX:AOTCache=own.aot -jar roster.jar\n");
 
 		run(0, "cd \"$ROSTER_CACHE\"/server && mv classes.jsa whole && head -c 100000 whole >classes.jsa");
 		assertRunsUnchanged();
