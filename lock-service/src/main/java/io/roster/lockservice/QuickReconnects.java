@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * of applications do not come at once. A lock service has few replicas, and no lock is
  * granted meanwhile. So it leaves these pauses out for the first seconds.
  * <p>
+ * This class sets one private field of the client, which decides only whether the client
+ * sleeps before it connects. It cannot affect safety: sessions, their timeouts and the
+ * order of events stay as they are. If the field is missing, the client keeps its pause.
+ * <p>
  * Called by the client's {@code SendThread}.
  */
 @Slf4j

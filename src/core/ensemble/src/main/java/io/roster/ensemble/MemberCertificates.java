@@ -10,6 +10,9 @@ import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
  * Makes the name in a client's certificate a ZooKeeper user of the scheme {@code x509}.
  * ZooKeeper's own provider reads the trusted certificates from a file. Only public
  * because ZooKeeper makes the object: use {@link MemberTls}.
+ * <p>
+ * An authentication provider is a documented extension point, and has no part in how the
+ * members agree on their data.
  */
 public final class MemberCertificates extends X509AuthenticationProvider {
 

@@ -13,6 +13,9 @@ import org.apache.zookeeper.server.ZooKeeperServer;
  * By itself, a standalone server accepts connections before it has a database. Closing
  * such a connection fails with a {@code NullPointerException}, and the client waits for
  * its timeout.
+ * <p>
+ * This cannot affect safety: the server would create the same empty database a moment
+ * later, and members of an ensemble never call this method.
  */
 public final class MemberConnections extends NIOServerCnxnFactory {
 

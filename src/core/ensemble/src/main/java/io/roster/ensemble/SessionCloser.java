@@ -16,6 +16,9 @@ import org.apache.zookeeper.ZooKeeper;
 /**
  * Ends a session from outside: joins it with the password that ZooKeeper derives from its
  * id, and closes it. Its owner finds it expired when it connects again.
+ * <p>
+ * Only {@link LocalEnsemble} uses this, for tests. It cannot affect safety, because it
+ * acts as an ordinary client.
  */
 final class SessionCloser {
 

@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
  * 32 bits of a zxid are the epoch of the leader that gave it (ZooKeeper's
  * {@code ZxidUtils}). ZooKeeper's client keeps the zxid of the last answer in its
  * {@link ClientCnxn}, which a handle shows only to subclasses. Applications bring their
- * own handles, so this class reads the field. If that fails, the events remain.
+ * own handles, so this class reads the field. If that fails, the events remain. This
+ * cannot affect safety: the field is only read, and the value only numbers log lines,
+ * meters and the revisions of an application's own znodes. No lock depends on it.
  * <p>
  * An election is no transaction: a new epoch shows with its first transaction that the
  * server of this connection has, or at once where that server leads. Mirrors that hear
