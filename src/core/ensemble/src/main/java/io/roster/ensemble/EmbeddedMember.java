@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -25,7 +26,9 @@ import org.slf4j.LoggerFactory;
  * own data.
  * <p>
  * It never ends the JVM: where ZooKeeper would, it logs an error, and {@link #isRunning}
- * turns false. Safe for use by several threads.
+ * turns false. A write error also ends the member. It starts with any data directory, as
+ * ZooKeeper does: {@link MemberSupervisor} adds the checks that a server needs. Safe for
+ * use by several threads.
  * <p>
  * Members accept requests of up to 4 MiB, four times ZooKeeper's default, unless the
  * system property {@code jute.maxbuffer} says otherwise; start a JVM's first member
@@ -71,7 +74,19 @@ public final class EmbeddedMember implements AutoCloseable {
 	 * @throws MemberStartException if it cannot start; the message says what to do
 	 * @throws IllegalStateException if it has been closed
 	 */
-	public synchronized void start() {
+	public void start() {
+		start(false);
+	}
+
+	/**
+	 * Starts an empty member that has lost its data. It takes part in no election until
+	 * it has copied the data of a leader.
+	 */
+	void startWithoutVote() {
+		start(true);
+	}
+
+	private synchronized void start(boolean hasLostData) {
 		if (this.closed) {
 			throw new IllegalStateException("Member " + this.config.id() + " has been closed and cannot start again");
 		}
@@ -79,17 +94,18 @@ public final class EmbeddedMember implements AutoCloseable {
 			return;
 		}
 		stop();
-		this.running = launch();
+		this.running = launch(hasLostData);
 		log.info("Member {} runs at {} on {}", this.config.id(), this.config.client(), this.config.storage().dataDir());
 	}
 
-	private RunningMember launch() {
+	private RunningMember launch(boolean hasLostData) {
 		DataDirectory directory = DataDirectory.open(this.config);
 		RunningMember launched;
 		try {
 			MemberPorts.requireFree(this.config);
+			new EpochMigration(this.config).run();
 			Properties properties = (this.tls != null) ? this.tls.applyTo(this.config) : this.config.toProperties();
-			launched = new RunningMember(this.config, SharedJvm.parse(properties), directory);
+			launched = new RunningMember(this.config, SharedJvm.parse(properties), directory, hasLostData);
 		}
 		catch (IOException | ConfigException | IllegalArgumentException ex) {
 			directory.close();
@@ -113,8 +129,16 @@ public final class EmbeddedMember implements AutoCloseable {
 		if (cause instanceof BindException bind) {
 			return MemberPorts.bindFailed("client port (clientPort)", this.config.client(), bind);
 		}
-		return new MemberStartException(Reason.REFUSED, "ZooKeeper could not start member " + this.config.id() + " on "
-				+ this.config.storage().dataDir() + " (" + cause + "): mend what it names", cause);
+		return new MemberStartException(Reason.REFUSED,
+				"ZooKeeper could not start member " + this.config.id() + " on " + this.config.storage().dataDir() + " ("
+						+ rootOf(cause) + "). Correct what this names. If the data is damaged, "
+						+ "follow \"Replace a member\" in the manual.",
+				cause);
+	}
+
+	private static Throwable rootOf(Throwable failure) {
+		Throwable cause = failure.getCause();
+		return (cause != null) ? rootOf(cause) : failure;
 	}
 
 	/**
@@ -134,6 +158,20 @@ public final class EmbeddedMember implements AutoCloseable {
 	 */
 	public void awaitQuorum(Duration bound) throws InterruptedException {
 		quorumWait().await(bound);
+	}
+
+	/** Returns the state of this member while it leads or follows. */
+	synchronized Optional<MemberRun.InQuorum> inQuorum() {
+		return Optional.ofNullable(this.running).flatMap(RunningMember::inQuorum);
+	}
+
+	/** Returns the write error that has ended this member, until it is stopped. */
+	synchronized Optional<IOException> writeError() {
+		return Optional.ofNullable(this.running).flatMap(RunningMember::writeError);
+	}
+
+	@Nullable MemberTls tls() {
+		return this.tls;
 	}
 
 	/** How to ask this member, if it answers by TLS alone. */

@@ -2,64 +2,81 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 import javax.security.sasl.SaslException;
 
+import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ServerConfig;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
-import org.apache.zookeeper.server.quorum.Leader;
-import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
-import org.apache.zookeeper.server.quorum.Vote;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * One run of ZooKeeper's own main class, which works until {@link #close} is called or it
- * gives up.
+ * One run of ZooKeeper's own main class, which works until {@link #close} is called or
+ * ZooKeeper gives up.
+ * <p>
+ * The subclasses cannot affect the safety of ZooKeeper's protocol. They report the start,
+ * read the state, and stop the member after a write error. They override no method that
+ * deals with epochs or elections.
  */
 interface MemberRun extends AutoCloseable {
 
 	/**
-	 * Works until it is closed or fails.
-	 * @throws Exception what ZooKeeper gave up for
+	 * Works until the run is closed or fails.
+	 * @throws Exception the reason why ZooKeeper gave up
 	 */
 	void run() throws Exception;
+
+	/**
+	 * Returns the state of a member that leads or follows.
+	 * @return the state, or nothing for a standalone member and during an election
+	 */
+	default Optional<InQuorum> inQuorum() {
+		return Optional.empty();
+	}
 
 	@Override
 	void close();
 
+	/**
+	 * The state of a member that leads or follows.
+	 *
+	 * @param leaderId the id of the leader
+	 * @param znodes the member's live data, which must only be read
+	 */
+	record InQuorum(int leaderId, DataTree znodes) {
+	}
+
 	/** A member of an ensemble. It has started when it looks for a leader. */
 	final class Peer extends QuorumPeerMain implements MemberRun {
 
-		private static final Logger log = LoggerFactory.getLogger(MemberRun.class);
-
 		private final QuorumPeerConfig config;
+
+		private final boolean hasLostData;
 
 		private final CompletableFuture<Void> started;
 
-		private final TransactionEpochs epochs;
+		private final Consumer<IOException> onWriteError;
 
-		private long refusedEpoch;
+		private volatile @Nullable QuorumPeer startedPeer;
 
-		/** Until the member has led or followed, its data may be from an old disk. */
-		private volatile boolean isColdStart = true;
-
-		Peer(QuorumPeerConfig config, CompletableFuture<Void> started) {
+		Peer(QuorumPeerConfig config, boolean hasLostData, CompletableFuture<Void> started,
+				Consumer<IOException> onWriteError) {
 			this.config = config;
+			this.hasLostData = hasLostData;
 			this.started = started;
-			this.epochs = new TransactionEpochs(config);
+			this.onWriteError = onWriteError;
 		}
 
 		@Override
 		public void run() throws Exception {
-			this.epochs.resetAccepted();
 			runFromConfig(this.config);
 		}
 
@@ -67,73 +84,54 @@ interface MemberRun extends AutoCloseable {
 		protected QuorumPeer getQuorumPeer() throws SaslException {
 			return new QuorumPeer() {
 				@Override
+				public void setTxnFactory(FileTxnSnapLog unguarded) {
+					super.setTxnFactory(openGuardedLog());
+				}
+
+				@Override
 				public synchronized void start() {
 					super.start();
+					Peer.this.startedPeer = this;
 					Peer.this.started.complete(null);
-				}
-
-				@Override
-				public void setAcceptedEpoch(long epoch) throws IOException {
-					Peer.this.epochs.remember(epoch);
-					super.setAcceptedEpoch(epoch);
-				}
-
-				@Override
-				public void setCurrentEpoch(long epoch) throws IOException {
-					super.setCurrentEpoch(epoch);
-					Peer.this.isColdStart = false;
-				}
-
-				@Override
-				protected Leader makeLeader(FileTxnSnapLog files) throws IOException {
-					long used = Peer.this.isColdStart ? Peer.this.epochs.possiblyUsed() : 0;
-					return new Leader(this, new LeaderZooKeeperServer(files, this, getZkDb())) {
-						@Override
-						public long getEpochToPropose(long id, long accepted) throws InterruptedException, IOException {
-							return super.getEpochToPropose(id, Math.max(accepted, used));
-						}
-					};
-				}
-
-				@Override
-				public synchronized void setCurrentVote(@Nullable Vote vote) {
-					if (vote != null && vote.equals(getCurrentVote())) {
-						joinAgain(this, vote.getPeerEpoch());
-					}
-					super.setCurrentVote(vote);
 				}
 			};
 		}
 
-		/**
-		 * The member has found the same leader again, without a new election. It refuses
-		 * that leader for ever if it remembers the greater epoch of a lost ensemble. Only
-		 * a member without data may forget that epoch, as if it had a new disk.
-		 */
-		private void joinAgain(QuorumPeer member, long leaderEpoch) {
+		private FileTxnSnapLog openGuardedLog() {
 			try {
-				boolean refuses = leaderEpoch > 0 && leaderEpoch < member.getAcceptedEpoch();
-				if (refuses && member.getCurrentEpoch() == 0) {
-					member.setAcceptedEpoch(leaderEpoch);
-				}
-				else if (refuses && leaderEpoch != this.refusedEpoch) {
-					this.refusedEpoch = leaderEpoch;
-					log.error("This member cannot join: the leader's epoch {} is less than accepted epoch {}. "
-							+ "If the other members serve, stop this one, move {} to a safe place, and start it",
-							leaderEpoch, member.getAcceptedEpoch(),
-							Stream.of(member.getTxnFactory().getSnapDir(), member.getTxnFactory().getDataLogDir())
-								.distinct()
-								.toList());
-				}
+				return SharedJvm.openLog(this.config, this.hasLostData, this.onWriteError);
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException(ex);
 			}
 		}
 
+		@Override
+		public Optional<InQuorum> inQuorum() {
+			QuorumPeer peer = this.startedPeer;
+			if (peer == null) {
+				return Optional.empty();
+			}
+			ZooKeeperServer server = peer.getActiveServer();
+			if (server == null || !server.isRunning()) {
+				return Optional.empty();
+			}
+			int leaderId = (int) peer.getCurrentVote().getId();
+			return Optional.of(new InQuorum(leaderId, server.getZKDatabase().getDataTree()));
+		}
+
+		/** A write error and a stop may close the run at the same time. */
+		@Override
+		public synchronized void close() {
+			super.close();
+		}
+
 	}
 
-	/** A member without others. It has started when it serves. */
+	/**
+	 * A member without others. It has started when it serves. ZooKeeper itself ends this
+	 * run after a write error.
+	 */
 	final class Standalone extends ZooKeeperServerMain implements MemberRun {
 
 		private final QuorumPeerConfig config;
@@ -147,14 +145,13 @@ interface MemberRun extends AutoCloseable {
 
 		@Override
 		public void run() throws Exception {
-			new TransactionEpochs(this.config).begin();
 			ServerConfig server = new ServerConfig();
 			server.readFrom(this.config);
 			try {
 				runFromConfig(server);
 			}
 			catch (Exception | Error ex) {
-				// It has threads already, for which close would wait.
+				// The server already has threads, for which close would wait.
 				shutdown();
 				throw ex;
 			}

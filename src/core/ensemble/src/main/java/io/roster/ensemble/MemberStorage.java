@@ -1,6 +1,12 @@
 package io.roster.ensemble;
 
+import java.io.IOException;
 import java.nio.file.Path;
+
+import org.apache.zookeeper.server.PurgeTxnLog;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where a member keeps its data, and how much of it.
@@ -22,6 +28,10 @@ public record MemberStorage(Path dataDir, Path dataLogDir, int snapRetainCount, 
 	static final int DEFAULT_SNAP_RETAIN_COUNT = 3;
 
 	static final int DEFAULT_PURGE_INTERVAL_HOURS = 1;
+
+	private static final String FOLDER = FileTxnSnapLog.version + FileTxnSnapLog.VERSION;
+
+	private static final Logger log = LoggerFactory.getLogger(MemberStorage.class);
 
 	public MemberStorage {
 		if (dataDir.toString().isBlank()) {
@@ -46,6 +56,26 @@ public record MemberStorage(Path dataDir, Path dataLogDir, int snapRetainCount, 
 	 */
 	public static MemberStorage in(Path dataDir) {
 		return new MemberStorage(dataDir, dataDir, DEFAULT_SNAP_RETAIN_COUNT, DEFAULT_PURGE_INTERVAL_HOURS);
+	}
+
+	/** Returns the folder with ZooKeeper's snapshots and epoch files. */
+	Path snapshots() {
+		return this.dataDir.resolve(FOLDER);
+	}
+
+	/** Returns the folder with ZooKeeper's transaction logs. */
+	Path logs() {
+		return this.dataLogDir.resolve(FOLDER);
+	}
+
+	/** Deletes old snapshots and logs with ZooKeeper's own tool, and logs a failure. */
+	void purge() {
+		try {
+			PurgeTxnLog.purge(this.dataLogDir.toFile(), this.dataDir.toFile(), this.snapRetainCount);
+		}
+		catch (IOException | RuntimeException ex) {
+			log.warn("Old snapshots in {} could not be deleted", this.dataDir, ex);
+		}
 	}
 
 }

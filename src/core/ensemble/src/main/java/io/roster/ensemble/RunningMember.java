@@ -2,6 +2,7 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -9,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-import org.apache.zookeeper.server.PurgeTxnLog;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,17 +41,22 @@ final class RunningMember {
 
 	private final MemberStorage storage;
 
-	/** Without old snapshots and logs, the disk does not fill up. */
+	/**
+	 * Deletes old snapshots and logs. ZooKeeper has its own timer for this, but its
+	 * versions disagree whether the interval is in hours or in milliseconds.
+	 */
 	private final Timer purges;
 
 	private final Thread thread;
 
 	private volatile boolean stopping;
 
-	RunningMember(MemberConfig config, QuorumPeerConfig parsed, DataDirectory directory) {
+	private volatile @Nullable IOException writeError;
+
+	RunningMember(MemberConfig config, QuorumPeerConfig parsed, DataDirectory directory, boolean hasLostData) {
 		this.id = config.id();
 		this.directory = directory;
-		this.run = config.isDistributed() ? new MemberRun.Peer(parsed, this.started)
+		this.run = config.isDistributed() ? new MemberRun.Peer(parsed, hasLostData, this.started, this::endAfter)
 				: new MemberRun.Standalone(parsed, this.started);
 		this.storage = config.storage();
 		this.purges = new Timer("zookeeper-purge-" + this.id, true);
@@ -67,7 +73,7 @@ final class RunningMember {
 			this.purges.schedule(new TimerTask() {
 				@Override
 				public void run() {
-					purge();
+					RunningMember.this.storage.purge();
 				}
 			}, 0, TimeUnit.HOURS.toMillis(this.storage.purgeIntervalHours()));
 		}
@@ -75,25 +81,11 @@ final class RunningMember {
 		this.started.join();
 	}
 
-	/**
-	 * ZooKeeper has a timer of its own for this. Its versions do not agree whether the
-	 * interval is in hours or in milliseconds.
-	 */
-	private void purge() {
-		try {
-			PurgeTxnLog.purge(this.storage.dataLogDir().toFile(), this.storage.dataDir().toFile(),
-					this.storage.snapRetainCount());
-		}
-		catch (IOException | RuntimeException ex) {
-			log.warn("Old snapshots of member {} could not be deleted", this.id, ex);
-		}
-	}
-
 	private void work() {
 		try {
 			this.run.run();
 			if (!this.started.completeExceptionally(new IllegalStateException("it ended before it served"))
-					&& !this.stopping) {
+					&& !this.stopping && this.writeError == null) {
 				log.error("Member {} has given up; what ZooKeeper logged before says why", this.id);
 			}
 		}
@@ -106,6 +98,26 @@ final class RunningMember {
 			all.remove(this);
 			this.ended.complete(true);
 		}
+	}
+
+	private void endAfter(IOException writeError) {
+		this.writeError = writeError;
+		log.error("Member {} ends, because it could not write to {}: {}", this.id, this.storage.dataLogDir(),
+				writeError.toString());
+		end();
+	}
+
+	/** Ends the run on a new thread, because closing may wait for the current thread. */
+	private void end() {
+		new Thread(this.run::close, "zookeeper-member-end").start();
+	}
+
+	Optional<IOException> writeError() {
+		return Optional.ofNullable(this.writeError);
+	}
+
+	Optional<MemberRun.InQuorum> inQuorum() {
+		return this.run.inQuorum();
 	}
 
 	boolean isAlive() {
@@ -146,8 +158,7 @@ final class RunningMember {
 				(members.size() == 1) ? "the member ends, start it again"
 						: "one of " + members.size() + " members here cannot go on, start them again");
 		if (members.size() == 1) {
-			// The thread that asks may be one that closing waits for.
-			members.forEach((member) -> new Thread(member.run::close, "zookeeper-member-end").start());
+			members.forEach(RunningMember::end);
 		}
 	}
 

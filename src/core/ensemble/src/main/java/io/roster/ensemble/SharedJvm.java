@@ -2,6 +2,7 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.util.Properties;
+import java.util.function.Consumer;
 
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.server.ServerCnxnFactory;
@@ -15,6 +16,9 @@ import org.slf4j.LoggerFactory;
  * What all members of one JVM share, because ZooKeeper keeps it in system properties and
  * static fields: who may end the process, the size of a request, how a configuration is
  * read.
+ * <p>
+ * All these settings are documented by ZooKeeper, or are its hook for embedded servers.
+ * None of them changes how the members agree on their data.
  */
 final class SharedJvm {
 
@@ -26,6 +30,8 @@ final class SharedJvm {
 	private static final String UNUSED_CONTAINERS_PROPERTY = "znode.container.maxNeverUsedIntervalMs";
 
 	private static final String QUOTA_PROPERTY = "zookeeper.enforceQuota";
+
+	private static final String AUTOCREATE_PROPERTY = "zookeeper.db.autocreate";
 
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
 
@@ -42,6 +48,35 @@ final class SharedJvm {
 	}
 
 	private SharedJvm() {
+	}
+
+	/** Applies the settings. Call this before any class of ZooKeeper reads data. */
+	static void initialize() {
+		// The static initializer does the work.
+	}
+
+	/**
+	 * Opens the files of a member. With {@code zookeeper.db.autocreate=false}, an empty
+	 * member does not vote. ZooKeeper reads this property while it opens the files, so it
+	 * is set only for that moment.
+	 */
+	static synchronized GuardedTransactionLog openLog(QuorumPeerConfig config, boolean hasLostData,
+			Consumer<IOException> onWriteError) throws IOException {
+		if (!hasLostData) {
+			return new GuardedTransactionLog(config.getDataLogDir(), config.getDataDir(), onWriteError);
+		}
+		String before = System.setProperty(AUTOCREATE_PROPERTY, "false");
+		try {
+			return new GuardedTransactionLog(config.getDataLogDir(), config.getDataDir(), onWriteError);
+		}
+		finally {
+			if (before == null) {
+				System.clearProperty(AUTOCREATE_PROPERTY);
+			}
+			else {
+				System.setProperty(AUTOCREATE_PROPERTY, before);
+			}
+		}
 	}
 
 	/**

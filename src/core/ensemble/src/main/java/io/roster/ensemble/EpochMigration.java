@@ -1,0 +1,116 @@
+package io.roster.ensemble;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.apache.zookeeper.common.AtomicFileWritingIdiom;
+import org.apache.zookeeper.common.AtomicFileWritingIdiom.WriterStatement;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.util.ZxidUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Migrates a data directory of the releases 0.1.0-preview.2 to 0.1.0-preview.4, once.
+ * These releases changed ZooKeeper's epochs. A file {@code epoch-N} has the last epoch
+ * that such a member really accepted or began.
+ * <p>
+ * This is the only place where Roster writes ZooKeeper's epoch files.
+ */
+final class EpochMigration {
+
+	private static final Logger log = LoggerFactory.getLogger(EpochMigration.class);
+
+	private static final Pattern EPOCH_FILE = Pattern.compile("epoch-(\\d{1,10})");
+
+	private final MemberConfig config;
+
+	private final Path currentEpoch;
+
+	private final Path acceptedEpoch;
+
+	EpochMigration(MemberConfig config) {
+		this.config = config;
+		this.currentEpoch = config.storage().snapshots().resolve(QuorumPeer.CURRENT_EPOCH_FILENAME);
+		this.acceptedEpoch = config.storage().snapshots().resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
+	}
+
+	/** Migrates the directory if it has a file {@code epoch-N}, and deletes that file. */
+	void run() throws IOException {
+		NavigableMap<Long, Path> files = epochFiles();
+		if (files.isEmpty()) {
+			return;
+		}
+		long remembered = files.lastKey();
+		if (Files.exists(this.currentEpoch) && Files.exists(this.acceptedEpoch)) {
+			if (hasRunAloneSinceLastElection(remembered)) {
+				if (this.config.servers().size() > 1) {
+					// With its greater epoch, this member would replace the others' data.
+					// ZooKeeper refuses the directory as it is.
+					return;
+				}
+				write(this.acceptedEpoch, remembered);
+				write(this.currentEpoch, remembered);
+			}
+			else if (hasAcceptedEpochOfNoLeader(remembered)) {
+				write(this.acceptedEpoch, remembered);
+			}
+		}
+		for (Path file : files.values()) {
+			Files.delete(file);
+		}
+	}
+
+	/** A standalone member began an epoch at each start, but only in its log. */
+	private boolean hasRunAloneSinceLastElection(long remembered) throws IOException {
+		try (FileTxnLog transactions = new FileTxnLog(this.config.storage().logs().toFile())) {
+			long logged = ZxidUtils.getEpochFromZxid(transactions.getLastLoggedZxid());
+			return logged > read(this.currentEpoch) && logged <= remembered;
+		}
+	}
+
+	/**
+	 * 0.1.0-preview.2 and 0.1.0-preview.3 added the hours of an absence to the accepted
+	 * epoch. Such a member refuses its leader. If the current epoch is above the
+	 * remembered one, another program has run on the data since, and the files are right.
+	 */
+	private boolean hasAcceptedEpochOfNoLeader(long remembered) throws IOException {
+		return read(this.currentEpoch) <= remembered && remembered < read(this.acceptedEpoch);
+	}
+
+	private NavigableMap<Long, Path> epochFiles() throws IOException {
+		NavigableMap<Long, Path> epochs = new TreeMap<>();
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.config.storage().dataDir())) {
+			for (Path file : files) {
+				Matcher name = EPOCH_FILE.matcher(file.getFileName().toString());
+				if (name.matches()) {
+					epochs.put(Long.parseLong(name.group(1)), file);
+				}
+			}
+		}
+		return epochs;
+	}
+
+	private static long read(Path file) throws IOException {
+		String text = Files.readString(file).strip();
+		try {
+			return Long.parseLong(text);
+		}
+		catch (NumberFormatException ex) {
+			throw new IOException(file + " must have a number, but has '" + text + "'", ex);
+		}
+	}
+
+	private static void write(Path file, long epoch) throws IOException {
+		log.info("Setting {} to {}, because an earlier release of Roster has changed the epochs", file, epoch);
+		new AtomicFileWritingIdiom(file.toFile(), (WriterStatement) (writer) -> writer.write(Long.toString(epoch)));
+	}
+
+}
