@@ -3,7 +3,10 @@ package io.roster.registry.embedded;
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.MemberSupervisor;
 import io.roster.ensemble.MemberTls;
+import io.roster.ensemble.admission.InstallationMarks;
+import io.roster.registry.ZnodeRoots;
 import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 
@@ -14,7 +17,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.DependsOn;
 
 /**
  * A member in this process, and the connection to it. It is closed after the client,
@@ -22,12 +25,11 @@ import org.springframework.context.annotation.Import;
  */
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnNoConnectString.class)
-@Import(MemberRestart.class)
 class EmbeddedConfiguration {
 
 	static final String BUNDLE = "roster.zookeeper.ssl.bundle";
 
-	@Bean(initMethod = "start", destroyMethod = "close")
+	@Bean
 	EmbeddedMember embeddedMember(EmbeddedProperties properties, ZnodeAccess access, ObjectProvider<ClientTls> clients,
 			ObjectProvider<SslBundles> bundles, ObjectProvider<SecretBundle> secret,
 			@Value("${" + BUNDLE + ":}") String bundle) {
@@ -51,7 +53,14 @@ class EmbeddedConfiguration {
 		}
 	}
 
+	@Bean(initMethod = "start")
+	MemberSupervisor memberSupervisor(EmbeddedMember member, ZnodeRoots roots) {
+		InstallationMarks marks = new InstallationMarks(ZnodeRoots.ROSTER, new ZnodesOfAStart(roots)::contains);
+		return new MemberSupervisor(member, marks, System::nanoTime);
+	}
+
 	@Bean
+	@DependsOn("memberSupervisor")
 	EnsembleProvider embeddedEnsemble(EmbeddedMember member) {
 		return new FixedEnsembleProvider(member.reachableClient().toString());
 	}

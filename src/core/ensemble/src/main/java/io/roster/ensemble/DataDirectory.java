@@ -50,19 +50,58 @@ final class DataDirectory implements AutoCloseable {
 	 * @throws MemberStartException if it is in use, unusable, or another member's
 	 */
 	static DataDirectory open(MemberConfig config) {
-		Path directory = config.storage().dataDir();
+		DataDirectory directory = lock(config.storage());
+		try {
+			directory.requireId(config);
+			return directory;
+		}
+		catch (RuntimeException ex) {
+			directory.close();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Makes the directories where they are missing, and locks the data directory.
+	 * @param storage the member's directories
+	 * @return the held directory
+	 * @throws MemberStartException if the directory is in use or unusable
+	 */
+	static DataDirectory lock(MemberStorage storage) {
+		Path directory = storage.dataDir();
 		try {
 			Files.createDirectories(directory);
-			requireWritable(Files.createDirectories(config.storage().dataLogDir()));
+			requireWritable(Files.createDirectories(storage.dataLogDir()));
 			requireWritable(directory);
-			return lock(directory.toRealPath(), config);
+			return lock(directory.toRealPath());
 		}
 		catch (IOException ex) {
-			throw new MemberStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE,
-					"The data directory " + directory + " cannot be used (" + ex
-							+ "): give the user that runs the member the right to write there, or name another dataDir",
-					ex);
+			throw unusable(directory, ex);
 		}
+	}
+
+	/**
+	 * Checks {@code myid}, or writes it if it is missing.
+	 * @param config the member's configuration
+	 * @throws MemberStartException if the directory is another member's
+	 */
+	void requireId(MemberConfig config) {
+		if (!config.isDistributed()) {
+			return;
+		}
+		try {
+			checkId(this.directory.resolve(ID_FILE), config.id());
+		}
+		catch (IOException ex) {
+			throw unusable(this.directory, ex);
+		}
+	}
+
+	private static MemberStartException unusable(Path directory, IOException cause) {
+		return new MemberStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE,
+				"The data directory " + directory + " cannot be used (" + cause
+						+ "): give the user that runs the member the right to write there, or name another dataDir",
+				cause);
 	}
 
 	private static void requireWritable(Path directory) {
@@ -73,7 +112,7 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	private static DataDirectory lock(Path directory, MemberConfig config) throws IOException {
+	private static DataDirectory lock(Path directory) throws IOException {
 		synchronized (held) {
 			if (held.contains(directory)) {
 				throw inUse(directory, "by another member in this process (pid " + ProcessHandle.current().pid() + ")");
@@ -85,9 +124,6 @@ final class DataDirectory implements AutoCloseable {
 					throw inUse(directory, "by the process with pid " + read(channel));
 				}
 				channel.truncate(0).write(StandardCharsets.UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
-				if (config.isDistributed()) {
-					checkId(directory.resolve(ID_FILE), config.id());
-				}
 			}
 			catch (IOException | RuntimeException ex) {
 				channel.close();
@@ -110,8 +146,9 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	private static void checkId(Path file, int id) throws IOException {
-		String found = Files.notExists(file) ? null : Files.readString(file).strip();
-		if (found == null) {
+		// A power cut or a full disk may have left an empty file.
+		String found = Files.notExists(file) ? "" : Files.readString(file).strip();
+		if (found.isEmpty()) {
 			Files.writeString(file, id + "\n");
 		}
 		else if (!found.equals(String.valueOf(id))) {

@@ -44,7 +44,10 @@ public final class MemberStartException extends RuntimeException {
 		ADDRESS_UNUSABLE,
 
 		/** ZooKeeper refused the configuration or the data; the cause says why. */
-		REFUSED
+		REFUSED,
+
+		/** The data belongs to another ensemble than the configured one. */
+		OTHER_ENSEMBLE
 
 	}
 

@@ -1,0 +1,191 @@
+package io.roster.ensemble;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+import io.roster.ensemble.MemberRun.InQuorum;
+import io.roster.ensemble.MemberStartException.Reason;
+import io.roster.ensemble.admission.Admission;
+import io.roster.ensemble.admission.AdmissionRules;
+import io.roster.ensemble.admission.Content;
+import io.roster.ensemble.admission.DataFolder;
+import io.roster.ensemble.admission.Greeter;
+import io.roster.ensemble.admission.Greeting;
+import io.roster.ensemble.admission.Greeting.Activity;
+import io.roster.ensemble.admission.InstallationMarks;
+import io.roster.ensemble.admission.MemberData;
+import io.roster.ensemble.status.MemberAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a member through its admission: inspects the data directory, applies the
+ * {@link AdmissionRules}, and keeps the member's greeting current. A member without
+ * others is admitted at once. Not thread-safe.
+ */
+final class MemberGate implements AutoCloseable {
+
+	private static final Logger log = LoggerFactory.getLogger(MemberGate.class);
+
+	private final MemberConfig config;
+
+	private final InstallationMarks marks;
+
+	private final DataFolder folder;
+
+	private final AdmissionRules rules;
+
+	private final Greeter greeter;
+
+	private MemberData data = MemberData.NONE;
+
+	/** Held while the member waits, so that the data stays as it was inspected. */
+	private @Nullable DataDirectory directory;
+
+	MemberGate(MemberConfig config, InstallationMarks marks, LongSupplier ticker) {
+		this.config = config;
+		this.marks = marks;
+		this.folder = new DataFolder(config.storage().snapshots(), config.servers(), marks);
+		this.rules = new AdmissionRules(config.id(), config.servers(), this.folder);
+		this.greeter = new Greeter(config.id(), config.servers(), ticker);
+	}
+
+	/**
+	 * Inspects the data directory, and begins to wait for the other members.
+	 * @throws MemberStartException if the data does not fit the configuration
+	 * @throws IOException if the data cannot be read, or the port cannot be opened
+	 */
+	void enter() throws IOException {
+		DataDirectory locked = DataDirectory.lock(this.config.storage());
+		this.directory = locked;
+		if (isAlone()) {
+			requireNoDataOfEnsemble();
+			locked.requireId(this.config);
+			return;
+		}
+		this.data = inspect();
+		locked.requireId(this.config);
+		announce(Activity.WAITS, null);
+		this.greeter.listen(quorumAddress());
+	}
+
+	private boolean isAlone() {
+		return this.config.servers().size() <= 1;
+	}
+
+	private void requireNoDataOfEnsemble() throws IOException {
+		if (this.folder.hasRunWithOthers()) {
+			throw new MemberStartException(Reason.OTHER_ENSEMBLE,
+					("The data in %s belongs to an ensemble of several members, but no other member is configured. "
+							+ "Alone, this member would grant locks and store values that the others never see. "
+							+ "Configure the members again. To run alone for good, stop all other members and delete %s.")
+						.formatted(this.folder.path(), this.folder.membersFile()),
+					null);
+		}
+	}
+
+	private MemberData inspect() throws IOException {
+		MemberData found = this.folder.read();
+		if (found.content() != Content.SINGLE) {
+			return found;
+		}
+		if (!found.isUsed()) {
+			// The package starts Roster on each new machine, before it has its members.
+			log.info("Nothing was stored while this member ran alone. It joins the ensemble without this data, "
+					+ "which is now in {}", this.folder.setAside());
+			Files.deleteIfExists(this.config.storage().dataDir().resolve(DataDirectory.ID_FILE));
+			return MemberData.NONE;
+		}
+		if (!this.rules.isFirstMember()) {
+			throw new MemberStartException(Reason.OTHER_ENSEMBLE,
+					("%s has data that was stored while this machine ran alone, but this machine is member %d. "
+							+ "Only the first member can bring data into a new ensemble. To keep the data, name this "
+							+ "machine first in the list of members, on all machines. To join with the data of the "
+							+ "other members, move this folder to a safe place.")
+						.formatted(this.folder.path(), this.config.id()),
+					null);
+		}
+		return found;
+	}
+
+	private InetSocketAddress quorumAddress() {
+		MemberAddress address = Objects.requireNonNull(this.config.self()).quorum();
+		if (Boolean.parseBoolean(this.config.other().get("quorumListenOnAllIPs"))) {
+			return new InetSocketAddress(address.port());
+		}
+		return address.resolve();
+	}
+
+	/** Returns whether the waiting member may start now. */
+	Admission decide() {
+		if (isAlone()) {
+			return new Admission.WithVote();
+		}
+		return this.rules.decide(this.data, this.greeter.peers(), Files.exists(this.folder.confirmationFile()));
+	}
+
+	/** Records the admission, and frees the directory and the port for ZooKeeper. */
+	void pass(Admission admission) throws IOException {
+		if (!isAlone()) {
+			admitData(admission);
+		}
+		this.folder.recordMembers();
+		this.greeter.stopListening();
+		unlock();
+	}
+
+	private void admitData(Admission admission) throws IOException {
+		if (this.data.content() == Content.SINGLE) {
+			this.data = new MemberData(Content.ENSEMBLE, this.data.installation(), this.data.isUsed());
+		}
+		else if (this.data.content() == Content.NONE && admission instanceof Admission.WithVote) {
+			// A run without a vote leaves files behind that a new database cannot have.
+			if (Files.exists(this.folder.membersFile())) {
+				this.folder.setAside();
+			}
+			this.data = new MemberData(Content.NEW, this.data.installation(), false);
+		}
+		announce(Activity.RUNS, null);
+	}
+
+	/** Updates the greeting of the running member. */
+	void observe(Optional<InQuorum> quorum) {
+		if (quorum.isEmpty()) {
+			announce(Activity.RUNS, null);
+			return;
+		}
+		int leaderId = quorum.get().leaderId();
+		this.data = new MemberData(Content.ENSEMBLE, this.marks.installationOf(quorum.get().znodes()), true);
+		announce((leaderId == this.config.id()) ? Activity.LEADS : Activity.RUNS, leaderId);
+	}
+
+	private void announce(Activity activity, @Nullable Integer leaderId) {
+		this.greeter.announce(new Greeting(this.config.id(), activity, this.data.content(), this.data.installation()),
+				leaderId);
+	}
+
+	/** Ends the wait and the greetings, because the member has stopped or failed. */
+	void leave() {
+		this.greeter.fallSilent();
+		unlock();
+	}
+
+	private void unlock() {
+		if (this.directory != null) {
+			this.directory.close();
+			this.directory = null;
+		}
+	}
+
+	@Override
+	public void close() {
+		this.greeter.close();
+		unlock();
+	}
+
+}

@@ -1,0 +1,306 @@
+package io.roster.ensemble;
+
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import io.roster.ensemble.MemberRun.InQuorum;
+import io.roster.ensemble.MemberStartException.Reason;
+import io.roster.ensemble.admission.Admission;
+import io.roster.ensemble.admission.InstallationMarks;
+import io.roster.ensemble.admission.WaitingNotice;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Runs the member of a server without an operator. The supervisor starts the member when
+ * its disk has room and the other members have admitted it. After a failure, it starts
+ * the member again, with growing pauses. While the member does not run, its client port
+ * answers {@code srvr} with the reason.
+ * <p>
+ * The snapshots and the transaction logs must be in the same directory. Safe for use by
+ * several threads.
+ */
+public final class MemberSupervisor implements AutoCloseable {
+
+	private static final Logger log = LoggerFactory.getLogger(MemberSupervisor.class);
+
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+	private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+
+	/** Also the time that a member must run before the pauses begin anew. */
+	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+	/** An ordinary wait for the other members is logged only if it lasts this long. */
+	private static final Duration USUAL_WAIT = Duration.ofSeconds(3);
+
+	private static final long MIN_FREE_BYTES = 1024 * 1024;
+
+	private final EmbeddedMember member;
+
+	private final MemberConfig config;
+
+	private final LongSupplier ticker;
+
+	private final MemberGate gate;
+
+	private final ScheduledExecutorService checks;
+
+	private volatile @Nullable String problem;
+
+	private @Nullable String loggedProblem;
+
+	private @Nullable WaitingNotice notice;
+
+	private State state = State.NEW;
+
+	/** The ticker's time of the last change of state. */
+	private long since;
+
+	private Duration pause = Duration.ZERO;
+
+	/**
+	 * Creates a supervisor. Closing the supervisor also stops the member.
+	 * @param member a member that has not been started
+	 * @param marks the znodes by which an installation is recognized
+	 * @param ticker nanoseconds of a monotonic clock
+	 */
+	public MemberSupervisor(EmbeddedMember member, InstallationMarks marks, LongSupplier ticker) {
+		this.member = member;
+		this.config = member.config();
+		if (!this.config.storage().dataDir().equals(this.config.storage().dataLogDir())) {
+			throw new IllegalArgumentException("A supervised member needs its dataLogDir to be its dataDir, but it is "
+					+ this.config.storage().dataLogDir());
+		}
+		SharedJvm.initialize();
+		this.ticker = ticker;
+		this.gate = new MemberGate(this.config, marks, ticker);
+		this.checks = Executors.newSingleThreadScheduledExecutor((work) -> {
+			Thread thread = new Thread(work, "zookeeper-supervisor-" + this.config.id());
+			thread.setDaemon(true);
+			return thread;
+		});
+	}
+
+	/**
+	 * Begins the supervision. A member without others runs when this method returns,
+	 * unless its disk is full. A member of several starts later, when it is admitted.
+	 * @throws MemberStartException if the configuration, the ports or the data keep the
+	 * member from starting; the supervisor is then closed
+	 * @throws IllegalStateException if the supervisor was started or closed before
+	 */
+	public synchronized void start() {
+		if (this.state != State.NEW) {
+			throw new IllegalStateException("The supervisor of member " + this.config.id() + " can start only once");
+		}
+		try {
+			MemberPorts.requireFree(this.config);
+			tryToStart();
+		}
+		catch (IOException | RuntimeException ex) {
+			close();
+			throw explain(ex);
+		}
+		var unused = this.checks.scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(),
+				CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	/**
+	 * Returns why the member does not run ZooKeeper.
+	 * @return the cause and the remedy, or nothing while the member runs
+	 */
+	public Optional<String> problem() {
+		return Optional.ofNullable(this.problem);
+	}
+
+	private synchronized void check() {
+		try {
+			switch (this.state) {
+				case RUNNING -> checkRunningMember();
+				case WAITING -> startIfAdmitted();
+				case STOPPED -> {
+					if (hasLasted(this.pause)) {
+						tryToStart();
+					}
+				}
+				case NEW, CLOSED -> {
+				}
+			}
+		}
+		catch (IOException | RuntimeException ex) {
+			log.debug("Member {} could not start", this.config.id(), ex);
+			stopAfter(explain(ex).getMessage() + " Roster tries again.");
+		}
+	}
+
+	private void tryToStart() throws IOException {
+		if (isDiskFull()) {
+			this.config.storage().purge();
+		}
+		if (isDiskFull()) {
+			stopAfter(diskIsFull());
+			return;
+		}
+		this.gate.enter();
+		changeTo(State.WAITING);
+		startIfAdmitted();
+	}
+
+	private void startIfAdmitted() throws IOException {
+		Admission admission = this.gate.decide();
+		if (admission instanceof Admission.Wait wait) {
+			show(wait.reason());
+			if (hasLasted(USUAL_WAIT)) {
+				logOnce(wait.needsOperator() ? Level.ERROR : Level.WARN, wait.reason());
+			}
+			return;
+		}
+		this.gate.pass(admission);
+		closeNotice();
+		if (admission instanceof Admission.WithoutVote) {
+			log.info("Member {} has no data. It copies the data of the leader before it votes", this.config.id());
+			this.member.startWithoutVote();
+		}
+		else {
+			this.member.start();
+		}
+		this.problem = null;
+		this.loggedProblem = null;
+		changeTo(State.RUNNING);
+	}
+
+	private void checkRunningMember() {
+		if (hasLasted(LONGEST_PAUSE)) {
+			this.pause = Duration.ZERO;
+		}
+		if (!this.member.isRunning()) {
+			stopAfter(isDiskFull() ? diskIsFull() : hasFailed());
+			return;
+		}
+		if (!this.config.isDistributed()) {
+			return;
+		}
+		Optional<InQuorum> quorum = this.member.inQuorum();
+		if (quorum.isEmpty() && isDiskFull()) {
+			// ZooKeeper cannot store a new epoch, and would try again without a pause.
+			stopAfter(diskIsFull());
+			return;
+		}
+		this.gate.observe(quorum);
+	}
+
+	private void stopAfter(String problem) {
+		this.gate.leave();
+		this.member.stop();
+		// Looking at a full disk is cheap, and the member should return soon.
+		this.pause = isDiskFull() ? FIRST_PAUSE : longer(this.pause);
+		changeTo(State.STOPPED);
+		logOnce(Level.ERROR, problem);
+		try {
+			show(problem);
+		}
+		catch (IOException ex) {
+			log.debug("The client port of member {} cannot show the problem", this.config.id(), ex);
+		}
+	}
+
+	private static Duration longer(Duration pause) {
+		if (pause.isZero()) {
+			return FIRST_PAUSE;
+		}
+		Duration doubled = pause.multipliedBy(2);
+		return (doubled.compareTo(LONGEST_PAUSE) < 0) ? doubled : LONGEST_PAUSE;
+	}
+
+	private boolean isDiskFull() {
+		File directory = this.config.storage().dataDir().toFile();
+		// The size is 0 if the directory does not exist yet, or its size is unknown.
+		return directory.getTotalSpace() > 0 && directory.getUsableSpace() < MIN_FREE_BYTES;
+	}
+
+	private String diskIsFull() {
+		return "The disk of " + this.config.storage().dataDir() + " is full, so this member has stopped. "
+				+ "Free some space, but delete none of ZooKeeper's files. The member then starts by itself.";
+	}
+
+	private String hasFailed() {
+		String cause = this.member.writeError()
+			.map((error) -> "it could not write to " + this.config.storage().dataDir() + " (" + error.getMessage()
+					+ "). Check the disk")
+			.orElse("ZooKeeper has given up. Read the log of its machine");
+		return "This member has stopped, because " + cause + ". Roster tries again.";
+	}
+
+	private MemberStartException explain(Exception failure) {
+		if (failure instanceof MemberStartException explained) {
+			return explained;
+		}
+		return new MemberStartException(
+				Reason.REFUSED, "Member " + this.config.id() + " could not start on " + this.config.storage().dataDir()
+						+ " (" + failure + "). If its data is damaged, follow \"Replace a member\" in the manual.",
+				failure);
+	}
+
+	private void show(String problem) throws IOException {
+		this.problem = problem;
+		if (this.notice == null) {
+			this.notice = new WaitingNotice(this.config.client().resolve(), noticeTls(), () -> problem().orElse(""));
+		}
+	}
+
+	private WaitingNotice.@Nullable Tls noticeTls() {
+		MemberTls tls = this.member.tls();
+		if (tls == null) {
+			return null;
+		}
+		return new WaitingNotice.Tls(tls.contexts(), tls.mode() == MemberTls.Mode.REQUIRED, tls.clientCertificates());
+	}
+
+	private void logOnce(Level level, String problem) {
+		if (!problem.equals(this.loggedProblem)) {
+			this.loggedProblem = problem;
+			log.atLevel(level).log("Member {} does not run ZooKeeper: {}", this.config.id(), problem);
+		}
+	}
+
+	private void closeNotice() {
+		if (this.notice != null) {
+			this.notice.close();
+			this.notice = null;
+		}
+	}
+
+	private void changeTo(State state) {
+		this.state = state;
+		this.since = this.ticker.getAsLong();
+	}
+
+	private boolean hasLasted(Duration time) {
+		return this.ticker.getAsLong() - this.since >= time.toNanos();
+	}
+
+	/** Ends the supervision, and stops the member. Closing again does nothing. */
+	@Override
+	public synchronized void close() {
+		changeTo(State.CLOSED);
+		this.checks.shutdown();
+		this.gate.close();
+		closeNotice();
+		this.member.stop();
+	}
+
+	private enum State {
+
+		NEW, WAITING, RUNNING, STOPPED, CLOSED
+
+	}
+
+}

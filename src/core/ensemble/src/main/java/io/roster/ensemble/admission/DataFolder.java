@@ -1,0 +1,159 @@
+package io.roster.ensemble.admission;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.roster.ensemble.status.ServerEntry;
+import org.apache.zookeeper.common.AtomicFileWritingIdiom;
+import org.apache.zookeeper.common.AtomicFileWritingIdiom.WriterStatement;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileSnap;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+
+/**
+ * The folder {@code version-2} of a member that does not run, with its snapshots and
+ * transaction logs.
+ * <p>
+ * Roster adds one file, {@code roster-members}, which lists the members with which the
+ * data last ran. The file is inside the folder, so that it is moved, copied and deleted
+ * together with the data. ZooKeeper's own files are only read.
+ */
+public final class DataFolder {
+
+	private final Path folder;
+
+	private final List<ServerEntry> servers;
+
+	private final InstallationMarks marks;
+
+	/**
+	 * Creates a view of the folder.
+	 * @param folder the folder, which need not exist
+	 * @param servers the configured members; none for a standalone member
+	 * @param marks the znodes by which an installation is recognized
+	 */
+	public DataFolder(Path folder, List<ServerEntry> servers, InstallationMarks marks) {
+		this.folder = folder;
+		this.servers = servers;
+		this.marks = marks;
+	}
+
+	/**
+	 * Returns the file that lists the members with which the data last ran.
+	 * @return the file, which earlier releases did not write
+	 */
+	public Path membersFile() {
+		return this.folder.resolve("roster-members");
+	}
+
+	/**
+	 * Returns the file by which an operator lets an empty member vote. ZooKeeper defines
+	 * this file, and deletes it when the member starts.
+	 * @return the file
+	 */
+	public Path confirmationFile() {
+		return this.folder.resolveSibling("initialize");
+	}
+
+	/**
+	 * Returns whether the data last ran in an ensemble of several members.
+	 * @return the answer. If an earlier release has left no list, an ensemble is assumed
+	 * to be the configured one
+	 * @throws IOException if the list cannot be read
+	 */
+	public boolean hasRunWithOthers() throws IOException {
+		if (Files.exists(membersFile())) {
+			return Files.readAllLines(membersFile()).stream().filter((line) -> !line.isBlank()).count() > 1;
+		}
+		boolean hasHadElection = Files.exists(this.folder.resolve(QuorumPeer.CURRENT_EPOCH_FILENAME));
+		return hasHadElection && this.servers.size() > 1;
+	}
+
+	/**
+	 * Records that the data now runs with the configured members.
+	 * @throws IOException if the list cannot be written
+	 */
+	public void recordMembers() throws IOException {
+		StringBuilder lines = new StringBuilder();
+		for (ServerEntry server : this.servers) {
+			lines.append("server.").append(server.id()).append('=').append(server.value()).append('\n');
+		}
+		String text = this.servers.isEmpty() ? "standalone\n" : lines.toString();
+		if (Files.exists(membersFile()) && Files.readString(membersFile()).equals(text)) {
+			return;
+		}
+		Files.createDirectories(this.folder);
+		new AtomicFileWritingIdiom(membersFile().toFile(), (WriterStatement) (writer) -> writer.write(text));
+	}
+
+	/**
+	 * Loads the data as ZooKeeper would, and describes it.
+	 * @return what the folder holds
+	 * @throws IOException if the data is damaged
+	 */
+	public MemberData read() throws IOException {
+		if (Files.notExists(this.folder)) {
+			return MemberData.NONE;
+		}
+		DataTree znodes = new DataTree();
+		try {
+			return load(znodes) ? describe(znodes) : MemberData.NONE;
+		}
+		finally {
+			znodes.shutdownWatcher();
+		}
+	}
+
+	private boolean load(DataTree znodes) throws IOException {
+		Map<Long, Integer> sessions = new ConcurrentHashMap<>();
+		boolean hasSnapshot = new FileSnap(this.folder.toFile()).deserialize(znodes, sessions) != -1;
+		File dataDir = this.folder.toFile().getParentFile();
+		FileTxnSnapLog files = new FileTxnSnapLog(dataDir, dataDir);
+		try {
+			long lastZxid = files.fastForwardFromEdits(znodes, sessions, (header, transaction, digest) -> {
+			});
+			return hasSnapshot || lastZxid > 0;
+		}
+		finally {
+			files.close();
+		}
+	}
+
+	private MemberData describe(DataTree znodes) throws IOException {
+		long installation = this.marks.installationOf(znodes);
+		boolean isUsed = this.marks.isUsed(znodes);
+		if (!hasRunWithOthers()) {
+			return new MemberData(Content.SINGLE, installation, isUsed);
+		}
+		boolean isEmpty = installation == InstallationMarks.NO_INSTALLATION && !isUsed;
+		return new MemberData(isEmpty ? Content.NEW : Content.ENSEMBLE, installation, isUsed);
+	}
+
+	/**
+	 * Renames the folder, so that the member starts without it. Nothing is deleted.
+	 * @return the new folder
+	 * @throws IOException if the folder cannot be moved
+	 */
+	public Path setAside() throws IOException {
+		Path target = this.folder.resolveSibling("unused-1");
+		for (int number = 2; Files.exists(target); number++) {
+			target = this.folder.resolveSibling("unused-" + number);
+		}
+		return Files.move(this.folder, target);
+	}
+
+	/**
+	 * Returns the path of the folder.
+	 * @return the path, which need not exist
+	 */
+	public Path path() {
+		return this.folder;
+	}
+
+}

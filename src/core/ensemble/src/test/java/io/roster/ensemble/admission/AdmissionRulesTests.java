@@ -1,0 +1,105 @@
+package io.roster.ensemble.admission;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.roster.ensemble.admission.Greeting.Activity;
+import io.roster.ensemble.status.ServerEntry;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class AdmissionRulesTests {
+
+	/**
+	 * Each word is a member, and the deciding member is in brackets. A and B have the
+	 * data of two installations. A star marks the leader, "old" an earlier release, and
+	 * "-" a member that does not answer.
+	 */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			[NONE] NONE NONE                | vote
+			[NONE] NEW NONE                 | vote
+			[NONE] NONE -                   | wait: Start member 3 (host3:2888)
+			[NEW] - -                       | vote
+			[NONE] A -                      | wait: the ensemble has data on member 2
+			[NONE] A NONE                   | wait: All data is lost
+			[NONE] A A                      | wait: when the other members have a leader
+			[NONE] A* A                     | copy
+			[NONE] old -                    | copy
+			SINGLE [NONE] A                 | wait: the ensemble has data on member 3
+			SINGLE [NONE] -                 | vote
+			SINGLE NONE [NONE]              | wait: Start these members first
+			SINGLE NEW [NONE] - -           | vote
+			SINGLE NEW NEW [NONE] -         | wait: Start these members first
+			[SINGLE] NONE NONE              | wait: Start member 2
+			[SINGLE] NEW -                  | vote
+			[SINGLE] NEW - - -              | wait: has no majority yet
+			[SINGLE] NEW A                  | refuse: an ensemble already exists on member 3
+			[SINGLE] old -                  | refuse: an ensemble already exists on member 2
+			[A] - -                         | wait: Start member 2 (host2:2888) and member 3 (host3:2888)
+			[A] A -                         | vote
+			[A] A B                         | vote
+			[A] NEW -                       | vote
+			[A] NONE -                      | wait: There is no data on member 2
+			[A] NONE NONE                   | wait: All data is lost
+			[A] B -                         | wait: data of another installation on member 2
+			SINGLE [A] -                    | wait: data of another installation on member 1
+			[A] B B                         | refuse: move /data/version-2 to a safe place
+			[A] B* -                        | refuse: another installation than member 2
+			[A] old -                       | vote
+			[A] old B                       | wait: data of another installation on member 3
+			[A] A B - -                     | wait: Start member 4
+			[A] A A B B                     | vote
+			""")
+	void decides(String members, String expected) {
+		String[] words = members.split(" ");
+		List<Greeting> greetings = new ArrayList<>();
+		List<Integer> earlierReleases = new ArrayList<>();
+		int ownId = 0;
+		for (int id = 1; id <= words.length; id++) {
+			String word = words[id - 1];
+			if (word.startsWith("[")) {
+				ownId = id;
+			}
+			else if (word.equals("old")) {
+				earlierReleases.add(id);
+			}
+			else if (!word.equals("-")) {
+				Activity activity = word.endsWith("*") ? Activity.LEADS : Activity.RUNS;
+				greetings.add(new Greeting(id, activity, data(word).content(), data(word).installation()));
+			}
+		}
+		Admission admission = rules(ownId, words.length).decide(data(words[ownId - 1]),
+				new Peers(greetings, earlierReleases), false);
+		String[] kindAndText = expected.split(": ");
+		assertThat(describe(admission)).startsWith(kindAndText[0]).contains(kindAndText);
+	}
+
+	private static MemberData data(String word) {
+		String name = word.replaceAll("\\W", "");
+		if (name.length() == 1) {
+			return new MemberData(Content.ENSEMBLE, name.charAt(0), true);
+		}
+		return new MemberData(Content.valueOf(name), 0, false);
+	}
+
+	private static AdmissionRules rules(int memberId, int members) {
+		List<ServerEntry> servers = IntStream.rangeClosed(1, members)
+			.mapToObj((id) -> ServerEntry.parse(id, "host" + id + ":2888:3888;2181"))
+			.toList();
+		InstallationMarks marks = new InstallationMarks("/root", (path, hasData) -> false);
+		return new AdmissionRules(memberId, servers, new DataFolder(Path.of("/data/version-2"), servers, marks));
+	}
+
+	private static String describe(Admission admission) {
+		if (admission instanceof Admission.Wait wait) {
+			return (wait.needsOperator() ? "refuse: " : "wait: ") + wait.reason().replace('\\', '/');
+		}
+		return (admission instanceof Admission.WithVote) ? "vote" : "copy";
+	}
+
+}
