@@ -157,6 +157,7 @@ final class ConfigCommand extends Subcommand {
 		ConfigEdit edit = new ConfigEdit(application, key, (now != null) ? now.getString("value") : null, value);
 		boolean isChange = !Objects.equals(edit.before(), value);
 		JsonObject result = new JsonObject();
+		result.put("dryRun", options.dryRun);
 		if (!isChange) {
 			terminal().printValue("%s of %s %s already.".formatted(key, application,
 					(value != null) ? "has this value" : "does not exist"));

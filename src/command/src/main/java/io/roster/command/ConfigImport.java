@@ -65,6 +65,7 @@ final class ConfigImport extends Subcommand implements Callable<Integer> {
 		if (changes.isEmpty() && ValueUsage.objects(diff, "unchanged").isEmpty()) {
 			throw new Failure(Failure.REFUSED, this.file + " has no properties");
 		}
+		diff.put("dryRun", this.options.dryRun);
 		printDiff(changes);
 		if (this.options.dryRun) {
 			ValueUsage.hintAtName(api.get(Api.path("/config/%s", this.application)), terminal());

@@ -24,8 +24,11 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "restore",
 		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays.",
-		footer = "Instances and held locks stay as they are, and a restore without a PATH raises the fencing tokens. An interrupted restore "
-				+ "can be repeated.")
+		footer = {
+				"Instances and held locks stay as they are, and a restore without a PATH raises the fencing tokens. An interrupted restore "
+						+ "can be repeated.",
+				"With --json, the plan has \"dryRun\": true, and the result has \"dryRun\": false. A restore that asks prints both. "
+						+ "With --yes, it prints only the result." })
 final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	@Parameters(index = "0", paramLabel = "FILE",
@@ -87,10 +90,11 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	private JsonObject plan(Api api, Path backup) {
 		JsonObject plan = send(api, backup, true);
 		if (this.dryRun || !(raisesTokens(plan) || writes(plan))) {
-			print(plan, "would be");
+			// Without --dry-run, nothing is to be done, and so the plan is the result.
+			print(plan, this.dryRun, "would be");
 			return plan;
 		}
-		print(plan, "will be");
+		print(plan, true, "will be");
 		terminal().requireYes("Restore them?", System.in);
 		return restore(api, backup);
 	}
@@ -98,7 +102,7 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	private JsonObject restore(Api api, Path backup) {
 		try {
 			JsonObject result = send(api, backup, false);
-			print(result, "were");
+			print(result, false, "were");
 			return result;
 		}
 		catch (Failure ex) {
@@ -138,7 +142,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return plan.getObject(znodes).getInt("count");
 	}
 
-	private void print(JsonObject result, String tense) {
+	private void print(JsonObject result, boolean isPlan, String tense) {
+		result.put("dryRun", isPlan);
 		terminal().printJson(result);
 		terminal().print(String.format(Locale.ROOT, "The backup has %,d znodes. The newest was written at %s.",
 				result.getInt("znodes"), Terminal.time(result.getString("lastChange"))));

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.Adler32;
 
+import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -98,7 +99,7 @@ class BackupCommandTest {
 	}
 
 	@Test
-	void theQuestionOfARestoreStaysOutOfTheJson() throws Exception {
+	void theJsonOfARestoreTellsTheResultFromThePlanAndHasNoQuestion() throws Exception {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
 		String plan = "{'created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
 		this.server.answer("GET /caller", "{'role':'operator'}");
@@ -109,7 +110,9 @@ class BackupCommandTest {
 		try {
 			Run run = this.server.run("restore", "--json", file.toString());
 			String documents = String.join("", run.lines()).replace("}{", "},{");
-			assertThat(JsonParser.array().from("[" + documents + "]")).hasSize(2);
+			assertThat(JsonParser.array().from("[" + documents + "]")).map(JsonObject.class::cast)
+				.map((document) -> document.get("dryRun"))
+				.containsExactly(true, false);
 			assertThat(run.err()).contains("Restore them? Type yes:");
 		}
 		finally {

@@ -111,7 +111,7 @@ class ConfigCommandTest {
 	@Test
 	void aDryRunWritesNothing() throws Exception {
 		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--dry-run", "--json").json())
-			.isEqualTo(Map.of("before", "3", "after", "4"));
+			.isEqualTo(Map.of("before", "3", "after", "4", "dryRun", true));
 		assertThat(this.server.calls()).containsExactly("GET /config/bikesvc");
 	}
 

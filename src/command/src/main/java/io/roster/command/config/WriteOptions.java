@@ -14,7 +14,7 @@ public final class WriteOptions {
 	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
 	public @Nullable String why;
 
-	@Option(names = "--dry-run", description = "Only show the change.")
+	@Option(names = "--dry-run", description = "Only show the change. With --json, the field dryRun is true.")
 	public boolean dryRun;
 
 	@Option(names = "--wait", paramLabel = "DURATION", converter = DurationConverter.class,
