@@ -9,7 +9,8 @@ import { refusal } from '../dialog.js';
 import { decide, reason, stood, story } from './election.js';
 import { backOf, known } from '../model.js';
 import { activityList, gathered } from '../shared/activity.js';
-import { drawing, inState, label, refusing, table, voters } from '../shared/members.js';
+import { troubles } from '../shared/ensemble-findings.js';
+import { answers, drawing, label, table, verdict, voters } from '../shared/members.js';
 import { backups } from './backup.js';
 import { settings } from './settings.js';
 import { enterSimulator, simulator } from './simulator.js';
@@ -98,16 +99,24 @@ export function on(event, data) {
 	}
 }
 
-function health() {
-	if (refusing(ensemble)) {
-		return html`<p class="verdict bad" role="status">${t('ensemble.refusing')}</p>`;
+/** What the failure of further members would mean. Without a quorum, what has stopped working. */
+function outlook({ serving, unknown, needed }) {
+	if (ensemble.quorum === false) {
+		return t('ensemble.readonly');
 	}
-	const { all, there, serving, needed } = voters(ensemble.members);
-	const spare = serving - needed;
+	if (unknown > 0 || ensemble.quorum === null) {
+		return (unknown > 0) ? t('ensemble.unknown', { count: unknown }) : nothing;
+	}
+	return (serving > needed) ? t('ensemble.spare', { count: serving - needed }) : t('ensemble.nospare');
+}
+
+function health() {
+	const counts = voters(ensemble.members);
 	const observers = ensemble.members.filter((one) => !one.voter);
-	return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">${t(ensemble.quorum ? 'ensemble.quorum' : 'ensemble.noquorum')}
-		<span>${t('ensemble.there', { there, all, needed })} ${!ensemble.quorum ? t('ensemble.readonly') : spare > 0 ? t('ensemble.spare', { count: spare }) : t('ensemble.nospare')}
-		${observers.length ? t('ensemble.observers', { there: observers.length - inState(observers, 'unreachable').length, count: observers.length }) : nothing}</span></p>`;
+	return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">${t('ensemble.' + verdict(ensemble))}
+		<span>${t('ensemble.there', counts)} ${outlook(counts)}
+		${observers.length ? t('ensemble.observers', { there: observers.filter(answers).length, count: observers.length }) : nothing}</span></p>
+		${troubles(ensemble).map(({ tone, detail, action }) => html`<p class="note finding ${tone}"><strong>${detail}</strong> ${action}</p>`)}`;
 }
 
 /** Why there was an election: what became of the leader before. */
@@ -150,7 +159,7 @@ function allElections([, wanted]) {
 }
 
 function missingSettings(state) {
-	const names = inState(ensemble?.members ?? [], state).map(label);
+	const names = (ensemble?.members ?? []).filter((one) => one.role === 'unreachable' && answers(one) === (state === 'roleless')).map(label);
 	return names.length > 0 ? html`<p class="note warn" role="status">${t('settings.' + state, { count: names.length, names: names.join(t('list.and')) })}</p>` : nothing;
 }
 

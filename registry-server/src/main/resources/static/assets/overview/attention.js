@@ -8,16 +8,13 @@ import { redraw } from '../store.js';
 import { deserted, flapping, inLane, known, leftBehind, levels, places, services } from '../model.js';
 import { findings } from '../calls/reports.js';
 import { takenOutBy } from '../shared/author.js';
-import { inState, refusing, voters } from '../shared/members.js';
+import { troubles } from '../shared/ensemble-findings.js';
+import { voters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 
 add({
 	en: {
 		'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known state.',
-		'attention.noquorum': 'The ensemble has no quorum: {there} of {all} {all|member|members} {there|answers|answer}, {needed} {needed|is|are} needed. Nothing can be written.',
-		'attention.member': 'Member {name} of the ensemble does not answer.', 'attention.member.many': '{count} members of the ensemble do not answer:',
-		'attention.roleless': 'Member {name} of the ensemble runs, but reports no role.', 'attention.roleless.many': '{count} members of the ensemble run, but report no role:',
-		'attention.alone': 'Member {name} runs alone, with data and locks of its own.', 'attention.alone.many': '{count} members run alone, each with data and locks of its own:',
 		'attention.outage': 'The ensemble had no quorum from {from} to {to}.', 'attention.even': '{count} members tolerate no more failures than {fewer}: use an odd number.',
 		'attention.down': '{name}: 0 of {all} {all|instance|instances} up.', 'attention.down.many': '{count} services have instances, but 0 up:',
 		'attention.deserted': '{name}: 0 up since {at} ({why}).', 'attention.deserted.many': '{count} services have lost all instances:',
@@ -35,10 +32,6 @@ add({
 	},
 	zh: {
 		'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
-		'attention.noquorum': '集群未达到法定人数：{all} 个成员中有 {there} 个在线，至少需要 {needed} 个。目前无法写入。',
-		'attention.member': '集群成员 {name} 无响应。', 'attention.member.many': '{count} 个集群成员无响应：',
-		'attention.roleless': '集群成员 {name} 正在运行，但未报告角色。', 'attention.roleless.many': '{count} 个集群成员正在运行，但未报告角色：',
-		'attention.alone': '成员 {name} 脱离集群单独运行，持有独立的数据和锁。', 'attention.alone.many': '{count} 个成员脱离集群单独运行，各自持有独立的数据和锁：',
 		'attention.outage': '{from} 至 {to} 集群未达到法定人数。', 'attention.even': '{count} 个成员能容忍的故障数并不多于 {fewer} 个：建议使用奇数个成员。',
 		'attention.down': '{name}：无可用实例（共 {all} 个）。', 'attention.down.many': '{count} 个服务无可用实例：',
 		'attention.deserted': '{name}：自 {at} 起无可用实例（{why}）。', 'attention.deserted.many': '{count} 个服务的实例已全部下线：',
@@ -117,16 +110,12 @@ function ofEnsemble() {
 		return late;
 	}
 	const { members, quorum } = known.ensemble;
-	const { all, there, needed } = voters(members);
+	const { all } = voters(members);
 	const ended = known.activity.find((one) => one.change === 'QUORUM_BACK' && Date.now() - one.at < HOUR);
 	const began = ended && known.activity.find((one) => one.change === 'QUORUM_AWAY' && one.since <= ended.at);
-	const named = (state, name = (one) => one.id ?? one.address) => inState(members, state).map((one) => ({ name: name(one), href: link('ensemble') }));
-	return [...late,
-		...(refusing(known.ensemble) ? [{ sort: 'refusing', tone: 'bad', text: t('ensemble.refusing'), href: link('ensemble') }]
-			: line('bad', 'noquorum', quorum ? [] : [{ all, there, needed, href: link('ensemble') }])),
-		...line('bad', 'alone', named('alone', (one) => one.address), link('ensemble')),
-		...line('warn', 'member', named('unreachable'), link('ensemble')),
-		...line('warn', 'roleless', named('roleless'), link('ensemble')),
+	// A notice needs no attention. The view of the ensemble shows it.
+	const found = troubles(known.ensemble).filter(({ tone }) => tone).map(({ key, tone, detail, action }) => ({ sort: key, tone, text: detail + ' ' + action, href: link('ensemble') }));
+	return [...found, ...late,
 		...line('warn', 'outage', quorum && began ? [{ from: time(began.since), to: time(ended.at), href: link('ensemble') }] : []),
 		...line('warn', 'even', all > 0 && all % 2 === 0 ? [{ count: all, fewer: all - 1, href: link('ensemble', ['configuration']) }] : [])];
 }

@@ -10,7 +10,7 @@ import { attention, readAccess } from './attention.js';
 import { lanes, period } from './lanes.js';
 import { allCalls } from '../calls/calls.js';
 import { activityList, gathered, within } from '../shared/activity.js';
-import { inState, label, refusing, voters } from '../shared/members.js';
+import { inState, label, verdict, voters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
 
@@ -19,14 +19,14 @@ add({
 		'overview.attention': 'What needs attention', 'overview.well': 'Nothing needs attention.', 'overview.happened': 'What happened', 'overview.all': 'All', 'overview.filter': 'Show only', 'overview.find': 'Search by name, address or principal', 'overview.more': 'Show more', 'overview.unknown': 'not known yet',
 		'overview.services': '{count|service|services}', 'overview.instances': '{count|instance|instances}', 'overview.up': 'of them up', 'overview.lost': 'of them with 0 up',
 		'overview.nomatch': 'No event matches {q}.', 'overview.inlocks': 'Search the locks for {q}', 'overview.members': '{there} of {all}', 'overview.quorum': '{all|member|members}, a quorum', 'overview.noquorum': '{all|member|members}, no quorum',
-		'overview.refusing': '{all|member|members}, quorum unknown',
+		'overview.unsure': '{all|member|members}, quorum unknown',
 		'overview.leads': '{leader} leads, epoch {epoch}', 'overview.alone': 'a single member', 'overview.held': 'held', 'overview.waiting': 'waiting', 'overview.locks': '{count|lock|locks} in use', 'overview.nolocks': 'The lock service does not answer.',
 	},
 	zh: {
 		'overview.attention': '需要关注', 'overview.well': '一切正常。', 'overview.happened': '事件', 'overview.all': '全部', 'overview.filter': '只显示', 'overview.find': '按名称、地址或操作员搜索', 'overview.more': '显示更多', 'overview.unknown': '尚未获知',
 		'overview.services': '服务', 'overview.instances': '实例', 'overview.up': '可用', 'overview.lost': '无可用实例',
 		'overview.nomatch': '没有与 {q} 匹配的事件。', 'overview.inlocks': '在锁中搜索 {q}', 'overview.members': '{there}/{all}', 'overview.quorum': '成员在线，达到法定人数', 'overview.noquorum': '成员在线，未达到法定人数',
-		'overview.refusing': '成员响应，法定人数未知',
+		'overview.unsure': '成员响应，法定人数未知',
 		'overview.leads': '{leader} 为 Leader，epoch {epoch}', 'overview.alone': '单成员，没有 Follower', 'overview.held': '持有', 'overview.waiting': '等待', 'overview.locks': '使用中的锁', 'overview.nolocks': '锁服务无响应。',
 	},
 });
@@ -75,9 +75,8 @@ function ensemble() {
 	}
 	const { members, quorum } = known.ensemble;
 	const { all, there, serving } = voters(members);
-	const verdict = quorum ? 'overview.quorum' : refusing(known.ensemble) ? 'overview.refusing' : 'overview.noquorum';
 	const leader = members.find((one) => one.role === 'leader');
-	return html`<div class="figures">${figure(t('overview.members', { there, all }), t(verdict, { all }), !quorum ? 'bad' : (serving < all) ? 'warn' : '')}</div>
+	return html`<div class="figures">${figure(t('overview.members', { there, all }), t('overview.' + verdict(known.ensemble), { all }), !quorum ? 'bad' : (serving < all) ? 'warn' : '')}</div>
 		<p class="soft">${leader ? t('overview.leads', { leader: label(leader), epoch: leader.epoch }) : (inState(members, 'standalone').length > 0) ? t('overview.alone') : nothing}</p>`;
 }
 

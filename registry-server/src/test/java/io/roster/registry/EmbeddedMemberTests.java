@@ -5,6 +5,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,28 @@ class EmbeddedMemberTests {
 			assertThat(output.toString()).contains("APPLICATION FAILED TO START")
 				.contains(String.valueOf(taken.getLocalPort()))
 				.doesNotContain("\tat org.springframework");
+		}
+	}
+
+	@Test
+	void aMachineWithoutAMajorityShowsEveryConfiguredMember() throws Exception {
+		List<Integer> ports = List.of(FreePort.next(), FreePort.next(), FreePort.next());
+		String members = ports.stream()
+			.map((port) -> "127.0.0.1:%d:%d;127.0.0.1:%d".formatted(FreePort.next(), FreePort.next(), port))
+			.collect(Collectors.joining(","));
+		try (ConfigurableApplicationContext app = new SpringApplicationBuilder(RegistryServerApplication.class).run(
+				"--server.port=0", "--roster.embedded.data-dir=" + this.directory,
+				"--roster.embedded.members=" + members, "--roster.embedded.member-id=2",
+				"--roster.zookeeper.username=roster", "--roster.zookeeper.password=" + UUID.randomUUID())) {
+			await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+				JsonNode ensemble = client(app).json("/api/v1/ensemble");
+				assertThat(ensemble.get("quorum")).hasToString("false");
+				assertThat(ensemble.get("members"))
+					.map((member) -> member.get("id") + " " + member.get("address").asString() + " "
+							+ member.get("answers"))
+					.containsExactly("1 127.0.0.1:" + ports.get(0) + " false", "2 127.0.0.1:" + ports.get(1) + " true",
+							"3 127.0.0.1:" + ports.get(2) + " false");
+			});
 		}
 	}
 

@@ -126,11 +126,12 @@ class HttpSurfaceTests extends RegistryTest {
 	void showsTheEnsemble() throws Exception {
 		JsonNode ensemble = await().atMost(Duration.ofSeconds(30))
 			.until(() -> this.api.json("/api/v1/ensemble"), (each) -> each.get("quorum").asBoolean());
-		assertThat(ensemble.propertyNames()).containsExactly("quorum", "members");
+		assertThat(ensemble.propertyNames()).containsExactly("quorum", "members", "findings");
+		assertThat(ensemble.get("findings")).isEmpty();
 		assertThat(ensemble.get("members")).hasSize(1);
 		JsonNode member = ensemble.get("members").get(0);
 		assertThat(member.propertyNames()).containsExactly("id", "address", "role", "voter", "epoch", "zxid", "version",
-				"connections", "latencyMs", "answers");
+				"connections", "latencyMs", "answers", "state");
 		assertThat(member.get("role").asString()).isEqualTo("standalone");
 		assertThat(member.get("zxid").isString()).isTrue();
 		assertThat(member.get("version").asString()).startsWith("3.10");

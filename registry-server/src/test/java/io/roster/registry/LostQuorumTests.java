@@ -35,6 +35,8 @@ class LostQuorumTests {
 					.map((member) -> member.get("id") + " " + member.get("role").asString() + " "
 							+ member.get("answers"))
 					.containsExactly("1 unreachable false", "2 unreachable true", "3 unreachable false"));
+			await().atMost(BOUND)
+				.untilAsserted(() -> assertThat(api.json("/api/v1/ensemble").get("quorum")).hasToString("false"));
 		}
 	}
 

@@ -49,7 +49,7 @@ class EnsembleConfigurations {
 	/** Asks all members. Blocks for some seconds at most. */
 	ConfigurationView read() {
 		EnsembleStatus status = this.monitor.status();
-		EnsembleSettings settings = EnsembleSettings.of(status, EnsembleMonitor.BOUND, this.monitor.tls());
+		EnsembleSettings settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls());
 		Integer purgeHours = purgeHours();
 		List<ConfigurationView.Parameter> parameters = Arrays.stream(Parameter.values())
 			.map((parameter) -> parameter.view(settings.members(), purgeHours))
@@ -78,7 +78,7 @@ class EnsembleConfigurations {
 			.read(CONFIG_NODE)
 			.thenApply((reply) -> reply.nodes().stream().findFirst().map(Node::data).orElse(new byte[0]))
 			.thenApply((data) -> new String(data, StandardCharsets.UTF_8))
-			.completeOnTimeout("", EnsembleMonitor.BOUND.toMillis(), TimeUnit.MILLISECONDS)
+			.completeOnTimeout("", MemberSurvey.BOUND.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
 		return text.lines()
 			.map((line) -> line.split("=", 2))

@@ -26,10 +26,13 @@ class EnsembleController {
 
 	private final EnsembleConfigurations configurations;
 
-	@Operation(summary = "Get the status of the ZooKeeper members")
+	@Operation(summary = "Get the status of the ZooKeeper members",
+			description = "Returns the state of each member, and findings with the cause and the remedy of each "
+					+ "problem. The field quorum is true if a majority reports a leader, or if the session of this "
+					+ "server works. It is false if too few members can be serving, and null if this is unknown.")
 	@GetMapping
 	EnsembleView ensemble() {
-		return EnsembleView.of(this.monitor.status());
+		return this.monitor.view();
 	}
 
 	@Operation(summary = "List the elections of the ensemble",

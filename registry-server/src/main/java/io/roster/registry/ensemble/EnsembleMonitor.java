@@ -2,7 +2,7 @@ package io.roster.registry.ensemble;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,19 +16,23 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
-import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.TaskThread;
 import io.roster.ensemble.ElectionWatch;
+import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.MemberConfig;
 import io.roster.ensemble.status.EnsembleStatus;
-import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus;
 import jakarta.annotation.PreDestroy;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -40,15 +44,19 @@ import org.springframework.stereotype.Component;
 @Component
 public class EnsembleMonitor {
 
-	/** For the members to answer. */
-	static final Duration BOUND = Duration.ofSeconds(2);
-
 	/** The members are asked at most so often, however many ask for the answer. */
 	private static final Duration FRESH = Duration.ofMillis(500);
 
 	private final Coordination coordination;
 
-	private final EnsembleProperties properties;
+	private final @Nullable EmbeddedMember embedded;
+
+	private final MemberSurvey members;
+
+	/** The znodes of the reports, and of the changes of members. */
+	private final Mirror mirror;
+
+	private final MemberReports reports;
 
 	private final ElectionRecords records;
 
@@ -65,24 +73,20 @@ public class EnsembleMonitor {
 
 	private final Lock lock = new ReentrantLock();
 
-	/** Of all members that were asked. One that has stopped does not tell its own. */
-	private final Map<MemberAddress, Integer> ids = new HashMap<>();
-
-	/** As of the last quorum, by their ids. A member without a leader names no others. */
-	private List<MemberAddress> voters = List.of();
-
-	private volatile @Nullable EnsembleStatus status;
-
-	private long askedAt;
+	private volatile @Nullable Survey last;
 
 	private @Nullable List<Object> told;
 
-	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties) {
+	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties,
+			ObjectProvider<EmbeddedMember> embedded) {
 		this.coordination = coordination;
-		this.properties = properties;
+		this.embedded = embedded.getIfAvailable();
+		this.members = new MemberSurvey(coordination, properties.observerAddresses(), this.embedded);
 		this.records = new ElectionRecords(coordination, json, properties.elections(),
 				(election) -> tell(this.electionListeners, election));
-		this.memberChanges = new MemberChanges(coordination, json);
+		this.mirror = coordination.mirror(MemberChanges.ROOT, MirrorOptions.withData());
+		this.memberChanges = new MemberChanges(this.mirror, json);
+		this.reports = new MemberReports(this.mirror, json);
 		this.thread.repeat(this::survey, properties.surveyInterval());
 	}
 
@@ -91,7 +95,7 @@ public class EnsembleMonitor {
 	 * @return its view, empty before the first survey
 	 */
 	public Optional<EnsembleView> ensemble() {
-		return Optional.ofNullable(this.status).map(EnsembleView::of);
+		return Optional.ofNullable(this.last).map(Survey::view);
 	}
 
 	/**
@@ -112,9 +116,9 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Follows the ensemble: the quorum, and each member's role, epoch, address and
-	 * version. Its zxid, connections and latency change all the time; they are as new as
-	 * the last survey, and alone are no reason to tell.
+	 * Follows the ensemble: the quorum, the findings, and each member's role, epoch,
+	 * address and version. Its zxid, connections and latency change all the time; they
+	 * are as new as the last survey, and alone are no reason to tell.
 	 * @param listener told after a change, on a thread that it must not block
 	 * @return ends it
 	 */
@@ -134,75 +138,89 @@ public class EnsembleMonitor {
 		return () -> this.electionListeners.remove(listener);
 	}
 
-	/**
-	 * Asks, unless somebody has just asked. Blocks for some seconds at most.
-	 * @return the status of the ensemble that this process is connected to
-	 */
+	/** Returns the members' current answers. Blocks for some seconds at most. */
 	EnsembleStatus status() {
+		return current().status();
+	}
+
+	/** Returns the current diagnosis. Blocks for some seconds at most. */
+	EnsembleView view() {
+		return current().view();
+	}
+
+	/** Members that accept TLS are asked by TLS. */
+	@Nullable Supplier<SSLContext> tls() {
+		return this.members.tls();
+	}
+
+	/** Asks the members, unless somebody has just asked them. */
+	private Survey current() {
 		this.lock.lock();
 		try {
-			EnsembleStatus known = this.status;
-			if (known == null || System.nanoTime() - this.askedAt > FRESH.toNanos()) {
-				known = ask();
-				this.askedAt = System.nanoTime();
-				this.status = known;
-				compare(known);
+			Survey survey = this.last;
+			if (survey == null || !isFresh(survey)) {
+				EnsembleStatus status = this.members.ask();
+				Diagnosis.Server server = server();
+				survey = new Survey(status, diagnose(status, server), server.isConnected(), System.nanoTime());
+				this.last = survey;
+				compare(status, survey.view());
 			}
-			return known;
+			return survey;
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	/** Members that accept TLS are asked by TLS. */
-	@Nullable Supplier<SSLContext> tls() {
-		ClientTls tls = this.coordination.tls();
-		return (tls != null) ? tls.contexts() : null;
+	private boolean isFresh(Survey survey) {
+		return System.nanoTime() - survey.endedAt() <= FRESH.toNanos()
+				&& survey.wasConnected() == this.coordination.sessionId().isPresent();
 	}
 
-	private EnsembleStatus ask() {
-		List<MemberAddress> members = MemberAddress
-			.parseAll(this.coordination.client().getZookeeperClient().getCurrentConnectionString());
-		EnsembleStatus asked = ask(members);
-		if (asked.quorum()) {
-			this.voters = asked.members()
-				.stream()
-				.filter(MemberStatus::voter)
-				.sorted(Comparator.comparingInt((member) -> Objects.requireNonNullElse(member.id(), 0)))
-				.map(MemberStatus::address)
-				.toList();
-		}
-		boolean isIncomplete = asked.members().stream().filter(MemberStatus::voter).count() < this.voters.size();
-		return isIncomplete ? ask(this.voters) : asked;
-	}
-
-	private EnsembleStatus ask(List<MemberAddress> members) {
-		EnsembleStatus asked = EnsembleStatus.of(members, this.properties.observerAddresses(), BOUND, tls())
-			.withIds(this.ids);
-		asked.members().forEach((member) -> {
-			if (member.id() != null) {
-				this.ids.put(member.address(), member.id());
+	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.Server server) {
+		Map<Integer, MemberReport> known = new HashMap<>();
+		for (MemberStatus member : status.members()) {
+			Integer id = member.id();
+			if (id != null) {
+				this.reports.read(id).ifPresent((report) -> known.put(id, report));
 			}
-		});
-		return asked;
+		}
+		if (this.embedded != null) {
+			known.put(this.embedded.config().id(), ownReport(this.embedded.config(), status));
+		}
+		return new Diagnosis(status, this.members.listsAllVoters(status), known, server, this.members::name).view();
 	}
 
-	private void compare(EnsembleStatus status) {
+	private Diagnosis.Server server() {
+		boolean isConnected = this.coordination.sessionId().isPresent();
+		// An embedded member gives its own reason for refusing connections.
+		String refusal = (isConnected || this.embedded == null) ? this.mirror.refusal() : null;
+		boolean membersLogIn = this.embedded != null
+				&& this.coordination.access().own().stream().noneMatch(DigestCredentials::isCertificate);
+		return new Diagnosis.Server(isConnected, !this.mirror.stale(), refusal, membersLogIn);
+	}
+
+	private static MemberReport ownReport(MemberConfig config, EnsembleStatus status) {
+		Optional<MemberStatus> member = status.member(config.id());
+		return new MemberReport(member.map(MemberStatus::role).orElse(null),
+				member.map(MemberStatus::epoch).orElse(null), LowDisk.of(config.storage().dataLogDir()));
+	}
+
+	private void compare(EnsembleStatus status, EnsembleView view) {
 		this.elections.observe(status, Instant.now()).map(ElectionView::of).ifPresent(this.records::add);
 		// At maxClientCnxns, members refuse the survey and still serve the session.
 		if (status.quorum() || this.coordination.sessionId().isEmpty()) {
 			this.memberChanges.note(status);
 		}
-		List<Object> essence = List.of(status.quorum(),
-				status.members()
+		List<Object> essence = Arrays.asList(view.quorum(), view.findings(),
+				view.members()
 					.stream()
 					.map((member) -> Objects.hash(member.id(), member.address(), member.role(), member.epoch(),
-							member.version(), member.answers()))
+							member.version(), member.answers(), member.state()))
 					.toList());
 		if (!essence.equals(this.told)) {
 			this.told = essence;
-			tell(this.viewListeners, EnsembleView.of(status));
+			tell(this.viewListeners, view);
 		}
 	}
 
@@ -218,7 +236,10 @@ public class EnsembleMonitor {
 	}
 
 	private void survey() {
-		EnsembleStatus unused = status();
+		EnsembleStatus status = status();
+		if (this.embedded != null && this.embedded.config().servers().size() > 1) {
+			this.reports.write(this.embedded.config().id(), ownReport(this.embedded.config(), status));
+		}
 		this.records.write();
 		this.memberChanges.write();
 	}
@@ -227,7 +248,11 @@ public class EnsembleMonitor {
 	void close() {
 		this.thread.close();
 		this.records.close();
-		this.memberChanges.close();
+		this.mirror.close();
+	}
+
+	/** The result of asking the members once. The time is {@link System#nanoTime()}. */
+	private record Survey(EnsembleStatus status, EnsembleView view, boolean wasConnected, long endedAt) {
 	}
 
 }

@@ -2,22 +2,21 @@ package io.roster.registry.ensemble;
 
 import java.util.List;
 
-import io.roster.ensemble.status.EnsembleStatus;
 import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ensemble as the API shows it.
  *
- * @param quorum whether it has one
- * @param members what each member says of itself
+ * @param quorum whether the ensemble has a quorum; {@code null} if this is unknown
+ * @param members the state of each member
+ * @param findings what is wrong, the worst first
  */
 @Schema(example = """
 		{"quorum":true,"members":[{"id":1,"address":"127.0.0.1:2181","role":"leader","voter":true,"epoch":1,"zxid":"4294967311",
-		"version":"3.9.5","connections":3,"latencyMs":0.2,"answers":true}]}""")
-public record EnsembleView(boolean quorum, List<MemberView> members) {
-
-	static EnsembleView of(EnsembleStatus status) {
-		return new EnsembleView(status.quorum(), status.members().stream().map(MemberView::of).toList());
-	}
-
+		"version":"3.9.5","connections":3,"latencyMs":0.2,"answers":true,"state":"serving"}],"findings":[]}""")
+public record EnsembleView(@Schema(
+		description = "Whether the ensemble has a quorum. Null if this server cannot find out") @Nullable Boolean quorum,
+		List<MemberView> members,
+		@Schema(description = "What is wrong, the worst first") List<EnsembleFinding> findings) {
 }

@@ -54,7 +54,7 @@ class LimitsController {
 		LimitsView limits = new LimitsView(new TreeSet<>(), new TreeSet<>());
 		this.mirrors.forEach((mirror) -> checkLists(mirror, limits));
 		EnsembleStatus status = this.monitor.status();
-		Iterator<MemberSettings> settings = EnsembleSettings.of(status, EnsembleMonitor.BOUND, this.monitor.tls())
+		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls())
 			.members()
 			.iterator();
 		status.members().forEach((member) -> checkConnections(member, settings.next().value("maxClientCnxns"), limits));
@@ -91,14 +91,13 @@ class LimitsController {
 		}
 		long most = Long.parseLong(setting);
 		if (most > 0 && all * 100L / most >= NEAR_PERCENT) {
-			BusiestAddress.of(member.address(), EnsembleMonitor.BOUND, this.monitor.tls())
-				.ifPresentOrElse((busiest) -> {
-					if (busiest.connections() * 100 / most >= NEAR_PERCENT) {
-						limits.near()
-							.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s."
-								.formatted(busiest.address(), busiest.connections(), most, member.address()));
-					}
-				}, () -> limits.unknown().add(unknown.formatted("stat")));
+			BusiestAddress.of(member.address(), MemberSurvey.BOUND, this.monitor.tls()).ifPresentOrElse((busiest) -> {
+				if (busiest.connections() * 100 / most >= NEAR_PERCENT) {
+					limits.near()
+						.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s."
+							.formatted(busiest.address(), busiest.connections(), most, member.address()));
+				}
+			}, () -> limits.unknown().add(unknown.formatted("stat")));
 		}
 	}
 

@@ -10,9 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
-import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Reply;
@@ -34,9 +32,9 @@ import tools.jackson.databind.json.JsonMapper;
  * different members do not contradict each other again and again.
  */
 @Slf4j
-final class MemberChanges implements AutoCloseable {
+final class MemberChanges {
 
-	private static final String ROOT = ZnodeRoots.ROSTER + "/members";
+	static final String ROOT = ZnodeRoots.ROSTER + "/members";
 
 	private static final String CHANGES = ROOT + "/changes";
 
@@ -62,9 +60,9 @@ final class MemberChanges implements AutoCloseable {
 
 	private final List<MemberChange> unwritten = new ArrayList<>();
 
-	MemberChanges(Coordination coordination, JsonMapper json) {
+	MemberChanges(Mirror mirror, JsonMapper json) {
 		this.json = json;
-		this.mirror = coordination.mirror(ROOT, MirrorOptions.withData());
+		this.mirror = mirror;
 	}
 
 	/** Compares a survey with the one before. */
@@ -172,11 +170,6 @@ final class MemberChanges implements AutoCloseable {
 			log.debug("{} has no changes of members", CHANGES, ex);
 			return List.of();
 		}
-	}
-
-	@Override
-	public void close() {
-		this.mirror.close();
 	}
 
 }

@@ -1,6 +1,6 @@
 /**
  * The ensemble over HTTP: its members, elections and settings. Begin with
- * {@code EnsembleController}.
+ * {@code EnsembleController}. {@code Diagnosis} decides what is wrong with the members.
  */
 @NullMarked
 package io.roster.registry.ensemble;

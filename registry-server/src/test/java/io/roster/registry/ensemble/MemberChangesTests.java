@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
@@ -36,14 +38,16 @@ class MemberChangesTests {
 		this.ensemble = LocalEnsemble.start(1);
 		this.coordination = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(10));
 		this.coordination.awaitConnected(BOUND);
-		this.seen = new MemberChanges(this.coordination, new JsonMapper());
-		this.others = new MemberChanges(this.coordination, new JsonMapper());
+		this.seen = new MemberChanges(mirror(), new JsonMapper());
+		this.others = new MemberChanges(mirror(), new JsonMapper());
+	}
+
+	private Mirror mirror() {
+		return this.coordination.mirror(MemberChanges.ROOT, MirrorOptions.withData());
 	}
 
 	@AfterEach
 	void close() {
-		this.seen.close();
-		this.others.close();
 		this.coordination.close();
 		this.ensemble.close();
 	}

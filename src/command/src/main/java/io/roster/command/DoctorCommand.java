@@ -108,8 +108,9 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 			JsonObject who = caller.require();
 			good(who.getBoolean("credentials") ? "The server knows you as %s, with the role %s."
 				.formatted(who.getString("principal"), who.getString("role")) : "The server needs no credentials.");
-			ensemble(api);
-			locks(api);
+			boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
+			ensemble(new EnsembleReport(api.get("/ensemble"), sessionWorks));
+			locks(api, sessionWorks);
 			access(api);
 		}
 		catch (Failure ex) {
@@ -132,27 +133,26 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	private void ensemble(Api api) {
-		JsonObject ensemble = api.get("/ensemble");
-		EnsembleReport report = new EnsembleReport(ensemble);
-		report.troubledMembers().forEach((trouble) -> bad(trouble, "See 'Check the members' in 'Operate Roster'."));
-		boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
-		if (ensemble.getBoolean("quorum")) {
+	private void ensemble(EnsembleReport report) {
+		if (Boolean.TRUE.equals(report.quorum())) {
 			good("ZooKeeper has a quorum.");
 		}
-		else if (report.refusesNewConnections(sessionWorks)) {
-			bad(EnsembleReport.NO_NEW_CONNECTIONS, "See maxClientCnxns in 'Run many applications'.");
+		for (EnsembleReport.Finding finding : report.findings()) {
+			if (finding.isNotice()) {
+				report(true, "note ", finding.detail(), finding.action());
+			}
+			else {
+				bad(finding.detail(), finding.action());
+			}
 		}
-		else {
-			bad("ZooKeeper has no quorum: nothing can be written.", "See 'RosterNoQuorum' in 'Operate Roster'.");
-		}
+		boolean isExplained = report.findings().stream().anyMatch(EnsembleReport.Finding::isCritical);
 		// The members may be well while they refuse this server.
-		if (!sessionWorks) {
+		if (!report.sessionWorks() && !isExplained) {
 			bad("The server has no current data from ZooKeeper.", "Read the log of the server.");
 		}
 	}
 
-	private void locks(Api api) {
+	private void locks(Api api, boolean sessionWorks) {
 		Api.Answer answer = api.read("/lock-service/locks");
 		try {
 			answer.requireCurrent();
@@ -163,7 +163,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 				throw ex;
 			}
 			bad("The lock service does not work: " + ex.getMessage(),
-					"Check lock-service, and roster.console.lock-service of registry-server.");
+					sessionWorks ? "Check lock-service, and roster.console.lock-service of registry-server."
+							: "First repair the connection to ZooKeeper.");
 		}
 	}
 

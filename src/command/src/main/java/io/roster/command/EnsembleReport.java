@@ -5,47 +5,140 @@ import java.util.List;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the server reports of ZooKeeper's members.
+ * What the server reports of ZooKeeper's members. The server decides what is wrong.
+ * Servers up to 0.1.0-preview.4 report only the members' roles, so this class derives
+ * their findings.
  *
  * @param json the answer to {@code GET /ensemble}
+ * @param sessionWorks whether the server has current data from ZooKeeper
  */
-record EnsembleReport(JsonObject json) {
+record EnsembleReport(JsonObject json, boolean sessionWorks) {
 
-	static final String NO_NEW_CONNECTIONS = "The server's session works, but too few members answer a new connection.";
+	private static final String CHECK_THE_MEMBERS = "See 'Check the members' in 'Operate Roster'.";
 
-	/** A sentence for each member that does not serve in the ensemble. */
-	List<String> troubledMembers() {
-		List<JsonObject> members = Api.entries(this.json, "members");
-		List<String> troubles = new ArrayList<>();
-		for (JsonObject member : members) {
-			String name = "ZooKeeper member " + member.getString("address");
-			String role = member.getString("role", "");
-			if (role.equals("unreachable")) {
-				troubles.add(name + (answers(member) ? " runs, but reports no role." : " does not answer."));
-			}
-			else if (role.equals("standalone") && members.size() > 1) {
-				troubles.add(name + " runs alone, with data and locks of its own.");
-			}
+	/** Returns {@code null} if it is unknown whether there is a quorum. */
+	@Nullable Boolean quorum() {
+		if (!hasFindings() && refusesNewConnections()) {
+			return null;
 		}
-		return troubles;
+		return (this.json.get("quorum") instanceof Boolean quorum) ? quorum : null;
 	}
 
-	/** Servers up to 0.1.0-preview.3 lack the field. */
-	static boolean answers(JsonObject member) {
-		return member.getBoolean("answers", !member.getString("role", "").equals("unreachable"));
+	List<JsonObject> members() {
+		return Api.entries(this.json, "members");
+	}
+
+	/** Returns one line, such as "3 of 3 members answer, zk1:2181 leads". */
+	String summary() {
+		List<JsonObject> voters = voters();
+		StringBuilder summary = new StringBuilder("%d of %d members answer"
+			.formatted(voters.stream().filter(EnsembleReport::answers).count(), voters.size()));
+		long unknown = voters.stream().filter((voter) -> state(voter).equals("unknown") && !answers(voter)).count();
+		if (unknown > 0) {
+			summary.append(", ").append(unknown).append(" unknown");
+		}
+		members().stream()
+			.filter((member) -> role(member).equals("leader"))
+			.forEach((leader) -> summary.append(", ").append(leader.getString("address")).append(" leads"));
+		return summary.toString();
+	}
+
+	/** Returns a line with the address and the role or the state for each member. */
+	List<String> memberLines() {
+		int width = members().stream().mapToInt((member) -> member.getString("address").length()).max().orElse(1);
+		return members().stream()
+			.map((member) -> ("%-" + width + "s  %s").formatted(member.getString("address"), state(member)))
+			.toList();
+	}
+
+	List<Finding> findings() {
+		if (!hasFindings()) {
+			return derivedFindings();
+		}
+		return Api.entries(this.json, "findings")
+			.stream()
+			.map((finding) -> new Finding(finding.getString("severity", "warning"), finding.getString("detail", ""),
+					finding.getString("action", "")))
+			.toList();
+	}
+
+	private boolean hasFindings() {
+		return this.json.has("findings");
+	}
+
+	private List<Finding> derivedFindings() {
+		List<Finding> findings = new ArrayList<>();
+		if (refusesNewConnections()) {
+			findings
+				.add(new Finding("critical", "The server's session works, but too few members answer a new connection.",
+						"Check the firewall, and see maxClientCnxns in 'Run many applications'."));
+		}
+		else if (!this.json.getBoolean("quorum")) {
+			findings
+				.add(new Finding("critical", "ZooKeeper has no quorum. Nothing can be written.", CHECK_THE_MEMBERS));
+		}
+		for (JsonObject member : members()) {
+			String name = "ZooKeeper member " + member.getString("address");
+			if (role(member).equals("unreachable")) {
+				String detail = name + (answers(member) ? " runs, but reports no role." : " does not answer.");
+				findings.add(new Finding("warning", detail, CHECK_THE_MEMBERS));
+			}
+			else if (role(member).equals("standalone") && members().size() > 1) {
+				findings.add(new Finding("warning", name + " runs alone, with data and locks of its own.",
+						CHECK_THE_MEMBERS));
+			}
+		}
+		return findings;
 	}
 
 	/**
 	 * The server asks each member over a new connection, which a member refuses at
 	 * {@code maxClientCnxns}. A session works only with a quorum.
 	 */
-	boolean refusesNewConnections(boolean sessionWorks) {
-		List<JsonObject> members = Api.entries(this.json, "members");
-		List<JsonObject> voters = members.stream().filter((member) -> member.getBoolean("voter", true)).toList();
-		long silent = voters.stream().filter((voter) -> !answers(voter)).count();
-		return sessionWorks && !this.json.getBoolean("quorum") && silent > 0 && 2 * silent >= voters.size();
+	private boolean refusesNewConnections() {
+		long silent = voters().stream().filter((voter) -> !answers(voter)).count();
+		return this.sessionWorks && !this.json.getBoolean("quorum") && silent > 0 && 2 * silent >= voters().size();
+	}
+
+	private List<JsonObject> voters() {
+		return members().stream().filter((member) -> member.getBoolean("voter", true)).toList();
+	}
+
+	private static String role(JsonObject member) {
+		return member.getString("role", "");
+	}
+
+	/** For a member that serves, the role says more than the state. */
+	private static String state(JsonObject member) {
+		String state = member.getString("state", "serving");
+		return state.equals("serving") ? role(member) : state;
+	}
+
+	/** Servers up to 0.1.0-preview.3 lack the field. */
+	private static boolean answers(JsonObject member) {
+		return member.getBoolean("answers", !role(member).equals("unreachable"));
+	}
+
+	/**
+	 * A problem and its remedy.
+	 *
+	 * @param severity critical, warning or notice
+	 * @param detail what is wrong
+	 * @param action what to do
+	 */
+	record Finding(String severity, String detail, String action) {
+
+		boolean isCritical() {
+			return this.severity.equals("critical");
+		}
+
+		boolean isNotice() {
+			return this.severity.equals("notice");
+		}
+
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.roster.command;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,11 +25,12 @@ import picocli.CommandLine.Command;
 /**
  * Says in a few lines whether all is well.
  */
-@Command(name = "status", description = "Say whether all is well, for people and for monitoring.",
-		footer = { "",
-				"A service that has lost its last instance gives the exit code 2 for an hour. A normal stop does not. "
-						+ "Drain a program without Roster's starter before you stop it, or its stop counts as a loss.",
-				"An instance that most of its callers have ejected gives 1. Other trouble of callers is only named." },
+@Command(name = "status", description = "Say whether all is well, for people and for monitoring.", footer = { "",
+		"If ZooKeeper has a problem, the command lists the state of each member, and names the cause and the remedy. "
+				+ "With --json, quorum is true, false, or null if it is unknown.",
+		"A service that has lost its last instance gives the exit code 2 for an hour. A normal stop does not. "
+				+ "Drain a program without Roster's starter before you stop it, or its stop counts as a loss.",
+		"An instance that most of its callers have ejected gives 1. Other trouble of callers is only named." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",
 				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand extends Subcommand implements Callable<Integer> {
@@ -48,8 +50,15 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private static final int MOST = 5;
 
+	private static final String ZOOKEEPER = "ZooKeeper";
+
 	/** One line for each topic. */
 	private final Map<String, String> summary = new LinkedHashMap<>();
+
+	/** The state of each member. Empty if ZooKeeper has no problem. */
+	private final List<String> memberLines = new ArrayList<>();
+
+	private final JsonObject ensembleFields = new JsonObject();
 
 	private final List<Finding> findings = new ArrayList<>();
 
@@ -66,7 +75,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 		this.findings.sort(Comparator.comparingInt(Finding::level).reversed());
 		printJson();
-		this.summary.forEach((topic, text) -> terminal().print("%-11s%s".formatted(topic, Terminal.shown(text))));
+		this.summary.forEach(this::printTopic);
 		this.findings.forEach(this::print);
 		if (this.findings.isEmpty()) {
 			terminal().print(terminal().good("All is well."));
@@ -76,11 +85,26 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private void read(Api api) {
 		Api.Answer answer = api.read("/services");
+		if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
+			// A server that has never reached ZooKeeper can still ask the members.
+			readEnsemble(new EnsembleReport(api.get("/ensemble"), false));
+			found(CRITICAL,
+					answer.isNotReadYet()
+							? "The server has not read its data from ZooKeeper yet. Services and locks are unknown."
+							: "The server does not list the services: " + answer.problem());
+			this.summary.put("Services", "unknown");
+			this.summary.put("Locks", "unknown");
+			return;
+		}
 		JsonObject services = answer.require();
 		if (!answer.isStale()) {
 			api.impaired().forEach((url) -> found(WARNING, url + " has no current data. See: roster doctor"));
 		}
-		this.summary.put("ZooKeeper", ofEnsemble(api.get("/ensemble"), services));
+		readEnsemble(new EnsembleReport(api.get("/ensemble"), !answer.isStale()));
+		if (answer.isStale()) {
+			found(CRITICAL, "The server has not heard from ZooKeeper for %s. It shows its last lists."
+				.formatted(Terminal.span(Duration.ofMillis(services.getLong("ageMs")))));
+		}
 		this.summary.put("Services", ofServices(api, Api.entries(services, "services")));
 		Set<String> troubled = findLosses(api, Api.entries(services, "services"), answer.now());
 		ReserveReport reserves = ReserveReport.read(api);
@@ -102,6 +126,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		findIdleShares(api);
 	}
 
+	private void printTopic(String topic, String text) {
+		terminal().print("%-11s%s".formatted(topic, Terminal.shown(text)));
+		if (topic.equals(ZOOKEEPER)) {
+			this.memberLines.forEach((line) -> printTopic("", line));
+		}
+	}
+
 	private void print(Finding finding) {
 		String text = "! " + Terminal.shown(finding.text());
 		terminal().print((finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text));
@@ -110,6 +141,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	private void printJson() {
 		JsonObject all = new JsonObject();
 		this.summary.forEach((topic, text) -> all.put(topic.toLowerCase(Locale.ROOT), text));
+		all.putAll(this.ensembleFields);
 		all.put("findings", this.findings.stream().filter((one) -> one.level() != NOTICE).map(Finding::json).toList());
 		all.put("notices", this.findings.stream().filter((one) -> one.level() == NOTICE).map(Finding::text).toList());
 		terminal().printJson(all);
@@ -119,33 +151,17 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		this.findings.add(new Finding(level, text));
 	}
 
-	private String ofEnsemble(JsonObject ensemble, JsonObject services) {
-		EnsembleReport report = new EnsembleReport(ensemble);
-		report.troubledMembers().forEach((trouble) -> found(WARNING, trouble));
-		int voters = 0;
-		int there = 0;
-		String leader = "";
-		for (JsonObject member : Api.entries(ensemble, "members")) {
-			if (member.getBoolean("voter", true)) {
-				voters++;
-				there += EnsembleReport.answers(member) ? 1 : 0;
-			}
-			if (member.getString("role", "").equals("leader")) {
-				leader = ", " + member.getString("address") + " leads";
-			}
+	private void readEnsemble(EnsembleReport report) {
+		this.summary.put(ZOOKEEPER, report.summary());
+		this.ensembleFields.put("quorum", report.quorum());
+		this.ensembleFields.put("members", report.members());
+		for (EnsembleReport.Finding finding : report.findings()) {
+			int level = finding.isCritical() ? CRITICAL : WARNING;
+			found(finding.isNotice() ? NOTICE : level, finding.detail() + " " + finding.action());
 		}
-		if (report.refusesNewConnections(!services.getBoolean("stale"))) {
-			found(CRITICAL, EnsembleReport.NO_NEW_CONNECTIONS + " See maxClientCnxns.");
+		if (!report.findings().isEmpty() || !report.sessionWorks()) {
+			this.memberLines.addAll(report.memberLines());
 		}
-		else if (!ensemble.getBoolean("quorum")) {
-			found(CRITICAL, "ZooKeeper has no quorum: %d of %d members answer. Nothing can be written.".formatted(there,
-					voters));
-		}
-		if (services.getBoolean("stale")) {
-			found(CRITICAL, "The server has not heard from ZooKeeper for %s. It shows its last lists."
-				.formatted(Terminal.span(Duration.ofMillis(services.getLong("ageMs")))));
-		}
-		return "%d of %d members answer%s".formatted(there, voters, leader);
 	}
 
 	private String ofServices(Api api, List<JsonObject> services) {

@@ -24,7 +24,7 @@ final class TrainingRun {
 
 	/** Has the fields of all answers that the commands read. */
 	private static final String ANSWER = """
-			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],
+			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],"findings":[],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
 			"locks":[{"name":"training","holders":1,"waiters":0}],"near":[],"unknown":[],
 			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";

@@ -55,6 +55,20 @@ class DoctorCommandTest {
 		assertThat(run.code()).isEqualTo(1);
 	}
 
+	@Test
+	void namesTheCauseAndTheRemedyAndClaimsNoUnknownQuorum() {
+		this.server.answer("GET /config", 503, "{}");
+		this.server.answer("GET /ensemble",
+				"""
+						{'quorum':null,'members':[],'findings':[{'severity':'critical','detail':'The cause.','action':'The remedy.'},
+						{'severity':'notice','detail':'A detour.','action':'Open it.'}]}""");
+		Run run = this.server.run("doctor");
+		assertThat(run.out().lines()).containsSequence("BAD The cause.", "    The remedy.", "note A detour.",
+				"    Open it.");
+		assertThat(run.out()).doesNotContain("quorum");
+		assertThat(run.code()).isEqualTo(1);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "403, key of an operator", "404, Upgrade", "500, log of the server" })
 	void withoutAnAnswerNothingIsCalledClosed(int status, String advice) {

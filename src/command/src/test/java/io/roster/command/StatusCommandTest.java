@@ -144,6 +144,38 @@ class StatusCommandTest {
 	}
 
 	@Test
+	void aServerThatHasNeverReachedZooKeeperListsEveryMember() throws Exception {
+		this.server.answer("GET /services", 503, "{'type':'urn:roster:problem:not-read-yet','detail':'Ask again.'}");
+		this.server.answer("GET /ensemble",
+				"""
+						{'quorum':null,'members':[{'address':'zk1','role':'unreachable','answers':true,'state':'waiting'},
+						{'address':'zk2','role':'unreachable','state':'down'},{'address':'zk10','role':'unreachable','state':'unknown'}],
+						'findings':[{'severity':'warning','detail':'zk1 does not serve.','action':'Make room.\\u001b'}]}""");
+		Run run = this.server.run("status");
+		assertThat(run.out().lines()).containsExactly("ZooKeeper  1 of 3 members answer, 1 unknown",
+				"           zk1   waiting", "           zk2   down", "           zk10  unknown", "Services   unknown",
+				"Locks      unknown",
+				"! The server has not read its data from ZooKeeper yet. Services and locks are unknown.",
+				"! zk1 does not serve. Make room.\\u001b");
+		assertThat(run.code()).isEqualTo(2);
+		JsonObject json = JsonParser.object().from(this.server.run("status", "--json").out());
+		assertThat(json).containsEntry("quorum", null);
+		assertThat(json.getArray("members")).hasSize(3);
+		this.server.run("services").assertFailed(69, "See: roster status");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "notice, 0", "warning, 1", "critical, 2" })
+	void theServerDecidesHowBadAProblemOfZooKeeperIs(String severity, int code) {
+		this.server.answer("GET /ensemble", """
+				{'quorum':true,'members':[{'address':'zk1','role':'follower','state':'serving'}],
+				'findings':[{'severity':'%s','detail':'The cause.','action':'The remedy.'}]}""".formatted(severity));
+		Run run = this.server.run("status");
+		assertThat(run.out()).contains("zk1  follower", "! The cause. The remedy.");
+		assertThat(run.code()).isEqualTo(code);
+	}
+
+	@Test
 	void noAnswerExitsWith2() {
 		this.server.hangUp();
 		this.server.run("status").assertFailed(2, "does not answer");

@@ -360,7 +360,18 @@ public final class Api {
 			}
 			throw new Failure(
 					(this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR) ? Failure.UNAVAILABLE : Failure.REFUSED,
-					read.getString("detail", read.getString("title", "status " + this.status)));
+					isNotReadYet() ? "no data from ZooKeeper yet. " + problem() + " See: roster status" : problem());
+		}
+
+		/** Returns what the server says about an error. */
+		public String problem() {
+			JsonObject problem = json();
+			return problem.getString("detail", problem.getString("title", "status " + this.status));
+		}
+
+		/** Whether the server has had no data from ZooKeeper since its start. */
+		public boolean isNotReadYet() {
+			return "urn:roster:problem:not-read-yet".equals(json().getString("type"));
 		}
 
 		/**

@@ -60,7 +60,22 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 */
 	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers, Duration bound,
 			@Nullable Supplier<SSLContext> tls) {
-		return new EnsembleSurvey(bound, observers, tls).ask(members);
+		return of(members, observers, Map.of(), bound, tls);
+	}
+
+	/**
+	 * Asks members whose ids are known from a configuration, or from an earlier status.
+	 * @param members client addresses of the members that vote
+	 * @param observers client addresses of the observers
+	 * @param ids the ids by address, for members that do not report their id
+	 * @param bound the longest wait for one round of answers
+	 * @param tls gives the trusted certificates, and a key if the members want one; null
+	 * to ask without TLS
+	 * @return the status
+	 */
+	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers,
+			Map<MemberAddress, Integer> ids, Duration bound, @Nullable Supplier<SSLContext> tls) {
+		return new EnsembleSurvey(bound, observers, ids, tls).ask(members);
 	}
 
 	/**
@@ -121,19 +136,6 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 */
 	public Optional<MemberStatus> member(int id) {
 		return this.members.stream().filter((member) -> member.id() != null && member.id() == id).findFirst();
-	}
-
-	/**
-	 * The same, where a member without an id has the one that its address had before: an
-	 * observer that its voting members do not list tells its id itself, or nobody does.
-	 * @param known ids by address
-	 * @return the status
-	 */
-	public EnsembleStatus withIds(Map<MemberAddress, Integer> known) {
-		return new EnsembleStatus(this.quorum, this.voters,
-				this.members.stream()
-					.map((member) -> (member.id() != null) ? member : member.withId(known.get(member.address())))
-					.toList());
 	}
 
 	/**

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * state and, mostly, the list of servers, so one that answers gives names to those that
  * do not.
  */
-record EnsembleSurvey(Duration bound, List<MemberAddress> observers, @Nullable Supplier<SSLContext> tls) {
+record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberAddress, Integer> knownIds,
+		@Nullable Supplier<SSLContext> tls) {
 
 	EnsembleStatus ask(List<MemberAddress> named) {
 		if (named.isEmpty()) {
@@ -39,6 +40,7 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, @Nullable S
 		Map<Integer, ServerEntry> servers = servers(replies);
 		List<MemberStatus> members = new ArrayList<>();
 		replies.forEach((reply) -> members.add(identified(reply.status(), servers)));
+		applyKnownIds(members);
 		if (servers.isEmpty() || servers.values().stream().anyMatch((server) -> server.client() == null)) {
 			numberInOrder(members);
 		}
@@ -136,6 +138,20 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, @Nullable S
 			.findFirst()
 			.map((server) -> member.withId(server.id()))
 			.orElse(member);
+	}
+
+	/**
+	 * A member that does not serve reports no id. Without its id, the survey would list
+	 * the member again under its address in the list of servers.
+	 */
+	private void applyKnownIds(List<MemberStatus> members) {
+		for (int index = 0; index < members.size(); index++) {
+			MemberStatus member = members.get(index);
+			Integer known = this.knownIds.get(member.address());
+			if (member.id() == null && known != null && !ids(members).contains(known)) {
+				members.set(index, member.withId(known));
+			}
+		}
 	}
 
 	/**

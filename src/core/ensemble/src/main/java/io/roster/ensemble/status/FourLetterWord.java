@@ -1,5 +1,6 @@
 package io.roster.ensemble.status;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -92,17 +93,17 @@ final class FourLetterWord {
 	private static Answer ask(Socket socket, String word, long deadline) throws IOException {
 		socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
 		socket.getOutputStream().flush();
-		StringBuilder answer = new StringBuilder();
+		ByteArrayOutputStream answer = new ByteArrayOutputStream();
 		byte[] buffer = new byte[4096];
-		while (answer.length() < MAX_ANSWER) {
+		while (answer.size() < MAX_ANSWER) {
 			socket.setSoTimeout(remainingMillis(deadline));
 			int read = socket.getInputStream().read(buffer);
 			if (read < 0) {
 				break;
 			}
-			answer.append(new String(buffer, 0, read, StandardCharsets.ISO_8859_1));
+			answer.write(buffer, 0, read);
 		}
-		return new Answer(answer.toString());
+		return new Answer(answer.toString(StandardCharsets.UTF_8));
 	}
 
 	private static SSLSocket encrypt(Socket socket, MemberAddress address, SSLContext context) throws IOException {

@@ -1,9 +1,11 @@
 package io.roster.ensemble.status;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +29,13 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 
 	private static final Pattern OTHER_ADDRESSES = Pattern.compile("\\|[^|;]*:\\d+:\\d+");
 
+	private static final Pattern NOT_PRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
+
+	/** Java has no types for these failures. */
+	private static final Pattern CLOSED = Pattern.compile("Connection reset|Broken pipe");
+
+	private static final int MAX_TEXT = 1_000;
+
 	/**
 	 * What a member said.
 	 *
@@ -42,7 +51,13 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 			if (srvr.isUseful()) {
 				return withConf(fromSrvr(fields(srvr.text(), ':')));
 			}
-			Answer mntr = srvr.isServing() ? ask("mntr") : srvr;
+			if (srvr.text().isEmpty()) {
+				return unreachable(MemberStatus.CLOSING);
+			}
+			if (!srvr.isServing()) {
+				return new Reply(MemberStatus.notServing(this.address, reason(srvr)), List.of());
+			}
+			Answer mntr = ask("mntr");
 			if (mntr.isUseful()) {
 				return withConf(fromMntr(fields(mntr.text(), '\t')));
 			}
@@ -61,7 +76,22 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	}
 
 	private Reply unreachable(String problem) {
-		return new Reply(MemberStatus.unreachable(this.address, problem), List.of());
+		return new Reply(MemberStatus.unreachable(this.address, printable(problem)), List.of());
+	}
+
+	/** A member of Roster adds the line "Reason: ..." to ZooKeeper's usual answer. */
+	private static @Nullable String reason(Answer srvr) {
+		String reason = printable(fields(srvr.text(), ':').getOrDefault("Reason", ""));
+		return reason.isEmpty() ? null : reason;
+	}
+
+	/** Limits a text from the network, and removes its control characters. */
+	private static String printable(String text) {
+		String line = NOT_PRINTABLE.matcher(text).replaceAll(" ").strip();
+		if (line.codePointCount(0, line.length()) <= MAX_TEXT) {
+			return line;
+		}
+		return line.substring(0, line.offsetByCodePoints(0, MAX_TEXT)) + "...";
 	}
 
 	private static String explain(IOException ex) {
@@ -71,8 +101,15 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		if (ex instanceof UnknownHostException) {
 			return "has a host name that is not known";
 		}
-		boolean refused = ex instanceof ConnectException && String.valueOf(ex.getMessage()).contains("refused");
-		return refused ? "refuses connections" : "cannot be reached (" + ex + ")";
+		if (ex.getCause() instanceof CertificateException) {
+			return MemberStatus.UNTRUSTED;
+		}
+		String message = String.valueOf(ex.getMessage());
+		if (ex instanceof ConnectException && message.contains("refused")) {
+			return MemberStatus.REFUSING;
+		}
+		boolean isClosed = ex.getCause() instanceof EOFException || CLOSED.matcher(message).find();
+		return isClosed ? MemberStatus.CLOSING : "cannot be reached (" + message + ")";
 	}
 
 	private MemberStatus fromSrvr(Map<String, String> fields) {
@@ -94,7 +131,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 			.findFirst()
 			.orElse(Role.UNREACHABLE);
 		if (role == Role.UNREACHABLE) {
-			return MemberStatus.unreachable(this.address, "answers with the unknown mode '" + mode + "'");
+			return MemberStatus.unreachable(this.address, printable("answers with the unknown mode '" + mode + "'"));
 		}
 		return new MemberStatus(null, this.address, role, role != Role.OBSERVER,
 				(zxid != null) ? Long.valueOf(zxid >>> 32) : null, zxid, shortVersion(version),

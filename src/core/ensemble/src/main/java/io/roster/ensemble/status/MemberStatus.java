@@ -22,14 +22,34 @@ import org.jspecify.annotations.Nullable;
  * started; null unless it serves
  * @param problem why the role is {@link Role#UNREACHABLE}, to follow the member's name in
  * a sentence, such as "refuses connections"; null for other roles
+ * @param reason why a member of Roster does not serve, and what to do, in the member's
+ * own words: one line of limited length. Null if the member gives no reason
  */
 public record MemberStatus(@Nullable Integer id, MemberAddress address, Role role, boolean voter, @Nullable Long epoch,
 		@Nullable Long zxid, @Nullable String version, @Nullable Integer connections, @Nullable Double latencyMs,
-		@Nullable String problem) {
+		@Nullable String problem, @Nullable String reason) {
 
 	public static final String LOOKING = "answers, but has found no leader";
 
-	static final String HIDING = "answers, but allows neither srvr nor mntr";
+	public static final String HIDING = "answers, but allows neither srvr nor mntr";
+
+	public static final String REFUSING = "refuses connections";
+
+	public static final String CLOSING = "closes the connection without an answer";
+
+	public static final String UNTRUSTED = "has a certificate that is not trusted";
+
+	/** Creates the status of a member that gives no reason. */
+	public MemberStatus(@Nullable Integer id, MemberAddress address, Role role, boolean voter, @Nullable Long epoch,
+			@Nullable Long zxid, @Nullable String version, @Nullable Integer connections, @Nullable Double latencyMs,
+			@Nullable String problem) {
+		this(id, address, role, voter, epoch, zxid, version, connections, latencyMs, problem, null);
+	}
+
+	/** Creates the status of a member that answers that it does not serve. */
+	public static MemberStatus notServing(MemberAddress address, @Nullable String reason) {
+		return new MemberStatus(null, address, Role.UNREACHABLE, true, null, null, null, null, null, LOOKING, reason);
+	}
 
 	public static MemberStatus unreachable(MemberAddress address, String problem) {
 		return new MemberStatus(null, address, Role.UNREACHABLE, true, null, null, null, null, null, problem);
@@ -37,17 +57,17 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 
 	public MemberStatus withId(@Nullable Integer known) {
 		return new MemberStatus(known, this.address, this.role, this.voter, this.epoch, this.zxid, this.version,
-				this.connections, this.latencyMs, this.problem);
+				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
 	MemberStatus withoutVote() {
 		return new MemberStatus(this.id, this.address, this.role, false, this.epoch, this.zxid, this.version,
-				this.connections, this.latencyMs, this.problem);
+				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
 	MemberStatus withEpoch(long agreed) {
 		return new MemberStatus(this.id, this.address, this.role, this.voter, agreed, this.zxid, this.version,
-				this.connections, this.latencyMs, this.problem);
+				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
 	/**

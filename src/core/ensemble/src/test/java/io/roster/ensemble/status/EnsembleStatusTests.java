@@ -1,9 +1,14 @@
 package io.roster.ensemble.status;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
@@ -88,6 +93,52 @@ class EnsembleStatusTests {
 		EnsembleStatus status = EnsembleStatus.of("no-such-host.invalid:2181," + ensemble.connectString(1), BOUND);
 		assertThat(status.quorum()).isTrue();
 		assertThat(status.members().get(0).role()).isEqualTo(Role.UNREACHABLE);
+	}
+
+	@Test
+	void aMemberWithAKnownIdIsNotListedAgainUnderAnotherAddress() throws Exception {
+		try (ServerSocket member = answering("This ZooKeeper instance is not currently serving requests\n")) {
+			MemberAddress alias = new MemberAddress("127.0.0.1", member.getLocalPort());
+			EnsembleStatus status = EnsembleStatus.of(List.of(MemberAddress.parse(ensemble.connectString(3)), alias),
+					List.of(), Map.of(alias, 1), BOUND, null);
+			assertThat(status.members()).extracting(MemberStatus::id).containsExactly(3, 1, 2);
+			assertThat(status.members().get(1).reason()).isNull();
+		}
+	}
+
+	@Test
+	void theReasonOfAMemberIsOneLimitedLineOfText() throws Exception {
+		MemberStatus member = statusOf("This ZooKeeper instance is not currently serving requests\n"
+				+ "Reason: The disk of /数据 is full:\u001b[2J" + "x".repeat(5_000) + "\nMode: leader\n");
+		assertThat(member.answers()).isTrue();
+		assertThat(member.isServing()).isFalse();
+		assertThat(member.reason()).startsWith("The disk of /数据 is full: [2Jx").endsWith("x...").hasSize(1_003);
+	}
+
+	@Test
+	void aConnectionThatIsClosedIsNoAnswer() throws Exception {
+		assertThat(statusOf("").problem()).isEqualTo(MemberStatus.CLOSING);
+	}
+
+	private static MemberStatus statusOf(String answer) throws IOException {
+		try (ServerSocket member = answering(answer)) {
+			return EnsembleStatus.of("127.0.0.1:" + member.getLocalPort(), BOUND).members().get(0);
+		}
+	}
+
+	/** Opens a port that answers one four-letter word. */
+	private static ServerSocket answering(String answer) throws IOException {
+		ServerSocket port = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+		new Thread(() -> {
+			try (Socket socket = port.accept()) {
+				socket.getInputStream().readNBytes(4);
+				socket.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+		}).start();
+		return port;
 	}
 
 	@Test

@@ -44,12 +44,13 @@ class ConnectionLimitIT {
 				while (this.clients.size() < LIMIT) {
 					this.clients.add(Coordination.connect(address, Duration.ofSeconds(30)));
 				}
-				assertThat(console.main()).containsText("See maxClientCnxns.");
+				assertThat(console.main()).containsText("See maxClientCnxns");
+				assertThat(console.main()).containsText("There is a quorum.");
 				assertThat(console.main()).not().containsText("There is no leader.");
-				assertThat(console.go("overview").main()).containsText("See maxClientCnxns.");
+				assertThat(console.go("overview").main()).containsText("See maxClientCnxns");
 				assertThat(console.main()).not().containsText("no quorum");
 				member.stop();
-				assertThat(console.main()).containsText("The ensemble has no quorum");
+				assertThat(console.main()).containsText("ZooKeeper has no quorum");
 			}
 		}
 	}

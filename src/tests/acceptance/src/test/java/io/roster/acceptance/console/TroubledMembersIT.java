@@ -27,15 +27,16 @@ class TroubledMembersIT {
 		withThreeMembers((ensemble, console) -> {
 			ensemble.stop(1);
 			ensemble.stop(2);
-			assertThat(console.row(ensemble.connectString(3))).containsText("runs, but reports no role");
-			assertThat(console.row(ensemble.connectString(1))).containsText("does not answer");
+			assertThat(console.row(ensemble.connectString(3))).containsText("runs, but has not joined a leader");
+			assertThat(console.row(ensemble.connectString(1))).containsText("refuses connections");
 			assertThat(console.main()).containsText("1 of 3 members answers; 2 are needed.");
 			assertThat(console.go("ensemble/configuration").main()).containsText("member 3 reports no role.");
 			assertThat(console.go("overview").main())
-				.containsText("Member 3 of the ensemble runs, but reports no role.");
-			assertThat(console.main()).containsText("2 members of the ensemble do not answer");
+				.containsText(ensemble.connectString(3) + " runs, and waits for a majority.");
+			assertThat(console.main()).containsText("ZooKeeper has no quorum");
 			ensemble.stop(3);
-			assertThat(console.main()).containsText("3 members of the ensemble do not answer");
+			assertThat(console.main())
+				.containsText(ensemble.connectString(3) + " is down: it refuses connections. Read its log");
 		});
 	}
 
@@ -54,7 +55,7 @@ class TroubledMembersIT {
 					.containsText("3 of 3 members answer; 2 are needed. No other member may fail.");
 				assertThat(console.row(address)).not().containsText("behind");
 				assertThat(console.go("overview").main())
-					.containsText("Member " + address + " runs alone, with data and locks of its own.");
+					.containsText("member " + address + " runs alone, with data and locks of its own.");
 			}
 		});
 	}
