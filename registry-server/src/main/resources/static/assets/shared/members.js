@@ -51,7 +51,7 @@ export function table(members) {
 		<th scope="col">${t('election.member')}</th><th scope="col">${t('ensemble.address')}</th><th scope="col">${t('ensemble.role')}</th><th scope="col" class="number">${t('election.epoch')}</th>
 		<th scope="col">zxid</th><th scope="col" class="number">${t('ensemble.latency')}</th><th scope="col" class="number">${t('ensemble.connections')}</th><th scope="col">${t('ensemble.version')}</th></tr></thead>
 		<tbody>${members.map((one) => html`<tr><th scope="row"><span class="on-card">${t('election.member')}</span> ${one.id ?? '–'}</th><td data-label=${t('ensemble.address')}><code>${one.address}</code></td><td data-label=${t('ensemble.role')}>${pill(state(one))}</td>
-			${one.role === 'unreachable' ? html`<td colspan="5" class="soft">${t('state.' + state(one))}</td>` : html`
+			${one.role === 'unreachable' ? html`<td colspan="5" class="soft">${t('ensemble.state.' + state(one))}</td>` : html`
 			<td class="number" data-label=${t('election.epoch')}>${one.epoch ?? '–'}</td><td data-label="zxid">${one.zxid === null ? '–' : html`<code>${zxid(one.zxid).hex}</code>${behind(one, leader)}`}</td>
 			<td class="number" data-label=${t('ensemble.latency')}>${one.latencyMs === null ? '–' : t('ensemble.ms', { ms: one.latencyMs.toFixed(1) })}</td><td class="number" data-label=${t('ensemble.connections')}>${one.connections ?? '–'}</td><td data-label=${t('ensemble.version')}>${one.version?.split('-')[0] ?? '–'}</td>`}</tr>`)}</tbody></table></div>`;
 }

@@ -57,6 +57,15 @@ class ConsoleFilesTests {
 		}
 	}
 
+	/** All files share the keys, so a second definition would replace the first one. */
+	@Test
+	void noMessageIsDefinedTwice() {
+		assertThat(sources().stream()
+			.map((source) -> source.split("\\bzh: \\{", 2))
+			.filter((languages) -> languages.length == 2)
+			.flatMap((languages) -> all(DEFINED, languages[0]))).doesNotHaveDuplicates();
+	}
+
 	@Test
 	void everyMessageThatIsSaidIsThere() {
 		Set<String> defined = sources().stream().flatMap((source) -> all(DEFINED, source)).collect(Collectors.toSet());
