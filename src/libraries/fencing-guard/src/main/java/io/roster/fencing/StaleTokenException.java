@@ -4,6 +4,9 @@ package io.roster.fencing;
  * Thrown if a write has an old fencing token: a later holder of the lock, with a greater
  * token, has written since. So the writer has lost its lock. Roll back the transaction,
  * and do not repeat the write with the same token.
+ * <p>
+ * If new holders of the lock are rejected too, ZooKeeper has lost data and the tokens
+ * have fallen. An operator must then run {@code roster raise-tokens}.
  */
 public final class StaleTokenException extends RuntimeException {
 
@@ -16,7 +19,8 @@ public final class StaleTokenException extends RuntimeException {
 	private final long lastToken;
 
 	StaleTokenException(String resource, long token, long lastToken) {
-		super("the write to %s with fencing token %d was refused: a holder with token %d has written since"
+		super(("the write to %s with fencing token %d was refused: a holder with token %d has written since"
+				+ " (if new holders are refused too, ZooKeeper has lost data: run 'roster raise-tokens')")
 			.formatted(resource, token, lastToken));
 		this.resource = resource;
 		this.token = token;

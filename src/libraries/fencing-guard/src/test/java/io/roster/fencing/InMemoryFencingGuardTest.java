@@ -19,7 +19,8 @@ class InMemoryFencingGuardTest {
 		assertThat(this.guard.<String>write("a", 7, () -> "first")).isEqualTo("first");
 		assertThat(this.guard.<String>write("a", 7, () -> "again")).isEqualTo("again");
 		assertThatExceptionOfType(StaleTokenException.class)
-			.isThrownBy(() -> this.guard.<String>write("a", 6, () -> "late"));
+			.isThrownBy(() -> this.guard.<String>write("a", 6, () -> "late"))
+			.withMessageContaining("roster raise-tokens");
 		assertThat(this.guard.lastToken("a")).hasValue(7);
 		assertThat(this.guard.lastToken("b")).isEmpty();
 	}
