@@ -10,4 +10,5 @@
   <root level="ERROR">
     <appender-ref ref="console"/>
   </root>
+  <logger name="io.roster.locks.replica.FloorKeeper" level="ERROR"/>
 </configuration>

@@ -18,7 +18,6 @@ import io.roster.locks.LockKind;
 import io.roster.locks.Locks;
 import io.roster.locks.RenewResult;
 import io.roster.registry.acl.AclProperties.Team;
-import io.roster.registry.backup.Site.Volume;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,7 +155,7 @@ class DisasterModelTests {
 			Duration age = pick(List.of(Duration.ofHours(3), Duration.ofDays(400)));
 			this.story.add("snapshot without a remedy after " + age);
 			this.site.stopReplicas();
-			Volume volume = this.site.copyVolume();
+			Path volume = this.site.copyVolume();
 			this.site.bootAfter(Duration.ofMinutes(65));
 			work();
 			this.site.stopReplicas();
@@ -355,7 +354,7 @@ class DisasterModelTests {
 	private record Backup(Path file, int number, String limit) {
 	}
 
-	private record Snapshot(Volume volume, String limit) {
+	private record Snapshot(Path volume, String limit) {
 	}
 
 	private static final class Client {

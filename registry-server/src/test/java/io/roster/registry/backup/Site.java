@@ -33,11 +33,6 @@ import io.roster.registry.acl.AclProperties.Team;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.apache.zookeeper.ZooDefs.OpCode;
-import org.apache.zookeeper.server.Request;
-import org.apache.zookeeper.server.persistence.FileTxnLog;
-import org.apache.zookeeper.txn.ErrorTxn;
-import org.apache.zookeeper.txn.TxnHeader;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -169,40 +164,28 @@ final class Site implements AutoCloseable {
 	}
 
 	/** Restarts the machine, whose clock has moved meanwhile. */
-	void bootAfter(Duration time) throws IOException {
+	void bootAfter(Duration time) {
 		stopReplicas();
 		this.ensemble.stop(1);
-		age(time);
 		pass(time);
 		this.ensemble.start(1, false);
 		startReplicas(0);
 	}
 
-	/** The member reads the real clock, so its last transaction gets the age. */
-	private void age(Duration time) throws IOException {
-		try (FileTxnLog log = new FileTxnLog(volume().resolve("version-2").toFile())) {
-			long zxid = log.getLastLoggedZxid() + 1;
-			TxnHeader header = new TxnHeader(0, 0, zxid, System.currentTimeMillis() - time.toMillis(), OpCode.error);
-			log.append(new Request(0, 0, OpCode.error, header, new ErrorTxn(0), zxid));
-			log.commit();
-		}
-	}
-
-	Volume copyVolume() throws IOException {
+	Path copyVolume() throws IOException {
 		Path copy = Files.createTempDirectory(this.folder, "volume");
 		this.ensemble.stop(1);
 		FileSystemUtils.copyRecursively(volume(), copy);
 		this.ensemble.start(1, false);
-		return new Volume(copy, this.clock.instant());
+		return copy;
 	}
 
 	/** The volume comes back from a copy, or empty. */
-	void loseVolume(@Nullable Volume copy) throws Exception {
+	void loseVolume(@Nullable Path copy) throws Exception {
 		this.ensemble.stop(1);
 		if (copy != null) {
 			FileSystemUtils.deleteRecursively(volume());
-			FileSystemUtils.copyRecursively(copy.files(), volume());
-			age(Duration.between(copy.taken(), this.clock.instant()));
+			FileSystemUtils.copyRecursively(copy, volume());
 		}
 		this.ensemble.start(1, copy == null);
 		createTeams();
@@ -276,9 +259,6 @@ final class Site implements AutoCloseable {
 	public void close() {
 		stopReplicas();
 		this.ensemble.close();
-	}
-
-	record Volume(Path files, Instant taken) {
 	}
 
 	private interface Task<T> {

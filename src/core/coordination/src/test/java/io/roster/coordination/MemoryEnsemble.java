@@ -206,6 +206,7 @@ public final class MemoryEnsemble {
 			Znode above = Objects.requireNonNull(this.znodes.get(Paths.parent(path)));
 			above.deleted++;
 			undo.push(() -> above.deleted--);
+			childChanged(above, undo);
 			put(path, null, undo);
 			NodeChange last = told.remove(path);
 			if (!(last instanceof NodeChange.Created)) {
@@ -242,6 +243,7 @@ public final class MemoryEnsemble {
 		}
 		above.created++;
 		undo.push(() -> above.created--);
+		childChanged(above, undo);
 		put(path, new Znode(this.zxid, this.zxid, mode.isEphemeral() ? session : 0, create.getData()), undo);
 		Node made = Objects.requireNonNull(node(path));
 		told.put(path, new NodeChange.Created(made));
@@ -261,6 +263,12 @@ public final class MemoryEnsemble {
 		});
 	}
 
+	private void childChanged(Znode parent, Deque<Runnable> undo) {
+		long before = parent.pzxid;
+		parent.pzxid = this.zxid;
+		undo.push(() -> parent.pzxid = before);
+	}
+
 	private static final class Znode {
 
 		private final long czxid;
@@ -278,9 +286,12 @@ public final class MemoryEnsemble {
 
 		private int deleted;
 
+		private long pzxid;
+
 		Znode(long czxid, long mzxid, long owner, byte[] data) {
 			this.czxid = czxid;
 			this.mzxid = mzxid;
+			this.pzxid = czxid;
 			this.owner = owner;
 			this.data = data;
 		}
@@ -290,13 +301,14 @@ public final class MemoryEnsemble {
 			written.version = this.version + 1;
 			written.created = this.created;
 			written.deleted = this.deleted;
+			written.pzxid = this.pzxid;
 			return written;
 		}
 
 		Node node(String path) {
 			return new Node(path, this.czxid,
 					new Stat(this.czxid, this.mzxid, 0, 0, this.version, this.created + this.deleted, 0, this.owner,
-							this.data.length, this.created - this.deleted, this.czxid),
+							this.data.length, this.created - this.deleted, this.pzxid),
 					this.data);
 		}
 

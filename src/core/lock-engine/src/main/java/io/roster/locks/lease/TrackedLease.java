@@ -7,6 +7,7 @@ import java.util.UUID;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.NodeKey;
+import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,15 @@ public final class TrackedLease {
 	 */
 	public List<PendingRequest<?>> requests() {
 		return this.requests;
+	}
+
+	/**
+	 * Whether this replica has granted the lease.
+	 * @param node one of the lease's nodes
+	 * @return whether it has answered an acquire of this node as held
+	 */
+	public boolean wasGrantedHere(QueueNode node) {
+		return this.czxidOfToldGrant == node.czxid();
 	}
 
 	boolean hasRequests() {

@@ -1,10 +1,9 @@
 package io.roster.locks.queue;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 
 import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
@@ -15,44 +14,67 @@ import org.jspecify.annotations.Nullable;
  * again, because every node is created by a later transaction.
  *
  * @param floor the floor now
- * @param bases the bases of all floors so far
- * @param kept the tokens of the leases that were held when the floor rose. A replica that
- * starts later does not know them, and returns the token that a holder shows
+ * @param history the znodes of the floor that the ensemble stores
+ * @param kept the tokens of the leases that were held when the floor rose. If a replica
+ * does not know such a token, it reports a higher one, which is still below the token of
+ * the next holder. A holder that shows its token always gets that token back
  */
-public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long> kept) {
+public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, Long> kept) {
 
-	/** What one fencing epoch adds to a token. */
-	private static final long EPOCH = FencingFloor.ELECTIONS << FencingFloor.ELECTION_BITS;
+	/** What one step of the base adds to a token. */
+	private static final long STEP = 1L << FencingFloor.ELECTION_BITS;
 
 	/**
 	 * The tokens of an ensemble that stores no floor.
 	 * @param epoch the configured epoch
 	 */
 	public FencingTokens(int epoch) {
-		this(new FencingFloor(epoch, 0), Set.of(0L), Map.of());
+		this(new FencingFloor(epoch, 0), FloorHistory.NONE, Map.of());
 	}
 
 	/**
-	 * Takes a znode of the floor.
-	 * @param name its path below the root of the locks
-	 * @param queues the queues before the znode was known. Their holders keep their
-	 * tokens, and their waiters get higher ones
+	 * Takes a change of the floor's znodes. The floor does not fall.
+	 * @param stored the znodes now
+	 * @param queues the queues before the change. Their holders keep their tokens, and
+	 * their waiters get higher ones
 	 * @return the tokens from now on
 	 */
-	public FencingTokens with(String name, Queues queues) {
-		Set<Long> all = new HashSet<>(this.bases);
-		all.add(FencingFloor.NONE.with(name).base());
-		FencingFloor next = this.floor.with(name);
-		return new FencingTokens(next, all, next.equals(this.floor) ? this.kept : ofHolders(queues));
+	public FencingTokens with(FloorHistory stored, Queues queues) {
+		FencingFloor next = this.floor.atLeast(stored.highest());
+		return new FencingTokens(next, stored, next.equals(this.floor) ? this.kept : ofHolders(queues, this::of));
 	}
 
-	private Map<UUID, Long> ofHolders(Queues queues) {
+	/**
+	 * Adds the tokens of holders whose grant this replica has not seen. A holder has held
+	 * its lock at least since the last change of the queue, so it gets the base of that
+	 * transaction. No earlier holder can have had a higher base.
+	 * @param queues the queues
+	 * @param changedAt the last transaction that changed a lock or its queue, for the
+	 * locks where that is known
+	 * @return the tokens from now on
+	 */
+	public FencingTokens withHolders(Queues queues, Map<String, Long> changedAt) {
+		if (!this.floor.equals(this.history.highest())) {
+			// Earlier holders may have got a floor that is not stored.
+			return this;
+		}
+		return new FencingTokens(this.floor, this.history, ofHolders(queues, (node) -> {
+			Long base = this.history.baseAt(changedAt.getOrDefault(node.lock(), -1L));
+			if (base == null || keptOf(node) != null) {
+				return of(node);
+			}
+			return new FencingFloor(this.floor.epoch(), base).height() * STEP + node.czxid();
+		}));
+	}
+
+	/** A lease of several locks has the greatest token of its nodes. */
+	private Map<UUID, Long> ofHolders(Queues queues, ToLongFunction<QueueNode> token) {
 		Map<UUID, Long> tokens = new HashMap<>();
 		for (LockQueue queue : queues.locks().values()) {
 			for (QueueNode node : queue.holding()) {
 				UUID lease = node.name().lease();
 				if (lease != null && canMake(node.czxid())) {
-					tokens.put(lease, of(node));
+					tokens.merge(lease, token.applyAsLong(node), Math::max);
 				}
 			}
 		}
@@ -64,15 +86,20 @@ public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long>
 	}
 
 	/**
-	 * Whether a token was given to the holder in a node, with this floor or an earlier
-	 * one.
+	 * Whether a token can have been given to the holder in a node. The token's floor need
+	 * not be stored any more. But it is not below the floor at the node's creation, which
+	 * excludes the tokens of older nodes whose czxid has the same lower half.
 	 * @param token the token
 	 * @param czxid the transaction that created the node
-	 * @return whether it was
+	 * @return whether it can
 	 */
 	public boolean isOf(long token, long czxid) {
-		return this.bases.stream()
-			.anyMatch((base) -> (token - (base << FencingFloor.ELECTION_BITS) - czxid) % EPOCH == 0);
+		if (token < czxid || (token - czxid) % STEP != 0) {
+			return false;
+		}
+		long height = (token - czxid) / STEP;
+		// 0.1.0-preview adds its epoch, and no base.
+		return height % FencingFloor.ELECTIONS == 0 || height >= this.history.atLeastAt(czxid).height();
 	}
 
 	private boolean canMake(long czxid) {
@@ -85,9 +112,14 @@ public record FencingTokens(FencingFloor floor, Set<Long> bases, Map<UUID, Long>
 	 * @return the token
 	 */
 	public long of(QueueNode node) {
+		Long token = keptOf(node);
+		return (token != null) ? token : of(node.czxid());
+	}
+
+	private @Nullable Long keptOf(QueueNode node) {
 		UUID lease = node.name().lease();
 		Long token = (lease != null) ? this.kept.get(lease) : null;
-		return (token != null && isOf(token, node.czxid())) ? token : of(node.czxid());
+		return (token != null && isOf(token, node.czxid())) ? token : null;
 	}
 
 	/**

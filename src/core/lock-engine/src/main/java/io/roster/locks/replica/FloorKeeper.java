@@ -3,19 +3,35 @@ package io.roster.locks.replica;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FloorHistory;
+import io.roster.locks.queue.QueueNode;
 import io.roster.locks.store.StoreEvent;
 import io.roster.locks.store.StoreReply;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the floor of the fencing tokens. It raises the floor if the ensemble has gone
- * back, or stores a lower floor than this replica knows or is configured with. Confined
- * to the serial executor.
+ * Follows the floor of the fencing tokens, raises it, and deletes its old znodes.
+ * Confined to the serial executor.
+ * <p>
+ * A client cannot prove that ZooKeeper has kept its data: a disk snapshot also brings
+ * back sessions and ephemeral znodes, and the next election hides the lower zxid. But
+ * every rollback breaks all connections. So a replica raises the floor after each new
+ * connection. ZooKeeper keeps the order of a session's requests, and each grant waits for
+ * a reply, so the raise comes before the first grant.
+ * <p>
+ * This precaution is not taken if locks have been used without a floor. Replicas of
+ * 0.1.0-preview may then be running, or may come back. They ignore the floor, and would
+ * grant lower tokens than this replica. The operator stores the first floor with
+ * {@code roster raise-tokens}. A visible loss of data and a new {@code fencing-epoch}
+ * always raise the floor.
  */
 final class FloorKeeper {
 
@@ -25,24 +41,31 @@ final class FloorKeeper {
 
 	private final Replica replica;
 
-	private final Clock clock;
+	private final FloorClock clock;
 
 	private FencingTokens tokens;
 
 	/** The newest transaction of the ensemble, as far as the events tell. */
 	private long zxid;
 
-	/** Where the ensemble stood before it went back. */
+	/** The newest transaction before the connections that the owed raise is for. */
 	private long zxidBefore;
 
 	/** Whether the floor must be raised, until the ensemble confirms it. */
 	private boolean isOwed;
 
+	/** Whether the owed raise is more than a precaution. */
+	private boolean isLossKnown;
+
 	private boolean isRefused;
+
+	private boolean hasWarnedOfNoFloor;
+
+	private SerialExecutor.@Nullable Timer retry;
 
 	FloorKeeper(Replica replica, int epoch, Clock clock) {
 		this.replica = replica;
-		this.clock = clock;
+		this.clock = new FloorClock(clock);
 		this.tokens = new FencingTokens(epoch);
 	}
 
@@ -56,32 +79,67 @@ final class FloorKeeper {
 			return resynced(resynced);
 		}
 		this.zxid = Math.max(this.zxid, event.revision());
-		if (event instanceof StoreEvent.Created created && FencingFloor.isStoredIn(created.znode().lock())) {
-			this.tokens = this.tokens.with(name(created.znode()), this.replica.queues());
-			return new StoreEvent.Other(event.revision());
+		if (event instanceof StoreEvent.Created created && isOfFloor(created.znode())) {
+			store(created.znode());
 		}
-		return event;
+		else if (event instanceof StoreEvent.Written written && isOfFloor(written.znode())) {
+			// Servers older than 3.9 report the czxid only now.
+			store(written.znode());
+		}
+		else if (event instanceof StoreEvent.Deleted deleted && isOfFloor(deleted.znode())) {
+			this.tokens = this.tokens.with(this.tokens.history().without(name(deleted.znode())), this.replica.queues());
+		}
+		else {
+			return event;
+		}
+		return new StoreEvent.Other(event.revision());
+	}
+
+	private void store(StoreEvent.Znode znode) {
+		this.tokens = this.tokens.with(this.tokens.history().with(name(znode), znode.czxid()), this.replica.queues());
 	}
 
 	private StoreEvent resynced(StoreEvent.Resynced event) {
 		List<StoreEvent.Znode> locks = new ArrayList<>();
-		FencingFloor stored = FencingFloor.NONE;
+		FloorHistory history = FloorHistory.NONE;
 		for (StoreEvent.Znode znode : event.znodes()) {
-			if (FencingFloor.isStoredIn(znode.lock())) {
-				stored = stored.with(name(znode));
-				this.tokens = this.tokens.with(name(znode), this.replica.queues());
+			if (isOfFloor(znode)) {
+				history = history.with(name(znode), znode.czxid());
 			}
 			else {
 				locks.add(znode);
 			}
 		}
-		if (event.isRebuilt() || !stored.equals(this.tokens.floor())) {
+		this.tokens = this.tokens.with(history, this.replica.queues());
+		FencingFloor stored = history.highest();
+		this.isLossKnown |= event.isRebuilt() || !stored.equals(this.tokens.floor());
+		if (this.isLossKnown || stored.base() > 0 || event.isUnused()) {
 			this.zxidBefore = Math.max(this.zxid, this.isOwed ? this.zxidBefore : 0);
 			this.isOwed = true;
 		}
+		else if (!this.isOwed && !this.hasWarnedOfNoFloor) {
+			this.hasWarnedOfNoFloor = true;
+			log.warn("The fencing tokens are not protected against a rollback of ZooKeeper's disks. "
+					+ "Run 'roster raise-tokens' once, when no lock-service of 0.1.0-preview will run again");
+		}
 		this.zxid = event.revision();
 		raiseIfOwed();
-		return new StoreEvent.Resynced(event.revision(), locks, event.isRebuilt());
+		return new StoreEvent.Resynced(event.revision(), locks, event.isRebuilt(), event.isUnused());
+	}
+
+	/** Finds the tokens of holders, after the queues have taken a resync. */
+	void recallTokens(StoreEvent.Resynced event) {
+		Map<String, Long> changedAt = new HashMap<>();
+		for (StoreEvent.Znode znode : event.znodes()) {
+			if (znode.changedAt() != null) {
+				changedAt.put(znode.lock(), znode.changedAt());
+			}
+		}
+		this.tokens = this.tokens.withHolders(this.replica.queues(), changedAt);
+	}
+
+	private static boolean isOfFloor(StoreEvent.Znode znode) {
+		return FencingFloor.isStoredIn(znode.lock());
 	}
 
 	private static String name(StoreEvent.Znode znode) {
@@ -90,6 +148,10 @@ final class FloorKeeper {
 
 	/** The ensemble writes the floor before all nodes that this replica creates later. */
 	private void raiseIfOwed() {
+		if (this.retry != null) {
+			this.retry.cancel();
+			this.retry = null;
+		}
 		if (!this.isOwed) {
 			return;
 		}
@@ -98,8 +160,14 @@ final class FloorKeeper {
 			log.error("No lock is granted: fencing-epoch {} is too great for this ensemble. Remove it", known.epoch());
 			return;
 		}
-		List<String> paths = known.raised(this.clock.instant(), this.zxid, known, this.zxidBefore)
-			.paths(this.replica.store.root());
+		FencingFloor raised = known.raised(this.clock.now(known, this.isLossKnown), this.zxid, known, this.zxidBefore);
+		if (raised.equals(known)) {
+			raised = known.raised(FloorClock.NO_DATE, this.zxid, known, this.zxidBefore);
+		}
+		if (raised.equals(known)) {
+			log.warn("The fencing tokens cannot be raised: higher ones would not fit into 63 bits");
+		}
+		List<String> paths = raised.paths(this.replica.store.root());
 		List<StoreReply> replies = new ArrayList<>();
 		paths.forEach((path) -> this.replica.store.ensure(path, FencingFloor.data(), (reply) -> {
 			replies.add(reply);
@@ -109,19 +177,44 @@ final class FloorKeeper {
 		}));
 	}
 
-	/** After a lost connection, the next sync tries again. */
+	/**
+	 * After a lost connection, the next sync tries again. A refusal, as by a full quota,
+	 * does not stop the locks: most raises are only a precaution.
+	 */
 	private void written(StoreReply reply) {
-		if (reply.isDone()) {
-			this.isOwed = false;
-			this.isRefused = false;
-			log.info("The fencing tokens were raised: the ensemble has gone back, or fencing-epoch is new");
+		if (reply.isLost()) {
+			return;
 		}
-		else if (!reply.isLost()) {
-			if (!this.isRefused) {
-				log.error("The fencing tokens cannot be raised, and may be lower than before", reply.failure());
+		if (!reply.isDone() && !this.isRefused) {
+			log.error("The fencing tokens cannot be raised, and may be lower than before", reply.failure());
+		}
+		this.isRefused = !reply.isDone();
+		if (reply.isDone()) {
+			if (this.isLossKnown) {
+				log.info("The fencing tokens were raised: the ensemble has gone back, or fencing-epoch is new");
 			}
-			this.isRefused = true;
-			this.replica.after(RETRY_AFTER, this::raiseIfOwed);
+			this.isOwed = false;
+			this.isLossKnown = false;
+		}
+		else {
+			this.retry = this.replica.after(RETRY_AFTER, this::raiseIfOwed);
+		}
+		deleteObsolete();
+	}
+
+	/** Each delete may fail: another replica was faster, or the next raise repeats it. */
+	private void deleteObsolete() {
+		long oldestLease = this.replica.queues()
+			.locks()
+			.values()
+			.stream()
+			.flatMap((queue) -> queue.line().values().stream())
+			.filter((node) -> node.lease() != null)
+			.mapToLong(QueueNode::czxid)
+			.min()
+			.orElse(Long.MAX_VALUE);
+		for (String name : this.tokens.history().obsolete(oldestLease)) {
+			this.replica.store.delete(this.replica.store.root() + "/" + name);
 		}
 	}
 

@@ -253,7 +253,7 @@ final class LeaseDriver {
 				this.records.trim();
 			}
 		});
-		handOverIfReleased(step);
+		handOverIfReleased(lease, step);
 	}
 
 	/**
@@ -291,10 +291,15 @@ final class LeaseDriver {
 	 * The client of X may have sent the same acquire to another replica before. That
 	 * replica still sees the released node in front of X. It answers that X waits, and
 	 * cannot delete X: a call deletes only a node that no other call has written to.
+	 * <p>
+	 * Only a lease that this replica has granted is handed over. Another replica may have
+	 * granted the lease after a raise of the floor that this replica has not seen yet,
+	 * and then X would get a lower token.
 	 */
-	private void handOverIfReleased(Step.StoreStep step) {
+	private void handOverIfReleased(TrackedLease lease, Step.StoreStep step) {
 		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.RELEASED && this.options.handToHand()
-				&& this.replica.isInSync() && this.replica.store.connected()) {
+				&& this.replica.isInSync() && this.replica.store.connected()
+				&& delete.nodes().stream().allMatch(lease::wasGrantedHere)) {
 			this.state.handOver(delete.nodes());
 		}
 	}

@@ -122,7 +122,8 @@ final class Replica {
 			}
 			this.isInSync = false;
 		}
-		else if (event instanceof StoreEvent.Resynced) {
+		else if (event instanceof StoreEvent.Resynced resynced) {
+			this.floor.recallTokens(resynced);
 			this.resyncs++;
 			this.isLoaded = true;
 			this.isInSync = !this.isClosed;

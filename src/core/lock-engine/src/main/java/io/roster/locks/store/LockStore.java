@@ -148,6 +148,14 @@ public final class LockStore implements AutoCloseable {
 		take(znodes().ensure(path, data, ZnodeGrant.SHARED), (answer) -> reply.accept(reply(answer)));
 	}
 
+	/**
+	 * Deletes a znode, after all that this replica has sent before. The reply is ignored.
+	 * @param path its path
+	 */
+	public void delete(String path) {
+		CompletableFuture<Reply> unused = znodes().delete(path);
+	}
+
 	private Znodes znodes() {
 		return this.znodes.get();
 	}

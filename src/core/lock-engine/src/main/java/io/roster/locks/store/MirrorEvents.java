@@ -1,6 +1,7 @@
 package io.roster.locks.store;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
@@ -25,7 +26,7 @@ record MirrorEvents(Mirror mirror) {
 			return translate(snapshot.revision(), changed.change());
 		}
 		return (event instanceof MirrorEvent.Synced synced)
-				? new StoreEvent.Resynced(snapshot.revision(), znodes(snapshot), synced.rebuilt())
+				? new StoreEvent.Resynced(snapshot.revision(), znodes(snapshot), synced.rebuilt(), isUnused(snapshot))
 				: new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
 	}
 
@@ -45,12 +46,35 @@ record MirrorEvents(Mirror mirror) {
 	private List<StoreEvent.Znode> znodes(Snapshot snapshot) {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (Node lock : snapshot.children(this.mirror.root())) {
-			znodes.add(Objects.requireNonNull(znode(lock)));
+			znodes.add(new StoreEvent.Znode(lock.name(), null, lock.czxid(), created(lock.stat()),
+					changedAt(lock.stat(), snapshot.children(lock.path()))));
 		}
 		for (Node lock : snapshot.children(this.mirror.root())) {
 			snapshot.children(lock.path()).forEach((node) -> znodes.add(Objects.requireNonNull(znode(node))));
 		}
 		return znodes;
+	}
+
+	private boolean isUnused(Snapshot snapshot) {
+		Node root = snapshot.node(this.mirror.root()).orElse(null);
+		if (root == null) {
+			return true;
+		}
+		Stat stat = root.stat();
+		return stat != null && stat.getCversion() == 0 && snapshot.children(root.path()).isEmpty();
+	}
+
+	/**
+	 * Returns the last change of a lock, if its stat is current. The stat was read before
+	 * the nodes, so a node may have been created or deleted since.
+	 */
+	private static @Nullable Long changedAt(@Nullable Stat stat, Collection<Node> nodes) {
+		if (stat == null || stat.getNumChildren() != nodes.size()) {
+			return null;
+		}
+		boolean isCurrent = nodes.stream()
+			.allMatch((node) -> node.czxid() != Node.UNKNOWN && node.czxid() <= stat.getPzxid());
+		return isCurrent ? Math.max(stat.getPzxid(), stat.getMzxid()) : null;
 	}
 
 	/**
@@ -74,7 +98,7 @@ record MirrorEvents(Mirror mirror) {
 		String below = path.substring(root.length() + 1);
 		int slash = below.indexOf('/');
 		if (slash < 0) {
-			return new StoreEvent.Znode(below, null, node.czxid(), created(node.stat()));
+			return new StoreEvent.Znode(below, null, node.czxid(), created(node.stat()), null);
 		}
 		String name = below.substring(slash + 1);
 		return (name.indexOf('/') < 0) ? new StoreEvent.Znode(below.substring(0, slash), name, node.czxid()) : null;

@@ -52,8 +52,9 @@ public sealed interface StoreEvent {
 	 * @param revision the newest transaction
 	 * @param znodes all znodes, those of the locks before those of their nodes
 	 * @param isRebuilt whether the ensemble has lost its data, or was restored
+	 * @param isUnused whether no znode was ever created below the root
 	 */
-	record Resynced(long revision, List<Znode> znodes, boolean isRebuilt) implements StoreEvent {
+	record Resynced(long revision, List<Znode> znodes, boolean isRebuilt, boolean isUnused) implements StoreEvent {
 	}
 
 	/**
@@ -82,8 +83,10 @@ public sealed interface StoreEvent {
 	 * @param czxid the transaction that created it, or -1 where that is not known yet
 	 * @param created how many znodes were ever created below a lock's own znode,
 	 * {@code null} where that is not known
+	 * @param changedAt the last transaction that changed a lock's own znode or its queue,
+	 * {@code null} where that is not known
 	 */
-	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long created) {
+	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long created, @Nullable Long changedAt) {
 
 		/**
 		 * A znode of which an event tells.
@@ -92,7 +95,7 @@ public sealed interface StoreEvent {
 		 * @param czxid the transaction that created it
 		 */
 		public Znode(String lock, @Nullable String node, long czxid) {
-			this(lock, node, czxid, null);
+			this(lock, node, czxid, null, null);
 		}
 
 	}

@@ -152,12 +152,12 @@ abstract class OneLeaseTest {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (LockQueue queue : this.state.queues().locks().values()) {
 			znodes.add(new StoreEvent.Znode(queue.lock(), null, queue.czxid(),
-					(long) this.sequences.getOrDefault(queue.lock(), 0)));
+					(long) this.sequences.getOrDefault(queue.lock(), 0), null));
 			if (!List.of(emptied).contains(queue.lock())) {
 				queue.line().values().forEach((node) -> znodes.add(znode(node)));
 			}
 		}
-		this.updates.takeEvent(new StoreEvent.Resynced(this.zxid, znodes, isRebuilt));
+		this.updates.takeEvent(new StoreEvent.Resynced(this.zxid, znodes, isRebuilt, false));
 	}
 
 	/** Somebody else writes to a node. */

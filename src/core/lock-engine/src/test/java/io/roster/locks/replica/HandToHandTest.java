@@ -113,7 +113,7 @@ class HandToHandTest extends ReplicasTest {
 		this.b.link.hold(Link.DELETE);
 		CompletableFuture<ReleaseResult> elsewhere = this.b.locks.release(this.lock, this.second);
 		this.b.awaitRequest(Link.DELETE);
-		assertShows(this.b, this.first, 1);
+		assertShows(this.b, this.first, 2);
 		assertThat(last).isNotDone();
 		this.b.link.passRequests();
 		TestReplica.get(elsewhere);
@@ -326,8 +326,9 @@ class HandToHandTest extends ReplicasTest {
 		assertThat(last).isNotDone();
 	}
 
+	/** Another replica may have granted it, with a floor that this one has not seen. */
 	@Test
-	void aWaiterThatLeavesIsNotInTheWayOfTheNext() throws Exception {
+	void aWaiterThatLeavesCountsUntilItsDeleteIsCommitted() throws Exception {
 		this.b.held(this.lock, this.first);
 		this.a.awaitPlaces(this.lock, 1);
 		this.a.waiting(this.lock, this.second);
@@ -335,9 +336,10 @@ class HandToHandTest extends ReplicasTest {
 		CompletableFuture<ReleaseResult> unused = releaseAndHold(this.second);
 		assertThat(next).isNotDone();
 		this.b.release(this.lock, this.first);
-		Results.held(TestReplica.get(next));
-		assertThat(nodes()).hasSize(2);
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> this.a.locks.counts().waiting() == 1);
+		assertThat(next).isNotDone();
 		this.a.link.passRequests();
+		Results.held(TestReplica.get(next));
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import io.roster.locks.FindResult;
 import io.roster.locks.LeaseState;
 import io.roster.locks.LockKind;
 import io.roster.locks.contract.Results;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.LockConfig;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -114,6 +115,12 @@ class HiddenNodesTest extends ReplicasTest {
 		this.b.held(this.lock, first);
 		this.a.link.refuse();
 		this.a.awaitUnavailable();
+		// The floor's znodes would be read in one request with the lock.
+		for (String name : this.raw.getChildren().forPath("/locks")) {
+			if (FencingFloor.isStoredIn(name)) {
+				this.raw.delete().forPath("/locks/" + name);
+			}
+		}
 		// The root is read and listed, then the lock, and then the node.
 		this.a.link.hold(Link.READ);
 		this.a.link.takeRequests();

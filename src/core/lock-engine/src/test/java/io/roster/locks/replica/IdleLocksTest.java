@@ -67,8 +67,8 @@ class IdleLocksTest extends ReplicasTest {
 		Awaitility.await()
 			.pollInterval(Duration.ofMillis(5))
 			.atMost(Duration.ofSeconds(30))
-			.until(() -> this.raw.getChildren().forPath("/locks").size() < locks.size());
-		List<String> listed = this.raw.getChildren().forPath("/locks");
+			.until(() -> lockNames().size() < locks.size());
+		List<String> listed = lockNames();
 		for (String each : listed) {
 			declareSemaphore(each);
 		}
@@ -93,8 +93,7 @@ class IdleLocksTest extends ReplicasTest {
 		this.a.renew("used", lease, null);
 		this.a.time.advance(Duration.ofSeconds(12));
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> exists("idle") == null);
-		assertThat(this.raw.getChildren().forPath("/locks")).containsExactlyInAnyOrder("somebody-elses", "declared",
-				"used", "idle-for-less");
+		assertThat(lockNames()).containsExactlyInAnyOrder("somebody-elses", "declared", "used", "idle-for-less");
 		useOnce(this.b, "idle");
 	}
 
@@ -110,10 +109,8 @@ class IdleLocksTest extends ReplicasTest {
 		for (CompletableFuture<?> each : used) {
 			TestReplica.get(each);
 		}
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
-			.until(() -> this.raw.getChildren().forPath("/locks").size() <= IdleLocks.MOST);
-		assertThat(this.raw.getChildren().forPath("/locks")).hasSizeGreaterThan(IdleLocks.MOST / 2);
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> lockNames().size() <= IdleLocks.MOST);
+		assertThat(lockNames()).hasSizeGreaterThan(IdleLocks.MOST / 2);
 	}
 
 	@Test

@@ -130,7 +130,7 @@ class InterleavingTest extends ReplicasTest {
 		Lease held = Results.held(TestReplica.get(acquired));
 		assertThat(nodesOf(this.lease)).singleElement().satisfies((name) -> {
 			long czxid = this.raw.checkExists().forPath("/locks/" + this.lock + "/" + name).getCzxid();
-			assertThat(token(held)).isEqualTo(czxid);
+			assertTokenOf(held, czxid);
 		});
 	}
 

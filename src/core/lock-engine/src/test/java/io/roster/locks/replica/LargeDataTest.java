@@ -76,7 +76,7 @@ class LargeDataTest extends ReplicasTest {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(60))
 			.until(() -> this.raw.checkExists().forPath("/locks/idle") == null);
-		assertThat(this.raw.getChildren().forPath("/locks")).hasSize(COUNT);
+		assertThat(lockNames()).hasSize(COUNT);
 	}
 
 	@Test

@@ -25,8 +25,11 @@ class LeaseSimulationTest {
 	/** Each fault is found in far fewer. */
 	private static final int WITH_A_FAULT = 3_000;
 
-	/** The rarest fault shows in one of some 2,000 histories, and soon after this one. */
+	/** A rare fault shows in one of some 2,000 histories, and soon after this one. */
 	private static final long FIRST_WITH_A_FAULT = 3_000;
+
+	/** The rarest fault shows in one of some 5,000 histories, and soon after this one. */
+	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 7_900;
 
 	@Test
 	void oneHoldsAtATimeWhoeverLagsOrDies() {
@@ -50,7 +53,8 @@ class LeaseSimulationTest {
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
 	@Tag("slow")
 	void theSimulationFinds(Fault fault) {
-		boolean isFound = LongStream.range(FIRST_WITH_A_FAULT, FIRST_WITH_A_FAULT + WITH_A_FAULT)
+		long first = (fault == Fault.HAND_OVER_AT_EXPIRY) ? FIRST_WITH_HAND_OVER_AT_EXPIRY : FIRST_WITH_A_FAULT;
+		boolean isFound = LongStream.range(first, first + WITH_A_FAULT)
 			.anyMatch((seed) -> breaksARule(seed, fault, null));
 		assertThat(isFound).isTrue();
 	}

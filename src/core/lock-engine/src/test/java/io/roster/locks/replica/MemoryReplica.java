@@ -1,6 +1,8 @@
 package io.roster.locks.replica;
 
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.function.LongSupplier;
 
 import io.roster.coordination.MemoryConnection;
@@ -12,6 +14,9 @@ import io.roster.locks.store.LockStore;
 /** Replicas on an ensemble in memory, without timers. */
 final class MemoryReplica {
 
+	/** The floor follows the date, and a seed must always give the same history. */
+	private static final Clock DATE = Clock.fixed(Instant.parse("2026-06-01T00:00:00Z"), ZoneOffset.UTC);
+
 	private MemoryReplica() {
 	}
 
@@ -19,7 +24,7 @@ final class MemoryReplica {
 		LockOptions options = LockOptions.defaults();
 		return new Replica(
 				new LockStore(connection.mirror(options.root(), MirrorOptions.namesOnly()), connection::znodes, false),
-				options, ticker, Clock.systemUTC(),
+				options, ticker, DATE,
 				new AuditRecords(new Journal(connection.mirror(AuditRecords.ROOT), connection::znodes),
 						Clock.systemUTC()),
 				1L << 30, protocol);

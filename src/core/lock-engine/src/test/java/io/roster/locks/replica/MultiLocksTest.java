@@ -200,9 +200,8 @@ class MultiLocksTest extends ReplicasTest {
 	private void assertStandsOnce(Lease held) throws Exception {
 		for (String name : List.of(this.lock, this.anchor)) {
 			assertThat(nodesOf(name, this.lease)).singleElement()
-				.satisfies(
-						(node) -> assertThat(this.raw.checkExists().forPath("/locks/" + name + "/" + node).getCzxid())
-							.isEqualTo(Long.parseLong(String.valueOf(held.fencingToken()))));
+				.satisfies((node) -> assertTokenOf(held,
+						this.raw.checkExists().forPath("/locks/" + name + "/" + node).getCzxid()));
 		}
 	}
 

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 import io.roster.locks.AcquireRequest;
@@ -20,6 +19,7 @@ import io.roster.locks.Place;
 import io.roster.locks.queue.Durations;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FloorHistory;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
@@ -54,16 +54,32 @@ class PartsTest {
 	@Test
 	void tokensGrowWithARestoreAndNeverFall() {
 		FencingTokens before = new FencingTokens(2);
-		FencingTokens restored = before.with(" fencing-base-100", Queues.none("/locks"));
+		FencingTokens restored = withBase(before, 100);
 		assertThat(restored.of(1)).isGreaterThan(before.of((99L << 32) + 7));
 		assertThat(restored.isOf(restored.of(42), 42)).isTrue();
 		assertThat(restored.isOf(before.of(42), 42)).isTrue();
 		assertThat(restored.isOf(before.of(43), 42)).isFalse();
-		assertThat(restored.with(" fencing-base-99", Queues.none("/locks")).of(1)).isEqualTo(restored.of(1));
+		assertThat(withBase(restored, 99).of(1)).isEqualTo(restored.of(1));
 		assertThat(List.of("fencing-base-200", " fencing-base-", " fencing-base-2x", "lock"))
 			.noneMatch(FencingFloor::isStoredIn);
-		FencingTokens last = new FencingTokens(32_767).with(" fencing-base-1000000000", Queues.none("/locks"));
+		FencingTokens last = withBase(new FencingTokens(32_767), 1_000_000_000);
 		assertThatIllegalStateException().isThrownBy(() -> last.of(1)).withMessageContaining("fencing epoch 32767");
+	}
+
+	private static FencingTokens withBase(FencingTokens tokens, long base) {
+		return tokens.with(tokens.history().with(" fencing-base-" + base, 1), Queues.none("/locks"));
+	}
+
+	/** Each election begins to count the lower half of the zxid again. */
+	@Test
+	void theTokenOfAnOlderNodeWithTheSameLowerHalfIsRefused() {
+		FencingTokens before = withBase(new FencingTokens(0), 100);
+		FencingTokens after = withBase(before, 101);
+		long older = (1L << 32) + 7;
+		long newer = (2L << 32) + 7;
+		assertThat(after.isOf(after.of(newer), newer)).isTrue();
+		assertThat(after.isOf(before.of(older), newer)).isFalse();
+		assertThat(after.isOf(after.of(older), newer)).isFalse();
 	}
 
 	@Test
@@ -86,7 +102,7 @@ class PartsTest {
 	}
 
 	private static long first(FencingFloor floor, long czxid) {
-		return new FencingTokens(floor, Set.of(), Map.of()).of(czxid);
+		return new FencingTokens(floor, FloorHistory.NONE, Map.of()).of(czxid);
 	}
 
 	@Test

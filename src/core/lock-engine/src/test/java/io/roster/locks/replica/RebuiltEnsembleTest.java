@@ -48,9 +48,9 @@ class RebuiltEnsembleTest {
 				TestReplica replica = TestReplica.start(ensemble);
 				TestReplica other = TestReplica.start(ensemble)) {
 			Lease before = replica.held("lock", this.lease);
-			long base = 1000L << 32;
+			long base = 2_000_000_000L << 32;
 			assertThat(Long.parseLong(before.fencingToken())).isLessThan(base);
-			replica.coordination.client().create().forPath("/locks/ fencing-base-1000", "restored".getBytes());
+			replica.coordination.client().create().forPath("/locks/ fencing-base-2000000000", "restored".getBytes());
 			long first = Long.parseLong(replica.held("a", UUID.randomUUID()).fencingToken());
 			long next = Long.parseLong(other.held("b", UUID.randomUUID()).fencingToken());
 			assertThat(first).isGreaterThan(base);
@@ -61,10 +61,14 @@ class RebuiltEnsembleTest {
 		}
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			try (TestReplica replica = TestReplica.start(ensemble)) {
-				replica.coordination.client().create().creatingParentsIfNeeded().forPath("/locks/ fencing-base-1000");
+				replica.coordination.client()
+					.create()
+					.creatingParentsIfNeeded()
+					.forPath("/locks/ fencing-base-2000000000");
 			}
 			try (TestReplica replica = TestReplica.start(ensemble)) {
-				assertThat(Long.parseLong(replica.held("lock", this.lease).fencingToken())).isGreaterThan(1000L << 32);
+				assertThat(Long.parseLong(replica.held("lock", this.lease).fencingToken()))
+					.isGreaterThan(2_000_000_000L << 32);
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import io.roster.coordination.Coordination;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.Lease;
+import io.roster.locks.queue.FencingFloor;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -112,6 +113,21 @@ abstract class ReplicasTest {
 			.creatingParentsIfNeeded()
 			.withMode(mode)
 			.forPath("/locks/" + this.lock + "/" + prefix, data.getBytes(StandardCharsets.UTF_8));
+	}
+
+	/** The names below the root, without the znodes of the floor. */
+	List<String> lockNames() throws Exception {
+		return this.raw.getChildren()
+			.forPath("/locks")
+			.stream()
+			.filter((name) -> !FencingFloor.isStoredIn(name))
+			.toList();
+	}
+
+	/** Asserts that the token is a czxid plus a floor. */
+	static void assertTokenOf(Lease lease, long czxid) {
+		assertThat(token(lease) - czxid).isPositive();
+		assertThat((token(lease) - czxid) % (1L << 32)).isZero();
 	}
 
 	static long token(Lease lease) {

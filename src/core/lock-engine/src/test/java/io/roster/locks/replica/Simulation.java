@@ -30,6 +30,7 @@ import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.lease.PendingRequest;
 import io.roster.locks.lease.Refusals;
 import io.roster.locks.lease.TrackedLease;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeName;
@@ -71,6 +72,9 @@ final class Simulation {
 
 	/** Of so many tries to find the ensemble again, one succeeds. */
 	private static final int TRIES = 20;
+
+	/** In so many steps, one more replica starts and raises the floor. */
+	private static final int RAISES = 40;
 
 	/** A read-write lock. */
 	private static final String SHARED = "d";
@@ -119,6 +123,9 @@ final class Simulation {
 	 */
 	private final boolean isUndeclared;
 
+	/** Every third history without a fault has a floor, which often rises. */
+	private final boolean hasFloor;
+
 	/** The calls that their replicas have not got yet. They may overtake each other. */
 	private final List<Letter> underway = new ArrayList<>();
 
@@ -144,6 +151,7 @@ final class Simulation {
 		this.isBusy = seed / 2 % 2 != 0;
 		this.hasOldTokens = seed % 5 == 0;
 		this.isUndeclared = seed % 7 == 0;
+		this.hasFloor = fault == Fault.NONE && seed % 3 == 0;
 		this.start = this.random.nextLong();
 		this.now = this.start;
 	}
@@ -164,6 +172,12 @@ final class Simulation {
 	}
 
 	private int play() {
+		// The replicas create no floor where locks were used without one.
+		this.znodes.ensure("/locks/old", ZnodeGrant.SHARED).join();
+		this.znodes.delete("/locks/old").join();
+		if (this.hasFloor) {
+			raiseFloor();
+		}
 		if (!this.isUndeclared) {
 			declareShared();
 		}
@@ -188,6 +202,15 @@ final class Simulation {
 	private void declareShared() {
 		byte[] config = new LockConfig(LockKind.READ_WRITE, 1).bytes();
 		assertThat(this.znodes.ensure("/locks/" + SHARED, config, ZnodeGrant.SHARED).join().isDone()).isTrue();
+	}
+
+	private void raiseFloor() {
+		FencingFloor floor = FencingFloor.NONE;
+		for (String name : this.ensemble.names("/locks")) {
+			floor = floor.with(name);
+		}
+		note("the floor rises above %d", floor.base());
+		this.znodes.ensure(new FencingFloor(0, floor.base() + 1).paths("/locks").get(0), ZnodeGrant.SHARED).join();
 	}
 
 	private void note(String what, Object... details) {
@@ -220,6 +243,9 @@ final class Simulation {
 		this.clients.forEach(Client::look);
 		if (this.isBusy && this.random.nextInt(STRANGE) == 0) {
 			this.stranger.act();
+		}
+		if (this.hasFloor && this.random.nextInt(RAISES) == 0) {
+			raiseFloor();
 		}
 	}
 

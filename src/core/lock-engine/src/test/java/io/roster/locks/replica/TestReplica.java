@@ -1,7 +1,6 @@
 package io.roster.locks.replica;
 
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +17,8 @@ import io.roster.locks.Mode;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import io.roster.locks.contract.Results;
+import io.roster.locks.store.StoreReply;
+import io.roster.locks.store.StoreRequest;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -36,16 +37,31 @@ final class TestReplica implements AutoCloseable {
 
 	final MovedTime time = new MovedTime();
 
+	final MovedDate date = new MovedDate();
+
 	final Coordination coordination;
 
 	final ZooKeeperLocks locks;
 
-	private TestReplica(LocalEnsemble ensemble, LockOptions options, Duration session, long highCounter)
+	private TestReplica(LocalEnsemble ensemble, LockOptions options, Duration session, long highCounter, Duration later)
 			throws Exception {
+		this.date.pass(later);
 		this.link = new Link(ensemble.connectString(ensemble.memberIds().get(0)));
 		this.coordination = Coordination.connect(this.link.connectString(), session);
-		this.locks = ZooKeeperLocks.over(this.coordination, options, this.time, Clock.systemUTC(), highCounter);
+		this.locks = ZooKeeperLocks.over(this.coordination, options, this.time, this.date, highCounter);
 		this.locks.started().get(30, TimeUnit.SECONDS);
+		// The replica raises the floor, and then deletes its old znodes.
+		awaitReplies();
+		awaitReplies();
+		this.link.takeRequests();
+	}
+
+	/** Waits until the ensemble has answered all that this replica has sent. */
+	void awaitReplies() throws Exception {
+		Replica replica = this.locks.replica();
+		CompletableFuture<StoreReply> synced = new CompletableFuture<>();
+		replica.executor.execute(() -> replica.store.send(new StoreRequest.Sync(), synced::complete));
+		get(synced);
 	}
 
 	static TestReplica start(LocalEnsemble ensemble) throws Exception {
@@ -53,7 +69,12 @@ final class TestReplica implements AutoCloseable {
 	}
 
 	static TestReplica start(LocalEnsemble ensemble, long highCounter) throws Exception {
-		return new TestReplica(ensemble, patient(), Duration.ofSeconds(30), highCounter);
+		return new TestReplica(ensemble, patient(), Duration.ofSeconds(30), highCounter, Duration.ZERO);
+	}
+
+	/** Starts a replica whose date is ahead of the system's. */
+	static TestReplica startLater(LocalEnsemble ensemble, LockOptions options, Duration later) throws Exception {
+		return new TestReplica(ensemble, options, Duration.ofSeconds(30), 1L << 30, later);
 	}
 
 	/** The defaults with time for a slow machine. */
@@ -80,7 +101,7 @@ final class TestReplica implements AutoCloseable {
 	}
 
 	static TestReplica start(LocalEnsemble ensemble, LockOptions options, Duration session) throws Exception {
-		return new TestReplica(ensemble, options, session, 1L << 30);
+		return new TestReplica(ensemble, options, session, 1L << 30, Duration.ZERO);
 	}
 
 	Lease held(String lock, UUID lease) throws Exception {

@@ -284,7 +284,7 @@ class WriteBatchesTest extends ReplicasTest {
 	private void assertHeldByTheirPlaces(List<CompletableFuture<AcquireResult>> acquired) throws Exception {
 		for (int i = 0; i < LOCKS; i++) {
 			Lease held = Results.held(TestReplica.get(acquired.get(i)));
-			assertThat(token(held)).isEqualTo(stat(lock(i)).getCzxid());
+			assertTokenOf(held, stat(lock(i)).getCzxid());
 		}
 	}
 

@@ -17,8 +17,8 @@ import io.roster.acceptance.lockfaults.Violation.Rule;
  */
 final class Checker {
 
-	/** The token's part that is the transaction; above it stands the epoch. */
-	private static final long TRANSACTION = (1L << 48) - 1;
+	/** The floor that is added to a transaction is a multiple of this. */
+	private static final long FLOOR_STEP = 1L << 32;
 
 	private final List<Event> events;
 
@@ -55,9 +55,9 @@ final class Checker {
 		return checker.violations;
 	}
 
-	/** The transaction that a token names. */
-	static long transaction(long token) {
-		return token & TRANSACTION;
+	/** Whether a token is the transaction that created a place, plus a floor. */
+	static boolean isOf(long token, Place place) {
+		return token >= place.created() && (token - place.created()) % FLOOR_STEP == 0;
 	}
 
 	private void checkWrites() {
@@ -113,7 +113,7 @@ final class Checker {
 					.stream()
 					.filter((lock) -> own.stream()
 						.noneMatch((place) -> place.lock().equals(lock) && granted.lease().equals(place.lease())
-								&& place.created() == transaction(granted.token())))
+								&& isOf(granted.token(), place)))
 					.forEach((lock) -> report(Rule.TOKEN_OF_ITS_PLACE, lock, "%s has %s", each, own));
 			}
 		}

@@ -21,16 +21,15 @@ final class Permits {
 
 	private final Map<String, List<LockState>> states;
 
-	private final Map<String, Map<Long, Place>> places;
+	/** By the number of their acquisition. */
+	private final Map<Integer, List<Place>> places;
 
 	Permits(List<Event> events, List<Place> places, List<LockState> states) {
 		this.calls = events.stream()
 			.flatMap((event) -> (event instanceof Declared call) ? Stream.of(call) : Stream.empty())
 			.collect(Collectors.groupingBy(Declared::lock));
 		this.states = states.stream().collect(Collectors.groupingBy(LockState::lock));
-		this.places = places.stream()
-			.collect(Collectors.groupingBy(Place::lock,
-					Collectors.toMap(Place::created, (place) -> place, (one, other) -> one)));
+		this.places = places.stream().collect(Collectors.groupingBy(Place::acquisition));
 	}
 
 	/**
@@ -48,8 +47,12 @@ final class Permits {
 
 	/** The same by what the lock was when its place ended, if the logs are known. */
 	int of(Hold hold, String lock) {
-		Place place = this.places.getOrDefault(lock, Map.of()).get(Checker.transaction(hold.token()));
-		return (place != null) ? place.permits() : Integer.MAX_VALUE;
+		return this.places.getOrDefault(hold.acquisition().number(), List.of())
+			.stream()
+			.filter((place) -> place.lock().equals(lock) && Checker.isOf(hold.token(), place))
+			.mapToInt(Place::permits)
+			.findFirst()
+			.orElse(Integer.MAX_VALUE);
 	}
 
 	void check(Report report) {

@@ -62,7 +62,7 @@ final class QueueOrder {
 	private @Nullable Acquisition holder(Place place) {
 		Acquisition acquisition = this.acquisitions.get(place.acquisition());
 		boolean granted = acquisition != null && acquisition.granted != null
-				&& Checker.transaction(acquisition.granted.token()) == place.created();
+				&& Checker.isOf(acquisition.granted.token(), place);
 		return granted ? acquisition : null;
 	}
 

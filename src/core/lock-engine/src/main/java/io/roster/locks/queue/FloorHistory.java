@@ -1,0 +1,116 @@
+package io.roster.locks.queue;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The znodes of the {@link FencingFloor} that an ensemble stores. They show what the
+ * floor was at an earlier transaction. Immutable.
+ */
+public final class FloorHistory {
+
+	/** The history of an ensemble that stores no floor. */
+	public static final FloorHistory NONE = new FloorHistory(Map.of());
+
+	/** The greatest number of bases that are kept for old leases. */
+	static final int MOST_BASES = 100;
+
+	private final Map<String, Raise> raises;
+
+	private FloorHistory(Map<String, Raise> raises) {
+		this.raises = raises;
+	}
+
+	/**
+	 * Adds a znode.
+	 * @param name its path below the root of the locks
+	 * @param czxid the transaction that created it, or {@link QueueNode#UNKNOWN_CZXID}
+	 * @return the new history
+	 */
+	public FloorHistory with(String name, long czxid) {
+		Map<String, Raise> all = new HashMap<>(this.raises);
+		all.put(name, new Raise(name, FencingFloor.NONE.with(name), czxid));
+		return new FloorHistory(all);
+	}
+
+	/**
+	 * Removes a znode.
+	 * @param name its path below the root of the locks
+	 * @return the new history
+	 */
+	public FloorHistory without(String name) {
+		Map<String, Raise> all = new HashMap<>(this.raises);
+		all.remove(name);
+		return new FloorHistory(all);
+	}
+
+	/**
+	 * Returns the floor that the ensemble stores now.
+	 * @return the highest floor of all znodes
+	 */
+	public FencingFloor highest() {
+		return this.raises.values().stream().map(Raise::floor).reduce(FencingFloor.NONE, FencingFloor::atLeast);
+	}
+
+	/**
+	 * Returns a floor that the ensemble had certainly reached at a transaction.
+	 * @param zxid the transaction
+	 * @return the highest floor of the znodes that are known to be older
+	 */
+	public FencingFloor atLeastAt(long zxid) {
+		FencingFloor floor = FencingFloor.NONE;
+		for (Raise raise : this.raises.values()) {
+			if (raise.isDated() && raise.czxid() <= zxid) {
+				floor = floor.atLeast(raise.floor());
+			}
+		}
+		return floor;
+	}
+
+	/**
+	 * Returns the base that was in effect at a transaction. Bases are deleted from the
+	 * lowest upwards, so no base is missing after one that is still stored.
+	 * @param zxid the transaction
+	 * @return the base, or {@code null} if the stored znodes do not show it
+	 */
+	public @Nullable Long baseAt(long zxid) {
+		long base = atLeastAt(zxid).base();
+		return (base > 0 && this.raises.values().stream().allMatch(Raise::isDated)) ? base : null;
+	}
+
+	/**
+	 * Returns the bases that can be deleted. The releases up to 0.1.0-preview.4 renew a
+	 * lease only if they have seen the base of its token. So the bases since the creation
+	 * of the oldest lease stay, up to {@link #MOST_BASES}.
+	 * @param oldestLease the czxid of the oldest lease, or {@link Long#MAX_VALUE} if
+	 * there is none
+	 * @return the names of the znodes, in the order in which they must be deleted
+	 */
+	public List<String> obsolete(long oldestLease) {
+		long lowestInUse = atLeastAt(oldestLease).base();
+		List<Raise> bases = this.raises.values()
+			.stream()
+			.filter((raise) -> raise.floor().base() > 0)
+			.sorted(Comparator.comparingLong((raise) -> raise.floor().base()))
+			.toList();
+		int tooMany = bases.size() - MOST_BASES;
+		return IntStream.range(0, bases.size())
+			.filter((i) -> i < tooMany || bases.get(i).floor().base() < lowestInUse)
+			.mapToObj((i) -> bases.get(i).name())
+			.toList();
+	}
+
+	private record Raise(String name, FencingFloor floor, long czxid) {
+
+		boolean isDated() {
+			return this.czxid != QueueNode.UNKNOWN_CZXID;
+		}
+
+	}
+
+}
