@@ -106,8 +106,8 @@ final class MemberGate implements AutoCloseable {
 					("%s has data that was stored while this machine ran alone, but this machine is member %d. "
 							+ "Only the first member can bring data into a new ensemble. To keep the data, name this "
 							+ "machine first in the list of members, on all machines. To join with the data of the "
-							+ "other members, move this folder to a safe place.")
-						.formatted(this.folder.path(), this.config.id()),
+							+ "other members, move %s to a safe place.")
+						.formatted(this.folder.path(), this.config.id(), this.folder.path()),
 					null);
 		}
 		return found;
