@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 enum Trouble {
 
 	NO_QUORUM(Severity.CRITICAL,
-			"ZooKeeper has no quorum: fewer than {needed} of {all} members serve. Nothing can be written.",
+			"ZooKeeper has no quorum: too few members serve (needed: {needed} of {all}). Nothing can be written.",
 			"Repair the members that do not serve, and delete no data. See 'Check the members' in 'Operate Roster'."),
 
 	QUORUM_UNKNOWN(Severity.CRITICAL,
