@@ -81,7 +81,20 @@ public final class RunningApplication implements AutoCloseable {
 	 * @return the process
 	 */
 	public static RunningApplication launchJar(Path jar, int port, Path folder, String... properties) {
-		return start(jar.getFileName().toString(), Host.LOOPBACK, port, folder, java(jar), List.of(properties));
+		return launchJar(jar, Host.LOOPBACK, port, folder, properties);
+	}
+
+	/**
+	 * Starts an executable jar of any build on a host.
+	 * @param jar the jar
+	 * @param host where it runs
+	 * @param port its HTTP port
+	 * @param folder where its log goes
+	 * @param properties more properties, as {@code name=value}
+	 * @return the process
+	 */
+	public static RunningApplication launchJar(Path jar, Host host, int port, Path folder, String... properties) {
+		return start(jar.getFileName().toString(), host, port, folder, java(jar), List.of(properties));
 	}
 
 	private static List<String> java(Path jar) {
