@@ -2,6 +2,7 @@ package io.roster.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 record EnsembleReport(JsonObject json, boolean sessionWorks) {
 
 	private static final String CHECK_THE_MEMBERS = "See 'Check the members' in 'Operate Roster'.";
+
+	/** The states of members that answer, but do not serve in the ensemble. */
+	private static final Set<String> NOT_SERVING = Set.of("waiting", "looking", "alone");
 
 	/** Returns {@code null} if it is unknown whether there is a quorum. */
 	@Nullable Boolean quorum() {
@@ -36,6 +40,10 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		List<JsonObject> voters = voters();
 		StringBuilder summary = new StringBuilder("%d of %d members answer"
 			.formatted(voters.stream().filter(EnsembleReport::answers).count(), voters.size()));
+		long idle = voters.stream().filter((voter) -> NOT_SERVING.contains(state(voter))).count();
+		if (idle > 0) {
+			summary.append(" (").append(idle).append(" not serving)");
+		}
 		long unknown = voters.stream().filter((voter) -> state(voter).equals("unknown") && !answers(voter)).count();
 		if (unknown > 0) {
 			summary.append(", ").append(unknown).append(" unknown");

@@ -152,7 +152,7 @@ class StatusCommandTest {
 						{'address':'zk2','role':'unreachable','state':'down'},{'address':'zk10','role':'unreachable','state':'unknown'}],
 						'findings':[{'severity':'warning','detail':'zk1 does not serve.','action':'Make room.\\u001b'}]}""");
 		Run run = this.server.run("status");
-		assertThat(run.out().lines()).containsExactly("ZooKeeper  1 of 3 members answer, 1 unknown",
+		assertThat(run.out().lines()).containsExactly("ZooKeeper  1 of 3 members answer (1 not serving), 1 unknown",
 				"           zk1   waiting", "           zk2   down", "           zk10  unknown", "Services   unknown",
 				"Locks      unknown",
 				"! The server has not read its data from ZooKeeper yet. Services and locks are unknown.",
