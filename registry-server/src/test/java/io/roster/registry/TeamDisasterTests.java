@@ -343,12 +343,16 @@ class TeamDisasterTests {
 	}
 
 	private Coordination connect(Team team) throws InterruptedException {
-		return connect(team.path(), team.servers());
+		return connect(team.path(), new ZnodeAccess(List.of(team.servers()), List.of(team.applications()), List.of()));
 	}
 
 	private Coordination connect(String chroot, DigestCredentials user) throws InterruptedException {
+		return connect(chroot, ZnodeAccess.as(user));
+	}
+
+	private Coordination connect(String chroot, ZnodeAccess access) throws InterruptedException {
 		Coordination connection = Coordination.connect(this.ensemble.connectString() + chroot, BOUND,
-				CoordinationOptions.defaults().withAccess(ZnodeAccess.as(user)));
+				CoordinationOptions.defaults().withAccess(access));
 		this.running.add(connection);
 		assertThat(connection.awaitConnected(BOUND)).isTrue();
 		return connection;
