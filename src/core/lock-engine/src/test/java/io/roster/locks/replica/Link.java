@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +140,15 @@ final class Link implements AutoCloseable {
 				client.close();
 				continue;
 			}
-			Socket member = new Socket(InetAddress.getLoopbackAddress(), this.target);
+			Socket member;
+			try {
+				member = new Socket(InetAddress.getLoopbackAddress(), this.target);
+			}
+			catch (SocketException ex) {
+				// The member is stopped. The client tries again.
+				client.close();
+				continue;
+			}
 			client.setTcpNoDelay(true);
 			member.setTcpNoDelay(true);
 			this.sockets.add(client);
