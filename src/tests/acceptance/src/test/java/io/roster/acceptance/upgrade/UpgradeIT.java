@@ -149,6 +149,7 @@ class UpgradeIT {
 		assertThat(this.servers
 			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
 			.status()).isEqualTo(200);
+		raiseTokensIfAllReleasesCope();
 		List<LockUser> lockUsers = new ArrayList<>();
 		Duration pause = LOCK_PAUSE.multipliedBy(this.builds.size());
 		for (Build build : this.builds) {
@@ -170,6 +171,17 @@ class UpgradeIT {
 		for (LockUser user : lockUsers) {
 			log.info("{} locks were taken and given back", user.turns());
 			assertThat(user.failures()).isEmpty();
+		}
+	}
+
+	/**
+	 * Once a floor is stored, this build raises the fencing tokens at each new
+	 * connection. Without one it must not, because the first release ignores the floor.
+	 */
+	private void raiseTokensIfAllReleasesCope() {
+		if (!Release.tested().contains(Release.all().get(0))) {
+			Http.Answer raised = this.servers.call("/api/v1/ensemble/raise-tokens", (uri) -> Http.post(uri, "{}"));
+			assertThat(raised.status()).as(raised.body()).isEqualTo(204);
 		}
 	}
 
