@@ -1,8 +1,8 @@
 package io.roster.registry.embedded;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The login of the members to each other (ZooKeeper's quorum authentication). A member
  * without the credentials cannot join the ensemble.
  */
-@RequiredArgsConstructor(access = AccessLevel.PRIVATE)
+@RequiredArgsConstructor(access = AccessLevel.PACKAGE)
 final class MemberLogin extends Configuration {
 
 	private final List<DigestCredentials> users;
@@ -43,12 +43,35 @@ final class MemberLogin extends Configuration {
 	@Override
 	public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
 		return switch (name) {
-			case "QuorumServer" -> entry(this.users.stream()
-				.collect(Collectors.toMap((user) -> "user_" + user.username(), DigestCredentials::password)));
-			case "QuorumLearner" ->
-				entry(Map.of("username", this.users.get(0).username(), "password", this.users.get(0).password()));
+			case "QuorumServer" -> entry(acceptedLogins());
+			case "QuorumLearner" -> entry(ownLogin());
 			default -> null;
 		};
+	}
+
+	private Map<String, String> acceptedLogins() {
+		Map<String, String> passwords = new HashMap<>();
+		for (DigestCredentials user : this.users) {
+			passwords.putIfAbsent("user_" + user.username(), user.password());
+			passwords.put("user_" + alias(user), user.password());
+		}
+		return passwords;
+	}
+
+	/** Uses the alias only when it is needed, because earlier releases do not know it. */
+	private Map<String, String> ownLogin() {
+		DigestCredentials own = this.users.get(0);
+		long namesakes = this.users.stream().filter((user) -> user.username().equals(own.username())).count();
+		return Map.of("username", (namesakes > 1) ? alias(own) : own.username(), "password", own.password());
+	}
+
+	/**
+	 * Returns a name that differs for each password. ZooKeeper accepts one password for a
+	 * name, but a user has two passwords while an operator replaces the password. The
+	 * alias has only 32 bits of a hash, and so shows less than the login itself.
+	 */
+	private static String alias(DigestCredentials user) {
+		return user.username() + "-" + Integer.toHexString(user.id().getId().hashCode());
 	}
 
 	private static AppConfigurationEntry[] entry(Map<String, String> options) {
