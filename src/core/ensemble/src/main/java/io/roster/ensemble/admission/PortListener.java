@@ -45,6 +45,10 @@ final class PortListener implements AutoCloseable {
 		startThread(this::acceptUntilClosed);
 	}
 
+	int port() {
+		return this.port.getLocalPort();
+	}
+
 	private void acceptUntilClosed() {
 		while (!this.port.isClosed()) {
 			try {

@@ -47,6 +47,10 @@ public final class WaitingNotice implements AutoCloseable {
 		this.listener = new PortListener(address, this::answer);
 	}
 
+	int port() {
+		return this.listener.port();
+	}
+
 	private void answer(Socket socket) throws IOException {
 		byte[] start = socket.getInputStream().readNBytes(REQUEST.length);
 		if (this.tls != null && start.length > 0 && start[0] == TLS_HANDSHAKE) {
@@ -54,7 +58,12 @@ public final class WaitingNotice implements AutoCloseable {
 				.get()
 				.getSocketFactory()
 				.createSocket(socket, new ByteArrayInputStream(start), true)) {
-				encrypted.setNeedClientAuth(this.tls.needsClientCertificate());
+				// A client may resume this TLS session at ZooKeeper, which takes the user
+				// from its certificate.
+				encrypted.setWantClientAuth(true);
+				if (this.tls.needsClientCertificate()) {
+					encrypted.setNeedClientAuth(true);
+				}
 				answer(encrypted.getInputStream().readNBytes(REQUEST.length), encrypted);
 			}
 		}

@@ -1,0 +1,36 @@
+package io.roster.ensemble.admission;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+import io.roster.ensemble.TestCertificates;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class WaitingNoticeTests {
+
+	/** A client resumes its TLS session at ZooKeeper, which takes the user from it. */
+	@Test
+	void aTlsSessionHasTheCertificateOfItsClient(@TempDir Path folder) throws IOException {
+		TestCertificates own = TestCertificates.create(folder, "member");
+		SSLContext context = own.context(own);
+		InetAddress loopback = InetAddress.getLoopbackAddress();
+		try (WaitingNotice notice = new WaitingNotice(new InetSocketAddress(loopback, 0),
+				new WaitingNotice.Tls(() -> context, true, false), () -> "It waits.");
+				SSLSocket client = (SSLSocket) context.getSocketFactory().createSocket(loopback, notice.port())) {
+			client.getOutputStream().write("srvr\n".getBytes(StandardCharsets.US_ASCII));
+			assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+				.endsWith("not currently serving requests\nReason: It waits.\n");
+			assertThat(client.getSession().getLocalCertificates()).isNotEmpty();
+		}
+	}
+
+}
