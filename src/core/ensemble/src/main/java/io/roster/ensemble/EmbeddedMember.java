@@ -165,6 +165,10 @@ public final class EmbeddedMember implements AutoCloseable {
 		return Optional.ofNullable(this.running).flatMap(RunningMember::inQuorum);
 	}
 
+	synchronized boolean isLooking() {
+		return this.running != null && this.running.isLooking();
+	}
+
 	/** Returns the write error that has ended this member, until it is stopped. */
 	synchronized Optional<IOException> writeError() {
 		return Optional.ofNullable(this.running).flatMap(RunningMember::writeError);

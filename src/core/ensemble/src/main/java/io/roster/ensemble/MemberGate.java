@@ -83,7 +83,7 @@ final class MemberGate implements AutoCloseable {
 			throw new MemberStartException(Reason.OTHER_ENSEMBLE,
 					("The data in %s belongs to an ensemble of several members, but no other member is configured. "
 							+ "Alone, this member would grant locks and store values that the others never see. "
-							+ "Configure the members again. To run alone for good, stop all other members and delete %s.")
+							+ "Configure the members again. To run alone for good, stop and empty all other members, and delete %s.")
 						.formatted(this.folder.path(), this.folder.membersFile()),
 					null);
 		}
@@ -151,6 +151,11 @@ final class MemberGate implements AutoCloseable {
 			this.data = new MemberData(Content.NEW, this.data.installation(), false);
 		}
 		announce(Activity.RUNS, null);
+	}
+
+	/** Returns whether the running member has neither data nor a vote. */
+	boolean lacksVote() {
+		return !isAlone() && this.data.content() == Content.NONE;
 	}
 
 	/** Updates the greeting of the running member. */

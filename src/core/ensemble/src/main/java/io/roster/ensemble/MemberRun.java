@@ -42,6 +42,14 @@ interface MemberRun extends AutoCloseable {
 		return Optional.empty();
 	}
 
+	/**
+	 * Returns whether the member looks for a leader.
+	 * @return {@code false} as soon as the member has found a leader
+	 */
+	default boolean isLooking() {
+		return false;
+	}
+
 	@Override
 	void close();
 
@@ -118,6 +126,12 @@ interface MemberRun extends AutoCloseable {
 			}
 			int leaderId = (int) peer.getCurrentVote().getId();
 			return Optional.of(new InQuorum(leaderId, server.getZKDatabase().getDataTree()));
+		}
+
+		@Override
+		public boolean isLooking() {
+			QuorumPeer peer = this.startedPeer;
+			return peer != null && peer.getPeerState() == QuorumPeer.ServerState.LOOKING;
 		}
 
 		/** A write error and a stop may close the run at the same time. */

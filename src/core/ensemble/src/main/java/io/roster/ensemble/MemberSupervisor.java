@@ -42,6 +42,12 @@ public final class MemberSupervisor implements AutoCloseable {
 	/** An ordinary wait for the other members is logged only if it lasts this long. */
 	private static final Duration USUAL_WAIT = Duration.ofSeconds(3);
 
+	/** How long a member without a vote looks for the leader that has admitted it. */
+	private static final Duration LEADER_SEARCH = Duration.ofSeconds(5);
+
+	private static final String COULD_NOT_START = "This member could not start. "
+			+ "The log of its machine has the cause and the remedy. Roster tries again.";
+
 	private static final long MIN_FREE_BYTES = 1024 * 1024;
 
 	private final EmbeddedMember member;
@@ -136,8 +142,12 @@ public final class MemberSupervisor implements AutoCloseable {
 			}
 		}
 		catch (IOException | RuntimeException ex) {
-			log.debug("Member {} could not start", this.config.id(), ex);
-			stopAfter(explain(ex).getMessage() + " Roster tries again.");
+			// Anybody can read the problem at the client port, and a message may have
+			// secrets.
+			if (!COULD_NOT_START.equals(this.loggedProblem)) {
+				log.error(explain(ex).getMessage(), ex);
+			}
+			stopAfter(COULD_NOT_START);
 		}
 	}
 
@@ -177,7 +187,7 @@ public final class MemberSupervisor implements AutoCloseable {
 		changeTo(State.RUNNING);
 	}
 
-	private void checkRunningMember() {
+	private void checkRunningMember() throws IOException {
 		if (hasLasted(LONGEST_PAUSE)) {
 			this.pause = Duration.ZERO;
 		}
@@ -195,6 +205,12 @@ public final class MemberSupervisor implements AutoCloseable {
 			return;
 		}
 		this.gate.observe(quorum);
+		if (this.gate.lacksVote() && this.member.isLooking() && hasLasted(LEADER_SEARCH)) {
+			// The leader is gone. Only a waiting member learns whether it may vote now.
+			this.gate.leave();
+			this.member.stop();
+			tryToStart();
+		}
 	}
 
 	private void stopAfter(String problem) {

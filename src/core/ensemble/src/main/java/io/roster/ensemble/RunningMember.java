@@ -120,6 +120,10 @@ final class RunningMember {
 		return this.run.inQuorum();
 	}
 
+	boolean isLooking() {
+		return this.run.isLooking();
+	}
+
 	boolean isAlive() {
 		return this.thread.isAlive();
 	}

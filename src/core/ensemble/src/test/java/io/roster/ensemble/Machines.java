@@ -81,7 +81,7 @@ final class Machines implements AutoCloseable {
 		this.running.put(id, member);
 	}
 
-	private void start(int id, MemberConfig config) {
+	void start(int id, MemberConfig config) {
 		MemberSupervisor supervisor = new MemberSupervisor(new EmbeddedMember(config), MARKS, System::nanoTime);
 		supervisor.start();
 		this.running.put(id, supervisor);

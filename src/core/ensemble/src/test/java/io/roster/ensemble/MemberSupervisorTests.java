@@ -55,6 +55,34 @@ class MemberSupervisorTests {
 		assertThat(this.machines.dataDir(2).resolve("unused-1")).isNotEmptyDirectory();
 	}
 
+	@Tag("slow")
+	@Test
+	void oneMachineGrowsToThreeAlthoughItGetsTheListLongAfterTheNewMachines() throws Exception {
+		this.machines.startWithListOfOne();
+		this.machines.write(1, Machines.ROOT, "/value");
+		this.machines.start(2, 3);
+		// They take the single machine for a leader of an earlier release.
+		awaitStartOfZooKeeper(2);
+		awaitStartOfZooKeeper(3);
+		this.machines.stop(1);
+		this.machines.start(1);
+		this.machines.awaitServing(1, 2, 3);
+		this.machines.awaitZnode(3, "/value");
+	}
+
+	private void awaitStartOfZooKeeper(int id) {
+		await().atMost(Machines.BOUND).until(() -> Files.exists(this.machines.data(id).resolve("currentEpoch")));
+	}
+
+	@Tag("slow")
+	@Test
+	void theClientPortDoesNotShowTheMessageOfAnException() throws Exception {
+		this.machines.start(1, this.machines.config(1).with("electionAlg", "secret"));
+		Files.createFile(this.machines.dataDir(1).resolve("initialize"));
+		this.machines.awaitAnswer(1, "could not start");
+		assertThat(this.machines.srvr(1)).doesNotContain("secret");
+	}
+
 	@Test
 	void onlyTheFirstMemberMayBringTheDataOfASingleMachine() throws Exception {
 		this.machines.startStandalone(2);
@@ -126,7 +154,7 @@ class MemberSupervisorTests {
 		this.machines.loseData(2);
 		this.machines.loseData(3);
 		this.machines.start(1, 2, 3);
-		this.machines.awaitAnswer(1, "All data is lost");
+		this.machines.awaitAnswer(1, "Only one member has its data");
 		Path confirmation = Files.createFile(this.machines.dataDir(3).resolve("initialize"));
 		this.machines.awaitZnode(2, "/value");
 		this.machines.awaitZnode(3, "/value");
@@ -164,11 +192,11 @@ class MemberSupervisorTests {
 		this.machines.loseData(3);
 		this.machines.startUnsupervised(1);
 		this.machines.start(3);
-		await().atMost(Machines.BOUND).until(() -> this.machines.data(3).resolve("currentEpoch"), Files::exists);
-		assertThat(this.machines.data(3).resolve("snapshot.0")).as("the empty database of a voter").doesNotExist();
+		this.machines.awaitAnswer(3, "has no data, but the ensemble has data on member 1");
 		this.machines.start(2);
 		this.machines.awaitZnode(2, "/value");
 		this.machines.awaitZnode(3, "/value");
+		assertThat(this.machines.data(3).resolve("snapshot.0")).as("the empty database of a voter").doesNotExist();
 	}
 
 	@Tag("slow")

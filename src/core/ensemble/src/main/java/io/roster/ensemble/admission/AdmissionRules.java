@@ -23,6 +23,9 @@ import io.roster.ensemble.status.ServerEntry;
  */
 public final class AdmissionRules {
 
+	private static final String MAJORITY_LOST = "If a majority has lost its data, follow "
+			+ "\"Only one member has its data\" in the manual.";
+
 	private final int memberId;
 
 	private final List<ServerEntry> voters;
@@ -69,14 +72,13 @@ public final class AdmissionRules {
 	}
 
 	private Admission withoutData(Peers peers) {
-		if (peers.haveLeader() || !peers.earlierReleases().isEmpty()) {
+		if (peers.haveLeader()) {
 			return new Admission.WithoutVote();
 		}
-		List<Integer> withData = peers.with(Content.ENSEMBLE);
+		List<Integer> withData = peers.established();
 		if (!withData.isEmpty()) {
 			return waitFor(("This member has no data, but the ensemble has data on %s. It joins when the other members "
-					+ "have a leader. Start all other members. If a majority has lost its data, follow "
-					+ "\"All data is lost\" in the manual.")
+					+ "have a leader. Start all other members. " + MAJORITY_LOST)
 				.formatted(names(withData)));
 		}
 		if (!peers.with(Content.SINGLE).isEmpty()) {
@@ -99,8 +101,7 @@ public final class AdmissionRules {
 	}
 
 	private Admission withDataOfSingleMachine(Peers peers) {
-		List<Integer> established = new ArrayList<>(peers.with(Content.ENSEMBLE));
-		established.addAll(peers.earlierReleases());
+		List<Integer> established = peers.established();
 		if (!established.isEmpty()) {
 			return refuse("This member has the data of a single machine, but an ensemble already exists on %s."
 				.formatted(names(established)));
@@ -152,7 +153,7 @@ public final class AdmissionRules {
 			reason.append(" There is no data on ").append(names(empty)).append('.');
 		}
 		List<Integer> silent = silentMembers(peers);
-		reason.append(' ').append(silent.isEmpty() ? "Follow \"All data is lost\" in the manual." : advice(silent));
+		reason.append(' ').append(silent.isEmpty() ? MAJORITY_LOST : advice(silent));
 		return reason.toString();
 	}
 
@@ -163,7 +164,8 @@ public final class AdmissionRules {
 	private Admission refuse(String cause) {
 		return new Admission.Wait(
 				cause + " It does not join. If the other members have the right data, stop Roster "
-						+ "on this machine, move " + this.folder.path() + " to a safe place, and start Roster again.",
+						+ "on this machine, move " + this.folder.path() + " to a safe place, and start Roster again. "
+						+ "If this member has the right data, stop the other members and move their folders instead.",
 				true);
 	}
 

@@ -118,15 +118,17 @@ public final class Greeter implements AutoCloseable {
 	public Peers peers() {
 		List<Greeting> greetings = new ArrayList<>();
 		List<Integer> earlierReleases = new ArrayList<>();
+		boolean earlierReleaseLeads = false;
 		for (PeerContact contact : this.contacts) {
 			if (!contact.server().observer()) {
 				contact.currentGreeting().ifPresent(greetings::add);
 				if (contact.runsEarlierRelease()) {
 					earlierReleases.add(contact.server().id());
+					earlierReleaseLeads |= contact.hasLeadersPort();
 				}
 			}
 		}
-		return new Peers(greetings, earlierReleases);
+		return new Peers(greetings, earlierReleases, earlierReleaseLeads);
 	}
 
 	private void answer(Socket socket) throws IOException {

@@ -50,6 +50,8 @@ final class PeerContact {
 
 	private long nextGreetingAt;
 
+	private volatile boolean hasLeadersPort;
+
 	PeerContact(ServerEntry server, LongSupplier ticker) {
 		this.server = server;
 		this.ticker = ticker;
@@ -64,6 +66,7 @@ final class PeerContact {
 	/** Forgets all that is known about the member, at the beginning of a wait. */
 	synchronized void reset() {
 		this.greeting = null;
+		this.hasLeadersPort = false;
 		this.probesAnswered = 0;
 	}
 
@@ -83,12 +86,18 @@ final class PeerContact {
 		return this.probesAnswered >= 2;
 	}
 
+	/** Returns whether the quorum port was open, but did not answer the last greeting. */
+	boolean hasLeadersPort() {
+		return this.hasLeadersPort;
+	}
+
 	/** Sends a greeting to the member's quorum port. Only a waiting member answers. */
 	void greet(Greeting own) {
 		if (this.ticker.getAsLong() - this.nextGreetingAt < 0) {
 			return;
 		}
 		try (Socket socket = new Socket()) {
+			this.hasLeadersPort = false;
 			connect(socket, this.server.quorum());
 			exchange(own, socket);
 		}
@@ -106,6 +115,7 @@ final class PeerContact {
 		}
 		finally {
 			if (answer.isEmpty()) {
+				this.hasLeadersPort = true;
 				this.nextGreetingAt = this.ticker.getAsLong() + PAUSE_AFTER_LEADER.toNanos();
 			}
 		}

@@ -1,5 +1,6 @@
 package io.roster.ensemble.admission;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -7,8 +8,9 @@ import java.util.List;
  *
  * @param greetings the current greetings
  * @param earlierReleases the ids of the members that run ZooKeeper, but send no greetings
+ * @param earlierReleaseLeads whether one of these members is a leader
  */
-public record Peers(List<Greeting> greetings, List<Integer> earlierReleases) {
+public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boolean earlierReleaseLeads) {
 
 	/** Returns the ids of the members that have reported the given kind of data. */
 	List<Integer> with(Content content) {
@@ -18,8 +20,16 @@ public record Peers(List<Greeting> greetings, List<Integer> earlierReleases) {
 			.toList();
 	}
 
+	/** Returns the ids of the members that have, or may have, the data of an ensemble. */
+	List<Integer> established() {
+		List<Integer> established = new ArrayList<>(with(Content.ENSEMBLE));
+		established.addAll(this.earlierReleases);
+		return established;
+	}
+
 	boolean haveLeader() {
-		return this.greetings.stream().anyMatch((greeting) -> greeting.activity() == Greeting.Activity.LEADS);
+		return this.earlierReleaseLeads
+				|| this.greetings.stream().anyMatch((greeting) -> greeting.activity() == Greeting.Activity.LEADS);
 	}
 
 }

@@ -26,10 +26,11 @@ class AdmissionRulesTests {
 			[NONE] NONE -                   | wait: Start member 3 (host3:2888)
 			[NEW] - -                       | vote
 			[NONE] A -                      | wait: the ensemble has data on member 2
-			[NONE] A NONE                   | wait: All data is lost
+			[NONE] A NONE                   | wait: Only one member has its data
 			[NONE] A A                      | wait: when the other members have a leader
 			[NONE] A* A                     | copy
-			[NONE] old -                    | copy
+			[NONE] old -                    | wait: the ensemble has data on member 2
+			[NONE] old* old                 | copy
 			SINGLE [NONE] A                 | wait: the ensemble has data on member 3
 			SINGLE [NONE] -                 | vote
 			SINGLE NONE [NONE]              | wait: Start these members first
@@ -45,7 +46,7 @@ class AdmissionRulesTests {
 			[A] A B                         | vote
 			[A] NEW -                       | vote
 			[A] NONE -                      | wait: There is no data on member 2
-			[A] NONE NONE                   | wait: All data is lost
+			[A] NONE NONE                   | wait: Only one member has its data
 			[A] B -                         | wait: data of another installation on member 2
 			SINGLE [A] -                    | wait: data of another installation on member 1
 			[A] B B                         | refuse: move /data/version-2 to a safe place
@@ -65,7 +66,7 @@ class AdmissionRulesTests {
 			if (word.startsWith("[")) {
 				ownId = id;
 			}
-			else if (word.equals("old")) {
+			else if (word.startsWith("old")) {
 				earlierReleases.add(id);
 			}
 			else if (!word.equals("-")) {
@@ -74,7 +75,7 @@ class AdmissionRulesTests {
 			}
 		}
 		Admission admission = rules(ownId, words.length).decide(data(words[ownId - 1]),
-				new Peers(greetings, earlierReleases), false);
+				new Peers(greetings, earlierReleases, members.contains("old*")), false);
 		String[] kindAndText = expected.split(": ");
 		assertThat(describe(admission)).startsWith(kindAndText[0]).contains(kindAndText);
 	}
