@@ -40,11 +40,13 @@ enum Trouble {
 			"First repair the other members."),
 
 	MEMBER_CANNOT_JOIN(Severity.WARNING, "ZooKeeper member {member} runs, but has not joined the other members.",
-			"If this lasts, read its log. Check that the members reach each other by name, at the ports 2888 and 3888."),
+			"If this lasts, read its log. Compare the list of members and the TLS settings. "
+					+ "Check that the members reach each other by name, at the ports 2888 and 3888."),
 
 	MEMBER_CANNOT_LOG_IN(Severity.WARNING, "ZooKeeper member {member} runs, but has not joined the other members.",
 			"If this lasts, check that roster.zookeeper.password and roster.zookeeper.username are the same on all "
-					+ "machines: the members log in to each other with them. Then check the ports 2888 and 3888."),
+					+ "machines: the members log in to each other with them. Then compare the list of members and "
+					+ "the TLS settings, and check the ports 2888 and 3888."),
 
 	MEMBER_UNREACHABLE(Severity.WARNING, "ZooKeeper member {member} is in an unknown state: it {reason}.",
 			"Check that its machine runs, and that the name and the firewall let this server reach that port."),
