@@ -43,11 +43,15 @@ class StoredDataIT {
 		try (RunningApplication server = data.serve(Build.present(), this.temporary)) {
 			for (var answer : data.readAnswers().properties()) {
 				JsonNode expected = corrected(release, answer.getKey(), answer.getValue());
+				long leastRevision = takeRevisionOfLocks(answer.getKey(), expected);
 				Awaitility.await().atMost(BOUND).untilAsserted(() -> {
 					JsonNode present = DataFolder.read(server, answer.getKey());
 					assertThat(Answers.contains(present, expected))
 						.as("%s%nanswers  %s%nexpected %s", answer.getKey(), present, expected)
 						.isTrue();
+					if (leastRevision > 0) {
+						assertThat(present.required("revision").asLong()).isGreaterThanOrEqualTo(leastRevision);
+					}
 				});
 			}
 			aHolderKeepsItsLockAndTheNextOneFollows(server);
@@ -59,6 +63,18 @@ class StoredDataIT {
 			}
 			server.stop();
 		}
+	}
+
+	/**
+	 * Removes the revision from an answer about locks, and returns it, or 0. The revision
+	 * is the newest change below the root of the locks, and each start stores a new floor
+	 * there. So it may rise, but must not fall.
+	 */
+	private static long takeRevisionOfLocks(String path, JsonNode answer) {
+		if (!path.startsWith("/api/v1/locks") || !answer.has("revision")) {
+			return 0;
+		}
+		return ((ObjectNode) answer).remove("revision").asLong();
 	}
 
 	/** Applies the lines {@code answer RELEASE PATH POINTER FIELD JSON}. */
