@@ -97,7 +97,8 @@ class CommandTlsIT {
 		InstalledCommand trusting = this.roster.with(Map.of("ROSTER_CACERT", file("ca.crt")));
 		assertThat(trusting.output("teams", "add", "green")).contains(":" + this.zooKeeperPort + "/green",
 				"roster.zookeeper.ssl.bundle=", "mode: required", "tls.mode=mutual");
-		assertThat(trusting.output("teams")).containsPattern("green +1 +100,000 +0 B +100 MB +ADDED");
+		// The team begins with its root, and with the floor of its fencing tokens.
+		assertThat(trusting.output("teams")).containsPattern("green +3 +100,000 +41 B +100 MB +ADDED");
 		trusting.output("teams", "remove", "green", "--yes");
 		assertThat(trusting.output("teams")).doesNotContain("green");
 	}
