@@ -172,7 +172,7 @@ public final class Greeter implements AutoCloseable {
 		this.senders.shutdownNow();
 	}
 
-	/** What this member reports, and from which time of the ticker it sends that. */
+	/** The greeting of this member, and the ticker's time from which it is sent. */
 	private record Own(Greeting greeting, @Nullable Integer leaderId, long greetsFrom) {
 	}
 

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a member reports about itself to the other members. A greeting is one line of
- * ASCII. Later releases may append further words to it.
+ * The report that a member sends to the other members. A greeting is one line of ASCII.
+ * Later releases may append further words to it.
  *
  * @param memberId the id of the member
  * @param activity what the member is doing
@@ -37,7 +37,7 @@ public record Greeting(int memberId, Activity activity, Content content, long in
 		return "roster-member " + this.memberId + " " + this.activity + " " + this.content + " " + this.installation;
 	}
 
-	/** What a member is doing. */
+	/** The activity of a member. */
 	public enum Activity {
 
 		/** The member has not started ZooKeeper. */

@@ -1,7 +1,7 @@
 package io.roster.ensemble.admission;
 
 /**
- * What a member's data directory holds.
+ * A description of the data in a member's directory.
  *
  * @param content the kind of data
  * @param installation the {@linkplain InstallationMarks#installationOf installation} that

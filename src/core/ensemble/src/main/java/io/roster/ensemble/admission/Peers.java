@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a waiting member knows about the other members with a vote.
+ * The state of the other members with a vote, as a waiting member knows it.
  *
  * @param greetings the current greetings
  * @param earlierReleases the ids of the members that run ZooKeeper, but send no greetings

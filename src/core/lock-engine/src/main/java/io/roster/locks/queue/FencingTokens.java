@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, Long> kept) {
 
-	/** What one step of the base adds to a token. */
+	/** The amount that one step of the base adds to a token. */
 	private static final long STEP = 1L << FencingFloor.ELECTION_BITS;
 
 	/**
