@@ -15,6 +15,7 @@
   <description>ZooKeeper members: embedded ones for development and tests, the status of any ensemble</description>
 
   <properties>
+    <fuzz.skip>false</fuzz.skip>
     <test.classes>concurrent</test.classes>
   </properties>
 
