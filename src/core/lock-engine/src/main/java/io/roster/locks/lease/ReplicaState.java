@@ -1,5 +1,6 @@
 package io.roster.locks.lease;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -182,12 +183,18 @@ public final class ReplicaState {
 		}
 	}
 
-	/** Nobody waits for the answer. */
+	/**
+	 * Adds this replica's own release to a lease that was released before. A pending
+	 * release of a client is no substitute: it may time out, be cancelled or be refused
+	 * before it has deleted anything.
+	 */
 	private void releaseAgain(TrackedLease lease) {
 		Claim claim = (lease.id() != null) ? this.released.find(lease.id()) : null;
-		if (claim != null && lease.releases.isEmpty()) {
+		if (claim != null && lease.releases.stream().noneMatch((release) -> release.isAbandoned)) {
 			PendingRequest.Release again = new PendingRequest.Release(claim);
-			again.arrive(now(), LeaseData.LONGEST_TTL);
+			again.arrive(now(), Duration.ZERO);
+			// No client waits for the answer, so the release has no deadline.
+			again.abandon();
 			lease.add(again);
 		}
 	}

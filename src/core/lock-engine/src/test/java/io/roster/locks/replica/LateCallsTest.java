@@ -4,8 +4,12 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.ReleaseResult;
+import io.roster.locks.contract.Results;
+import io.roster.locks.queue.LockQueue;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +47,44 @@ class LateCallsTest extends ReplicasTest {
 		this.a.acquire(this.lock, this.lease, Duration.ZERO);
 		awaitCreateAfter(0);
 		awaitNodesOf(this.lease, 0);
+	}
+
+	@Test
+	void aLateNodeIsDeletedAlthoughARepeatedReleaseTimesOut() throws Exception {
+		CompletableFuture<ReleaseResult> repeated = releaseAndRepeatOverAStalledLink();
+		createLateNode();
+		this.b.time.advance(TestReplica.patient().answerWithin());
+		assertThatThrownBy(() -> TestReplica.get(repeated)).hasMessageContaining("did not answer in time");
+		this.b.link.passRequests();
+		awaitNodesOf(this.lease, 0);
+	}
+
+	@Test
+	void aLateNodeIsDeletedAlthoughARepeatedReleaseIsCancelled() throws Exception {
+		CompletableFuture<ReleaseResult> repeated = releaseAndRepeatOverAStalledLink();
+		createLateNode();
+		repeated.cancel(false);
+		this.b.link.passRequests();
+		awaitNodesOf(this.lease, 0);
+	}
+
+	private CompletableFuture<ReleaseResult> releaseAndRepeatOverAStalledLink() throws Exception {
+		assertThat(this.b.release(this.lock, this.lease)).isEqualTo(ReleaseResult.GONE);
+		this.b.link.takeRequests();
+		this.b.link.hold(Link.SYNC);
+		CompletableFuture<ReleaseResult> repeated = this.b.locks.release(this.lock, this.lease);
+		this.b.awaitRequest(Link.SYNC);
+		return repeated;
+	}
+
+	/** Creates a node that outlasts the test, and waits until both replicas see it. */
+	private void createLateNode() throws Exception {
+		AcquireRequest late = AcquireRequest.exclusive(this.lock, this.lease, "alice", TestReplica.LONG, Duration.ZERO);
+		Results.held(TestReplica.get(this.a.locks.acquire(late)));
+		Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofSeconds(30)).until(() -> {
+			LockQueue queue = this.b.locks.replica().state.queues().find(this.lock);
+			return queue != null && !queue.isEmpty();
+		});
 	}
 
 }
