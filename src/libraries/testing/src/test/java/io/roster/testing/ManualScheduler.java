@@ -4,28 +4,32 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.SimpleTriggerContext;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 
 /** A scheduler whose tasks run when the test says so, however late that is. */
 @SuppressWarnings("serial")
 final class ManualScheduler extends ThreadPoolTaskScheduler {
 
-	private final Map<String, Runnable> tasks = new HashMap<>();
+	final List<Runnable> received = new ArrayList<>();
+
+	private final MultiValueMap<String, Runnable> tasks = new LinkedMultiValueMap<>();
 
 	ManualScheduler(Instant start) {
 		setClock(Clock.fixed(start, ZoneOffset.UTC));
 	}
 
-	/** Runs the next occurrence of a method, on this thread. */
+	/** Runs the next occurrence of each method with this name, on this thread. */
 	void fire(String method) {
-		Objects.requireNonNull(this.tasks.get(method)).run();
+		Objects.requireNonNull(this.tasks.get(method)).forEach(Runnable::run);
 	}
 
 	@Override
@@ -44,7 +48,8 @@ final class ManualScheduler extends ThreadPoolTaskScheduler {
 	}
 
 	private ScheduledFuture<?> add(Runnable task, Runnable next) {
-		this.tasks.put(task.toString().replaceAll(".*\\.", ""), next);
+		this.received.add(task);
+		this.tasks.add(task.toString().replaceAll(".*\\.", ""), next);
 		return schedule(task, getClock().instant().plus(Duration.ofDays(1)));
 	}
 

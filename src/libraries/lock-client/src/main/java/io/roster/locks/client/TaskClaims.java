@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import io.roster.locks.Mode;
 import org.slf4j.Logger;
@@ -31,6 +32,8 @@ public final class TaskClaims {
 
 	private static final int MOST_READS = 20;
 
+	private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
 	private TaskClaims() {
 	}
 
@@ -44,12 +47,74 @@ public final class TaskClaims {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static boolean claim(LockClient client, String task, Instant due) throws InterruptedException {
+		return claimWithRetries(client, task, due, () -> false);
+	}
+
+	/**
+	 * Claims an occurrence, and keeps trying while the lock service is unavailable. All
+	 * attempts use one lease, so a claim whose answer was lost still belongs to the
+	 * caller.
+	 * @param client makes the calls
+	 * @param task the name of a lock that serves only the claims of this task
+	 * @param due when the occurrence is due
+	 * @param isWanted asked before each attempt, on the calling thread
+	 * @return {@code false} if this occurrence or a later one was claimed before
+	 * @throws LockException if the result is unknown. The task must not run then
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public static boolean claim(LockClient client, String task, Instant due, BooleanSupplier isWanted)
+			throws InterruptedException {
+		requireWanted(task, isWanted);
+		return claimWithRetries(client, task, due, isWanted);
+	}
+
+	/**
+	 * Blocks until the lock service answers a request that changes nothing: the release
+	 * of an unknown lease.
+	 * @param client makes the calls
+	 * @param task the name of a lock that serves only the claims of this task
+	 * @param isWanted asked before each attempt, on the calling thread
+	 * @throws LockUnavailableException if the answer is no longer wanted
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public static void awaitService(LockClient client, String task, BooleanSupplier isWanted)
+			throws InterruptedException {
+		requireWanted(task, isWanted);
+		String lease = LeaseCalls.leasesOf(task) + "/" + UUID.randomUUID();
+		Answer unused = repeat(client, isWanted, () -> LockClient.await(send(client, "DELETE", lease, "")));
+	}
+
+	private static void requireWanted(String task, BooleanSupplier isWanted) {
+		if (!isWanted.getAsBoolean()) {
+			throw new LockUnavailableException("the lock service did not answer in time for " + task, null);
+		}
+	}
+
+	private static <T> T repeat(LockClient client, BooleanSupplier retries, Attempt<T> attempt)
+			throws InterruptedException {
+		while (true) {
+			try {
+				return attempt.run();
+			}
+			catch (LockUnavailableException ex) {
+				if (client.isClosed() || !retries.getAsBoolean()) {
+					throw ex;
+				}
+				Thread.sleep(RETRY_PAUSE.toMillis());
+			}
+		}
+	}
+
+	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier retries)
+			throws InterruptedException {
 		String leases = LeaseCalls.leasesOf(task) + "/";
 		String own = UUID.randomUUID().toString();
 		List<String> obsolete = List.of(own);
 		try {
-			add(client, leases + own, due, RETENTION);
-			List<Json> claims = read(client, leases, own);
+			List<Json> claims = repeat(client, retries, () -> {
+				add(client, leases + own, due, RETENTION);
+				return read(client, leases, own);
+			});
 			Json winner = claims.stream()
 				.reduce((one, next) -> dueOf(next).isAfter(dueOf(one)) ? next : one)
 				.orElseThrow();
@@ -76,6 +141,9 @@ public final class TaskClaims {
 		Answer answer = LockClient.await(send(client, "PUT", lease, body));
 		if (answer.status() == Answer.INVALID && ttl.compareTo(client.defaults().ttl()) > 0) {
 			add(client, lease, due, Duration.ofSeconds(ttl.toSeconds() / 2));
+		}
+		else if (answer.status() == Answer.WAITING) {
+			throw new LockUnavailableException("the claim " + lease + " waits behind an unfinished read", null);
 		}
 		else if (answer.status() != Answer.OK) {
 			throw answer.refused();
@@ -113,6 +181,12 @@ public final class TaskClaims {
 
 	private static String leaseOf(Json claim) {
 		return claim.field("lease").text();
+	}
+
+	private interface Attempt<T> {
+
+		T run() throws InterruptedException;
+
 	}
 
 }

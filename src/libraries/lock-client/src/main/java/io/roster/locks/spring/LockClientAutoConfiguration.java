@@ -2,7 +2,6 @@ package io.roster.locks.spring;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
@@ -11,6 +10,7 @@ import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockClientBuilder;
 import io.roster.locks.client.LostLock;
+import io.roster.locks.spring.withlock.LockedTasks;
 import io.roster.ssl.FollowedBundle;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -110,8 +110,8 @@ public final class LockClientAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		LockClientMetrics lockClientMetrics(ObjectProvider<LockClient> client) {
-			return new LockClientMetrics(client);
+		LockClientMetrics lockClientMetrics(ObjectProvider<LockClient> client, ObjectProvider<LockedTasks> tasks) {
+			return new LockClientMetrics(client, tasks);
 		}
 
 	}

@@ -12,13 +12,15 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LostLock;
+import io.roster.locks.spring.withlock.LockedTasks;
+import io.roster.locks.spring.withlock.SkippedOccurrences;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;
 
 /**
  * The metrics of the lock client: the number of held locks, whether the lock service
- * answers, and the number of lost locks by reason.
+ * answers, and the numbers of lost locks and of skipped occurrences by reason.
  */
 final class LockClientMetrics implements MeterBinder {
 
@@ -26,7 +28,10 @@ final class LockClientMetrics implements MeterBinder {
 
 	private final Map<LostLock.Reason, AtomicLong> losses = new EnumMap<>(LostLock.Reason.class);
 
-	LockClientMetrics(ObjectProvider<LockClient> client) {
+	private final ObjectProvider<LockedTasks> tasks;
+
+	LockClientMetrics(ObjectProvider<LockClient> client, ObjectProvider<LockedTasks> tasks) {
+		this.tasks = tasks;
 		this.client = client;
 		List.of(LostLock.Reason.values()).forEach((reason) -> this.losses.put(reason, new AtomicLong()));
 	}
@@ -51,6 +56,16 @@ final class LockClientMetrics implements MeterBinder {
 					.description("Held locks that this process lost")
 					.tag("reason", reason.name())
 					.register(registry));
+		this.tasks.ifAvailable((known) -> bindSkipped(known.skipped(), registry));
+	}
+
+	private static void bindSkipped(SkippedOccurrences skipped, MeterRegistry registry) {
+		for (SkippedOccurrences.Reason reason : SkippedOccurrences.Reason.values()) {
+			FunctionCounter.builder("roster.locks.client.skipped", skipped, (counts) -> (double) counts.count(reason))
+				.description("Occurrences of tasks that this process claimed and did not run")
+				.tag("reason", reason.name())
+				.register(registry);
+		}
 	}
 
 }

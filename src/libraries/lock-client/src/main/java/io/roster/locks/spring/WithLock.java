@@ -76,7 +76,8 @@ public @interface WithLock {
 
 	/**
 	 * How long others are kept out after the grant, even if the work ends earlier. By
-	 * default not at all.
+	 * default not at all, and at most {@code roster.locks.max-ttl}, which is 24 h. If the
+	 * time is no longer than the interval of a task, it ends before the next occurrence.
 	 * @return a duration or a property
 	 */
 	String keepAtLeast() default "";

@@ -1,12 +1,11 @@
 package io.roster.locks.spring;
 
-import java.util.Objects;
 import java.util.concurrent.Executor;
 
 import io.roster.locks.client.LockClient;
-import io.roster.locks.spring.withlock.DueTimeScheduler;
 import io.roster.locks.spring.withlock.LockAnnotation;
 import io.roster.locks.spring.withlock.LockInterceptor;
+import io.roster.locks.spring.withlock.LockedTasks;
 import io.roster.locks.spring.withlock.RunningCalls;
 import io.roster.locks.spring.withlock.TransactionManagerPostProcessor;
 import io.roster.locks.spring.withlock.WithLockPostProcessor;
@@ -30,7 +29,6 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for {@link WithLock}. It has no condition:
@@ -56,10 +54,10 @@ public final class WithLockAutoConfiguration {
 		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment));
 	}
 
-	/** It runs after the application's configurers, which may set a scheduler. */
 	@Bean
-	SchedulingConfigurer withLockDueTimes() {
-		return (tasks) -> tasks.setTaskScheduler(new DueTimeScheduler(Objects.requireNonNull(tasks.getScheduler())));
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static LockedTasks withLockTasks(ConfigurableListableBeanFactory beans, Environment environment) {
+		return new LockedTasks(new LockAnnotation(WithLock.class, beans, environment), beans);
 	}
 
 	/** Here, because it is also for a client that the application has made. */

@@ -38,6 +38,7 @@ class WithLockStartTest {
 				Arguments.of(OtherProperty.class, "Order has no property 'nr'"),
 				Arguments.of(MissingProperty.class, "missing.property"),
 				Arguments.of(WaitWithoutUnit.class, "maxWait needs a unit"),
+				Arguments.of(KeptForDays.class, "a lease lasts at most 24h"),
 				Arguments.of(SkippedNumber.class, "no long to return"),
 				Arguments.of(SharedFence.class, "cannot be fenced"),
 				Arguments.of(AtTheStart.class, "without the proxy"), Arguments.of(LazyStream.class, "Return a List"),
@@ -58,6 +59,13 @@ class WithLockStartTest {
 				.hasStackTraceContaining("@WithLock on")
 				.hasStackTraceContaining(".work cannot work")
 				.hasStackTraceContaining(advice));
+	}
+
+	@Test
+	void aRaisedLimitAllowsALongerKeepAtLeast() {
+		this.runner.withBean(KeptForDays.class)
+			.withPropertyValues("roster.locks.max-ttl=7d")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -146,6 +154,14 @@ class WithLockStartTest {
 	static class WaitWithoutUnit {
 
 		@WithLock(value = "a", maxWait = "5")
+		void work() {
+		}
+
+	}
+
+	static class KeptForDays {
+
+		@WithLock(value = "a", keepAtLeast = "2d")
 		void work() {
 		}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,12 +12,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.roster.locks.Mode;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
+import io.roster.locks.client.TaskClaims;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -28,19 +33,26 @@ import org.springframework.util.function.SingletonSupplier;
 /** Takes the locks of a {@code @WithLock} method, outside of the method's transaction. */
 public final class LockInterceptor implements MethodInterceptor {
 
+	private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
+
+	private final Set<LockedMethod> warned = ConcurrentHashMap.newKeySet();
+
 	private final Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
 
 	private final LockAnnotation annotation;
 
-	/** Both come late: advisors are made before all other beans. */
+	/** These beans are looked up late, because advisors are created first. */
 	private final Supplier<RunningCalls> running;
 
 	private final Supplier<ObservationRegistry> observations;
+
+	private final Supplier<LockedTasks> tasks;
 
 	public LockInterceptor(LockAnnotation annotation) {
 		this.annotation = annotation;
 		BeanFactory beans = annotation.beans();
 		this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
+		this.tasks = SingletonSupplier.of(() -> beans.getBean(LockedTasks.class))::obtain;
 		this.observations = SingletonSupplier.of(() -> beans.getBeanProvider(ObservationRegistry.class)
 			.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
 	}
@@ -65,23 +77,59 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
-	/** Returns {@code null} if the call is a task that another instance runs. */
+	/** Returns {@code null} if the call is a task that runs elsewhere, or later. */
 	private @Nullable LockedCall callOf(LockedMethod method, MethodInvocation invocation) throws InterruptedException {
 		List<String> names = method.names(invocation.getArguments());
 		LockClient client = this.running.get().client;
-		Occurrence occurrence = Occurrence.of(invocation);
-		if (client.isStandingBy() && (method.isScheduled() || (occurrence != null && method.skips(false)))) {
-			if (occurrence == null && !method.skips(false)) {
+		CallOrigin origin = CallOrigin.of(invocation, method);
+		if (client.isStandingBy() && (method.isScheduled() || (origin.isTask && method.skips(false)))) {
+			if (!origin.isTask && !method.skips(false)) {
 				throw new IllegalStateException(method + " is a task, and this instance stands by. "
 						+ "To run tasks in a lane, set roster.locks.client.lead-in-lane=true");
 			}
 			return null;
 		}
-		boolean isDue = occurrence != null && method.isScheduled() && occurrence.isFirstAttempt(method);
-		if (occurrence != null && method.isScheduled() && !occurrence.claim(method, names, client)) {
+		warnIfOnlyLocked(method, origin);
+		boolean isDue = origin.isTask && method.isScheduled() && origin.beginAttempt();
+		Occurrence occurrence = occurrenceOf(method, invocation, origin, names);
+		if (occurrence != null && !occurrence.claim()) {
 			return null;
 		}
-		return new LockedCall(method, names, method.skips(isDue), this.running.get(), this.observations.get());
+		return new LockedCall(method, names, occurrence, isDue, this.running.get(), this.observations.get());
+	}
+
+	/**
+	 * Returns the occurrence if the method is the task, and is not called by the task.
+	 */
+	private @Nullable Occurrence occurrenceOf(LockedMethod method, MethodInvocation invocation, CallOrigin origin,
+			List<String> names) {
+		Occurrence occurrence = origin.occurrence;
+		if (occurrence == null || !method.isScheduled() || LockedCall.onThisThread() != null) {
+			return null;
+		}
+		String beanName = CallOrigin.beanNameOf(invocation);
+		return occurrence.bind(method, beanName, names, this.running.get().client, this.tasks.get()) ? occurrence
+				: null;
+	}
+
+	private void warnIfOnlyLocked(LockedMethod method, CallOrigin origin) {
+		if (!origin.isTask || method.mode() == Mode.SHARED || LockedCall.onThisThread() != null) {
+			return;
+		}
+		Occurrence occurrence = origin.occurrence;
+		if (occurrence == null) {
+			warnOnce(method, "the scheduled task that calls it claims no occurrences. "
+					+ "For one run, put @Scheduled with a cron or a fixedRate and @WithLock on the same method");
+		}
+		else if (occurrence.rate().compareTo(TaskClaims.RETENTION) > 0) {
+			warnOnce(method, "its fixedRate is above 24 h. For one run, use a cron");
+		}
+	}
+
+	private void warnOnce(LockedMethod method, String reason) {
+		if (this.warned.add(method)) {
+			log.warn("{} is only locked, and may run in each instance, because {}", method, reason);
+		}
 	}
 
 	private @Nullable Object run(LockedMethod method, MethodInvocation invocation) throws Throwable {
@@ -92,7 +140,7 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 		boolean goesOn = false;
 		try {
-			if (!await(call.begin(LockedCall.onThisThread(), TransactionHolds.kept()), call.method)) {
+			if (!await(call.begin(LockedCall.onThisThread(), TransactionHolds.kept()), call)) {
 				return skipped;
 			}
 			Object result = call.proceed(invocation);
@@ -115,13 +163,13 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
-	private static boolean await(CompletableFuture<Boolean> granted, LockedMethod method) throws Throwable {
+	private static boolean await(CompletableFuture<Boolean> granted, LockedCall call) throws Throwable {
 		try {
-			return granted.get();
+			return call.await(granted);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new IllegalStateException(method + " was interrupted while it waited for its lock", ex);
+			throw new IllegalStateException(call.method + " was interrupted while it waited for its lock", ex);
 		}
 		catch (ExecutionException ex) {
 			Throwable failure = Objects.requireNonNullElse(ex.getCause(), ex);

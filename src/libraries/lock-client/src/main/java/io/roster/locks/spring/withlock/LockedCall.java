@@ -2,6 +2,7 @@ package io.roster.locks.spring.withlock;
 
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,9 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -24,6 +27,8 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockRefusedException;
 import io.roster.locks.client.LockTimeoutException;
+import io.roster.locks.client.LockUnavailableException;
+import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +50,11 @@ public final class LockedCall {
 
 	private final List<String> names;
 
-	private final boolean skips;
+	/** The occurrence, if the scheduler has called this method. */
+	private final @Nullable Occurrence occurrence;
+
+	/** Whether this call is the first attempt to run a task. */
+	private final boolean isDue;
 
 	private final RunningCalls running;
 
@@ -68,11 +77,12 @@ public final class LockedCall {
 
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
-	LockedCall(LockedMethod method, List<String> names, boolean skips, RunningCalls running,
-			ObservationRegistry observations) {
+	LockedCall(LockedMethod method, List<String> names, @Nullable Occurrence occurrence, boolean isDue,
+			RunningCalls running, ObservationRegistry observations) {
 		this.method = method;
 		this.names = names;
-		this.skips = skips;
+		this.occurrence = occurrence;
+		this.isDue = isDue;
 		this.running = running;
 		this.observations = observations;
 		this.owner = running.client.owner() + "/" + method.method().getName() + "#" + OWNERS.incrementAndGet();
@@ -129,13 +139,60 @@ public final class LockedCall {
 		this.granted = missing.isEmpty() ? CompletableFuture.completedFuture(true) : acquire(missing, options);
 		return this.granted.thenCompose(
 				(isHeld) -> isHeld ? awaitTurn(shared, options.maxWait()) : CompletableFuture.completedFuture(false))
-			.thenApply((mayRun) -> {
-				if (!mayRun && !this.skips && !this.ended.isDone()) {
-					throw new LockTimeoutException("lock %s of %s was not free within %s"
-						.formatted(String.join(", ", this.names), this.method, options.maxWait()));
+			.handle((mayRun, failure) -> {
+				if (failure != null) {
+					onFailure(Objects.requireNonNullElse(failure.getCause(), failure));
+					return false;
+				}
+				if (!mayRun) {
+					onNotGranted(options.maxWait());
 				}
 				return mayRun;
 			});
+	}
+
+	private void onFailure(Throwable failure) {
+		boolean isUnanswered = failure instanceof LockUnavailableException || failure instanceof TimeoutException;
+		if (this.occurrence != null && this.isDue && isUnanswered) {
+			this.occurrence.postpone(failure);
+			return;
+		}
+		reportSkip(Reason.FAILED, failure.toString());
+		throw new CompletionException(failure);
+	}
+
+	private void onNotGranted(Duration maxWait) {
+		if (this.ended.isDone()) {
+			reportSkip(Reason.STOPPED, "the wait for its lock was cancelled");
+			return;
+		}
+		String message = "lock %s of %s was not free within %s".formatted(String.join(", ", this.names), this.method,
+				maxWait);
+		reportSkip(Reason.BUSY, message);
+		if (!this.method.skips(this.isDue)) {
+			throw new LockTimeoutException(message);
+		}
+	}
+
+	private void reportSkip(Reason reason, String detail) {
+		if (this.occurrence != null && this.isDue) {
+			this.occurrence.skip(reason, detail);
+		}
+	}
+
+	/**
+	 * Waits for the result of {@link #begin}. A task stops waiting when the lock service
+	 * is unreachable, and is postponed.
+	 */
+	boolean await(CompletableFuture<Boolean> mayRun) throws InterruptedException, ExecutionException {
+		if (this.occurrence != null && this.isDue && !this.occurrence.await(mayRun, Instant.MAX)) {
+			abandonAcquisition();
+		}
+		return mayRun.get();
+	}
+
+	private synchronized void abandonAcquisition() {
+		this.acquisition.completeExceptionally(new TimeoutException("the lock service does not answer"));
 	}
 
 	private @Nullable CallQueue find(String name) {
@@ -225,7 +282,7 @@ public final class LockedCall {
 		this.grant = hold.grant;
 		this.running.add(hold);
 		acquired.stream().skip(1).forEach((name) -> hold.retain());
-		hold.lock.keepAtLeast(this.method.keepAtLeast());
+		hold.lock.keepAtLeast((this.occurrence != null) ? this.occurrence.keepAtLeast() : this.method.keepAtLeast());
 	}
 
 	/** Runs the method, as the current call of this thread. */

@@ -45,7 +45,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			}
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
-			proxy.addAdvisor(0, this.annotation.advisor(Occurrence::attach));
+			proxy.addAdvisor(0, this.annotation.advisor(CallOrigin.recorder(beanName)));
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
 	}

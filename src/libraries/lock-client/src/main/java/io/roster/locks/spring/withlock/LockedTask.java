@@ -1,0 +1,117 @@
+package io.roster.locks.spring.withlock;
+
+import java.time.Instant;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/** The runnable of a locked task. Creates an {@link Occurrence} for each run. */
+final class LockedTask implements SchedulingAwareRunnable {
+
+	/** Waits for the lock service. Its one thread ends after 10 s without work. */
+	final Executor background;
+
+	private final Runnable work;
+
+	private final Supplier<@Nullable DueTime> dueTimes;
+
+	private final TaskScheduler scheduler;
+
+	/** The scheduler decides whether regular runs overlap. A resumed run is alone. */
+	private final ReadWriteLock runs = new ReentrantReadWriteLock();
+
+	private volatile @Nullable Occurrence latest;
+
+	private volatile @Nullable Future<?> schedule;
+
+	LockedTask(Runnable work, Supplier<@Nullable DueTime> dueTimes, TaskScheduler scheduler) {
+		this.work = work;
+		this.dueTimes = dueTimes;
+		this.scheduler = scheduler;
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("roster-task-claims-");
+		threads.setDaemon(true);
+		this.background = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+	}
+
+	void setSchedule(@Nullable Future<?> schedule) {
+		this.schedule = schedule;
+	}
+
+	@Override
+	public void run() {
+		Occurrence occurrence = new Occurrence(this, this.dueTimes.get());
+		this.latest = occurrence;
+		runWith(this.runs.readLock(), () -> CallOrigin.run(occurrence, this.work));
+	}
+
+	/** Submits a postponed occurrence to the task's scheduler. */
+	void resume(Occurrence occurrence) {
+		Future<?> unused = this.scheduler.schedule(new ResumedRun(occurrence), now());
+	}
+
+	private static void runWith(Lock lock, Runnable action) {
+		lock.lock();
+		try {
+			action.run();
+		}
+		finally {
+			lock.unlock();
+		}
+	}
+
+	boolean isLatest(Occurrence occurrence) {
+		return occurrence.equals(this.latest);
+	}
+
+	boolean isCancelled() {
+		Future<?> known = this.schedule;
+		return known != null && known.isCancelled();
+	}
+
+	Instant now() {
+		return this.scheduler.getClock().instant();
+	}
+
+	@Override
+	public @Nullable String getQualifier() {
+		return (this.work instanceof SchedulingAwareRunnable aware) ? aware.getQualifier() : null;
+	}
+
+	@Override
+	public String toString() {
+		return this.work.toString();
+	}
+
+	private final class ResumedRun implements SchedulingAwareRunnable {
+
+		private final Occurrence occurrence;
+
+		ResumedRun(Occurrence occurrence) {
+			this.occurrence = occurrence;
+		}
+
+		@Override
+		public void run() {
+			runWith(LockedTask.this.runs.writeLock(), () -> CallOrigin.run(this.occurrence, LockedTask.this.work));
+		}
+
+		@Override
+		public @Nullable String getQualifier() {
+			return LockedTask.this.getQualifier();
+		}
+
+	}
+
+}

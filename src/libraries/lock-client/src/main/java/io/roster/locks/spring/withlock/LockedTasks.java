@@ -1,0 +1,176 @@
+package io.roster.locks.spring.withlock;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationAttributes;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The methods of an application that have both {@code @Scheduled} and {@code @WithLock}.
+ * Installs the {@link DueTimeScheduler} if there are any. Thread-safe.
+ */
+public final class LockedTasks implements BeanPostProcessor, SmartInitializingSingleton {
+
+	private static final Logger log = LoggerFactory.getLogger(LockedTasks.class);
+
+	private static final String JDK_PROXY = "<proxy>";
+
+	private final LockAnnotation annotation;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final SkippedOccurrences skipped = new SkippedOccurrences();
+
+	private final Map<Class<?>, Set<Method>> methodsByClass = new ConcurrentHashMap<>();
+
+	/** Each {@code class.method} by which Spring may describe one of the tasks. */
+	private final Set<String> descriptions = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Set<String>> beanNamesByTask = new ConcurrentHashMap<>();
+
+	public LockedTasks(LockAnnotation annotation, ConfigurableListableBeanFactory beans) {
+		this.annotation = annotation;
+		this.beans = beans;
+	}
+
+	public SkippedOccurrences skipped() {
+		return this.skipped;
+	}
+
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String beanName) {
+		add(beanName, AopProxyUtils.ultimateTargetClass(bean));
+		return bean;
+	}
+
+	/** The product of a {@code FactoryBean} gets only this callback. */
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		return postProcessBeforeInitialization(bean, beanName);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		for (String beanName : this.beans.getBeanNamesForType(Object.class, true, false)) {
+			if (!this.beans.containsSingleton(beanName)) {
+				addUncreated(beanName);
+			}
+		}
+		if (!this.descriptions.isEmpty()) {
+			// Other configurers may set a scheduler, and have the lowest precedence by
+			// default. Spring lists a registered singleton after all defined beans.
+			SchedulingConfigurer configurer = this::wrapScheduler;
+			this.beans.registerSingleton("withLockDueTimes", configurer);
+		}
+	}
+
+	private void wrapScheduler(ScheduledTaskRegistrar registrar) {
+		TaskScheduler scheduler = registrar.getScheduler();
+		if (scheduler != null) {
+			registrar.setTaskScheduler(new DueTimeScheduler(scheduler, this));
+		}
+	}
+
+	/** Adds a lazy or scoped bean, whose tasks Spring schedules later. */
+	private void addUncreated(String beanName) {
+		try {
+			Class<?> type = this.beans.getType(beanName, false);
+			if (type != null) {
+				add(beanName, type);
+			}
+		}
+		catch (RuntimeException | LinkageError ex) {
+			log.debug("Bean {} cannot be searched for locked tasks before it is created", beanName, ex);
+		}
+	}
+
+	private void add(String beanName, Class<?> beanClass) {
+		Class<?> type = ClassUtils.getUserClass(beanClass);
+		for (Method method : this.methodsByClass.computeIfAbsent(type, this::findTasks)) {
+			this.beanNamesByTask.computeIfAbsent(identityOf(method), (task) -> ConcurrentHashMap.newKeySet())
+				.add(withoutScopePrefix(beanName));
+			this.descriptions.add(ClassUtils.getQualifiedMethodName(method));
+			this.descriptions.add(ClassUtils.getQualifiedMethodName(method, type));
+			for (Class<?> implemented : ClassUtils.getAllInterfacesForClass(type)) {
+				Method declared = ClassUtils.getMethodIfAvailable(implemented, method.getName(),
+						method.getParameterTypes());
+				if (declared != null) {
+					this.descriptions.add(ClassUtils.getQualifiedMethodName(declared));
+					this.descriptions.add(JDK_PROXY + "." + method.getName());
+				}
+			}
+		}
+	}
+
+	private Set<Method> findTasks(Class<?> type) {
+		if (!AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
+			return Set.of();
+		}
+		MethodIntrospector.MetadataLookup<Method> lookup = (method) -> isTask(method) ? method : null;
+		return Set.copyOf(MethodIntrospector.selectMethods(type, lookup).keySet());
+	}
+
+	private boolean isTask(Method method) {
+		return this.annotation.isOn(method) && LockedMethod.isScheduled(method);
+	}
+
+	/**
+	 * Returns whether a runnable calls a locked task. Spring's runnables expose their
+	 * method only through {@code toString()}, which the Actuator also shows. For a
+	 * reactive method, that text names the class of the proxy.
+	 */
+	boolean contains(Runnable task) {
+		String description = task.toString()
+			.replaceAll("\\$\\$SpringCGLIB\\$\\$\\d+", "")
+			.replaceFirst("^.*\\.\\$Proxy\\d+", JDK_PROXY);
+		return this.descriptions.contains(description);
+	}
+
+	/**
+	 * Returns the name of the lock that stores the claims of a task. Instances of all
+	 * releases must compute the same name, so it includes the bean only if another bean
+	 * would get the same name.
+	 */
+	String claimName(Method method, String beanName, List<String> locks, Duration rate) {
+		String owner = method.getDeclaringClass().getSimpleName();
+		String hashed = locks + " " + rate;
+		if (this.beanNamesByTask.getOrDefault(identityOf(method), Set.of()).size() > 1) {
+			String bean = withoutScopePrefix(beanName);
+			owner = bean.replaceAll("[^\\w.$-]", "_");
+			hashed += " " + bean;
+		}
+		return "task:%.80s.%.80s:%08x".formatted(owner, method.getName(), hashed.hashCode());
+	}
+
+	private String identityOf(Method method) {
+		AnnotationAttributes attributes = Objects.requireNonNull(
+				AnnotatedElementUtils.findMergedAnnotationAttributes(method, this.annotation.type(), false, false));
+		return method.getDeclaringClass().getSimpleName() + "." + method.getName()
+				+ List.of(attributes.getStringArray("value"));
+	}
+
+	private static String withoutScopePrefix(String beanName) {
+		return ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
+	}
+
+}
