@@ -1,7 +1,9 @@
 package io.roster.locks.queue;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 
@@ -67,21 +69,30 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 		}));
 	}
 
-	/** A lease of several locks has the greatest token of its nodes. */
+	/**
+	 * Returns the tokens of all leases that are held. A lease of several locks is held
+	 * only if it holds each of them, and has the greatest token of its nodes. A repeated
+	 * acquire may have created a second node in a queue. Only the oldest node counts.
+	 */
 	private Map<UUID, Long> ofHolders(Queues queues, ToLongFunction<QueueNode> token) {
 		Map<UUID, Long> tokens = new HashMap<>();
+		Set<UUID> waiters = new HashSet<>();
 		for (LockQueue queue : queues.locks().values()) {
-			for (QueueNode node : queue.holding()) {
+			Set<UUID> seen = new HashSet<>();
+			for (QueueNode node : queue.line().values()) {
 				UUID lease = node.name().lease();
-				if (lease != null && canMake(node.czxid())) {
+				if (lease == null || !seen.add(lease)) {
+					continue;
+				}
+				if (!queue.holds(node.name())) {
+					waiters.add(lease);
+				}
+				else if (canMake(node.czxid())) {
 					tokens.merge(lease, token.applyAsLong(node), Math::max);
 				}
 			}
 		}
-		// A lease of several locks is held only if all its nodes are.
-		queues.locks()
-			.values()
-			.forEach((queue) -> queue.waiting().forEach((node) -> tokens.remove(node.name().lease())));
+		tokens.keySet().removeAll(waiters);
 		return tokens;
 	}
 

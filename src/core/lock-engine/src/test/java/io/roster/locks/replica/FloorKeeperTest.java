@@ -4,13 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.Coordination;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Lease;
+import io.roster.locks.Mode;
 import io.roster.locks.contract.Results;
 import io.roster.locks.queue.FencingFloor;
 import org.apache.curator.framework.CuratorFramework;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +75,25 @@ class FloorKeeperTest {
 			assertThat(Results.renewed(later.renew("lock", this.holder, null)).fencingToken()).isEqualTo(token);
 			assertThat(later.held("lock", this.holder).fencingToken()).isEqualTo(token);
 		}
+	}
+
+	/** A lagging replica creates the second node when the client repeats its acquire. */
+	@ParameterizedTest
+	@EnumSource(Mode.class)
+	void aHolderWithASecondNodeKeepsItsTokenWhenTheFloorRises(Mode mode) throws Exception {
+		TestReplica first = start();
+		TestReplica lagging = start();
+		AcquireRequest request = new AcquireRequest("lock", this.holder, "alice", mode, TestReplica.TTL, Duration.ZERO,
+				Map.of(), null);
+		lagging.link.holdAnswers();
+		long token = token(Results.held(TestReplica.get(first.locks.acquire(request))));
+		CompletableFuture<AcquireResult> repeated = lagging.locks.acquire(request);
+		first.awaitPlaces("lock", 2);
+
+		// Each start raises the floor.
+		start();
+		lagging.link.passAnswers();
+		assertThat(token(Results.held(TestReplica.get(repeated)))).isEqualTo(token);
 	}
 
 	@Test
