@@ -75,7 +75,8 @@ class LockController {
 	private final HttpServletRequest http;
 
 	@Operation(summary = "List all locks with the number of holders and waiters",
-			description = "Ordered by name. holder is the owner of the first holder. " + STALE)
+			description = "Ordered by name. holder is the owner of the first holder. If a lock stores the claims "
+					+ "of a scheduled task, task has the name and the last due time of the task. " + STALE)
 	@ApiResponse(responseCode = "200", description = "The locks.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = LockList.class),
 					examples = @ExampleObject(LOCKS)))
@@ -91,7 +92,7 @@ class LockController {
 			@Parameter(
 					description = "The maximum number of locks, from 1 to 100000. By default all. If there are "
 							+ "more, the answer has those with the longest waits, and all has the numbers of "
-							+ "locks in use, holders and waiters.",
+							+ "locks in use, holders and waiters. Scheduled tasks count only in all.tasks.",
 					schema = @Schema(type = "integer"),
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
 		int most = (int) RequestText.number("limit", limit, Integer.MAX_VALUE, 1, MOST_PLACES);
@@ -109,7 +110,7 @@ class LockController {
 			description = "Returns the holders and the waiters in their order. A lock that nobody uses has an "
 					+ "empty queue. Do not use this call to find out whether you hold a lock: use the answers "
 					+ "about your lease.\n\nThe fields lease, node and fencingToken of a place are visible "
-					+ "only to its principal and to operators. " + STALE)
+					+ "only to its principal and to operators. The field task is as in the list of all locks. " + STALE)
 	@ApiResponse(responseCode = "200", description = "The queue.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = LockView.class),
 					examples = @ExampleObject(QUEUE)))

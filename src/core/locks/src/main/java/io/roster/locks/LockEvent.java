@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * What a replica did for a lease. Each event is told by one replica, the one that did it.
  * An expiry, and what an operator does, is told before the next grant that this replica
  * makes. A release may be told after it, because the lock is handed over at once.
+ * <p>
+ * Adding, reading and ending the {@linkplain ClaimedTask claims of a scheduled task}
+ * causes no events, unless a call fails or an operator ends the claim.
  */
 public sealed interface LockEvent {
 

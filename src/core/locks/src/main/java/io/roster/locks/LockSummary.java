@@ -15,10 +15,28 @@ import org.jspecify.annotations.Nullable;
  * @param heldMs how long the first holder has held it; absent where nobody does
  * @param waitingMs how long the first waiter has waited; absent where nobody does
  * @param match where the owner stands that was searched for; absent without a search
+ * @param task the scheduled task whose claims the lock stores, with its last due time;
+ * absent for an ordinary lock
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockSummary(String name, LockKind kind, int holders, int waiters, @Nullable String holder,
-		@Nullable Long heldMs, @Nullable Long waitingMs, @Nullable Match match) {
+		@Nullable Long heldMs, @Nullable Long waitingMs, @Nullable Match match, @Nullable ClaimedTask task) {
+
+	/**
+	 * Creates the summary of an ordinary lock.
+	 * @param name the name of the lock
+	 * @param kind the kind of the lock
+	 * @param holders the number of holders
+	 * @param waiters the number of waiters
+	 * @param holder the owner or the principal of the first holder
+	 * @param heldMs how long the first holder has held the lock
+	 * @param waitingMs how long the first waiter has waited
+	 * @param match the place of the owner that was searched for
+	 */
+	public LockSummary(String name, LockKind kind, int holders, int waiters, @Nullable String holder,
+			@Nullable Long heldMs, @Nullable Long waitingMs, @Nullable Match match) {
+		this(name, kind, holders, waiters, holder, heldMs, waitingMs, match, null);
+	}
 
 	/**
 	 * A place in the queue. If the places of several owners match, this is the one with

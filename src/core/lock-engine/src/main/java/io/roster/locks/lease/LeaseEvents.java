@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 
 import io.roster.locks.AcquireResult;
+import io.roster.locks.ClaimedTask;
 import io.roster.locks.Lease;
 import io.roster.locks.LockEvent;
 import io.roster.locks.RenewResult;
@@ -58,6 +59,9 @@ public final class LeaseEvents {
 	public static List<LockEvent> answered(TrackedLease lease, PendingRequest<?> request, Object result, Queues queues,
 			long now) {
 		if (request instanceof PendingRequest.Acquire acquire && result instanceof AcquireResult acquired) {
+			if (addsOrReadsClaims(acquired)) {
+				return List.of();
+			}
 			List<LockEvent> events = new ArrayList<>();
 			if (acquired instanceof AcquireResult.Held held) {
 				events.addAll(granted(lease, acquire, held.lease(), queues, now));
@@ -72,6 +76,28 @@ public final class LeaseEvents {
 		String lock = request.locks().stream().findFirst().orElse("");
 		return (isRefused && !lock.isEmpty()) ? List.of(new LockEvent.RenewalRefused(lock, String.valueOf(lease.id())))
 				: List.of();
+	}
+
+	/** A client reads the claims of a task from the refusal of an exclusive request. */
+	private static boolean addsOrReadsClaims(AcquireResult result) {
+		if (result instanceof AcquireResult.Held held) {
+			Lease lease = held.lease();
+			return ClaimedTask.of(lease.lock(), lease.mode(), lease.owner()).isPresent();
+		}
+		if (result instanceof AcquireResult.Refused refused) {
+			return refused.holders()
+				.stream()
+				.anyMatch((holder) -> ClaimedTask.of(holder.lock(), holder.mode(), holder.owner()).isPresent());
+		}
+		return false;
+	}
+
+	/**
+	 * Nobody renews the claim of a task, so its end is neither an expiry nor the end of a
+	 * hold.
+	 */
+	static boolean reportsEndOf(QueueNode node) {
+		return ClaimedTask.of(node.lock(), node.mode(), node.owner()).isEmpty();
 	}
 
 	private static List<LockEvent> granted(TrackedLease lease, PendingRequest.Acquire request, Lease held,

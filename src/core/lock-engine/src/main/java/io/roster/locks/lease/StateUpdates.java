@@ -459,6 +459,8 @@ public final class StateUpdates {
 			LockEvent.Cause cause = isReleased ? LockEvent.Cause.RELEASED : LockEvent.Cause.EXPIRED;
 			long revision = this.state.queues().revision();
 			step.nodes()
+				.stream()
+				.filter(LeaseEvents::reportsEndOf)
 				.forEach((node) -> this.events
 					.accept(LeaseEvents.ended(node, cause, node.heldSince(), null, this.state.now(), revision)));
 		}

@@ -3,9 +3,11 @@ package io.roster.locks.queue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.roster.locks.ClaimedTask;
 import io.roster.locks.LockKind;
 import io.roster.locks.Mode;
 import org.jspecify.annotations.Nullable;
@@ -275,6 +277,21 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public Collection<QueueNode> holding() {
 		return (this.lastHolder != null) ? this.line.headMap(this.lastHolder, true).values() : List.of();
+	}
+
+	/**
+	 * Returns the scheduled task whose claims this lock stores.
+	 * @return the task with its last due time, or {@code null} if no holder is known to
+	 * be a claim
+	 */
+	public @Nullable ClaimedTask task() {
+		if (!ClaimedTask.mayHaveClaims(this.lock)) {
+			return null;
+		}
+		return holding().stream()
+			.flatMap((node) -> ClaimedTask.of(this.lock, node.mode(), node.owner()).stream())
+			.max(Comparator.comparing(ClaimedTask::due))
+			.orElse(null);
 	}
 
 	/**

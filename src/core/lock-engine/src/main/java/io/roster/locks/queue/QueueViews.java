@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import io.roster.locks.ClaimedTask;
 import io.roster.locks.ClientKind;
 import io.roster.locks.LazyList;
 import io.roster.locks.LeaseState;
@@ -30,9 +31,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueViews {
 
-	/** Those that nobody waits for come next, and at last those that nobody holds. */
+	/**
+	 * Locks with waiters come first, then other held locks, then tasks, then free locks.
+	 */
 	private static final Comparator<LockSummary> LONGEST_WAIT = Comparator
 		.comparingLong((LockSummary lock) -> (lock.waitingMs() != null) ? -lock.waitingMs() : 1)
+		.thenComparing((lock) -> lock.task() != null || lock.holders() == 0)
 		.thenComparingInt((lock) -> -lock.holders())
 		.thenComparing(LockSummary::name);
 
@@ -90,10 +94,14 @@ public final class QueueViews {
 		if (found.size() <= most) {
 			return new LockList(revision(), found);
 		}
-		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(most).toList(),
-				new LockCounts((int) found.stream().filter((lock) -> lock.holders() + lock.waiters() > 0).count(),
-						found.stream().mapToInt(LockSummary::holders).sum(),
-						found.stream().mapToInt(LockSummary::waiters).sum()));
+		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(most).toList(), countInUse(found));
+	}
+
+	private static LockCounts countInUse(List<LockSummary> found) {
+		List<LockSummary> used = found.stream().filter((lock) -> lock.holders() + lock.waiters() > 0).toList();
+		List<LockSummary> locks = used.stream().filter((lock) -> lock.task() == null).toList();
+		return new LockCounts(locks.size(), locks.stream().mapToInt(LockSummary::holders).sum(),
+				locks.stream().mapToInt(LockSummary::waiters).sum(), used.size() - locks.size());
 	}
 
 	/** The closest name is the shortest that has the part in it. */
@@ -120,7 +128,8 @@ public final class QueueViews {
 		QueueNode waiter = (queue.waiters() > 0) ? first.get(first.size() - 1) : null;
 		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(),
 				(holder == null) ? null : (holder.owner() != null) ? holder.owner() : holder.principal(),
-				(holder != null) ? age(holder, true) : null, (waiter != null) ? age(waiter, false) : null, match);
+				(holder != null) ? age(holder, true) : null, (waiter != null) ? age(waiter, false) : null, match,
+				queue.task());
 	}
 
 	private long age(QueueNode node, boolean holds) {
@@ -131,14 +140,16 @@ public final class QueueViews {
 	/**
 	 * The leases of which it is not known whose they are.
 	 * @param all whether of everybody, or of the first holder and the first waiter of
-	 * each lock
+	 * each lock. Possible claims of a task are always included, because any of them may
+	 * have the last due time
 	 * @return their nodes
 	 */
 	public List<QueueNode> unnamed(boolean all) {
 		return this.queues.locks()
 			.values()
 			.stream()
-			.flatMap((queue) -> all ? queue.line().values().stream() : queue.first(1).stream())
+			.flatMap((queue) -> (all || ClaimedTask.mayHaveClaims(queue.lock())) ? queue.line().values().stream()
+					: queue.first(1).stream())
 			.filter((node) -> node.type() == QueueNode.Type.UNREAD && node.lease() != null)
 			.toList();
 	}
@@ -155,8 +166,10 @@ public final class QueueViews {
 			return new LockView(lock, LockKind.MUTEX, 1, revision(), List.of(), List.of());
 		}
 		return new LockView(lock, queue.kind(), queue.permits(), revision(),
-				new LazyList<>(first(queue.holding(), most), (node, index) -> place(node, true, 0)), new LazyList<>(
-						first(queue.waiting(), most), (node, index) -> place(node, false, queue.holders() + index)));
+				new LazyList<>(first(queue.holding(), most), (node, index) -> place(node, true, 0)),
+				new LazyList<>(first(queue.waiting(), most),
+						(node, index) -> place(node, false, queue.holders() + index)),
+				queue.task());
 	}
 
 	/** No copy of all of them. */

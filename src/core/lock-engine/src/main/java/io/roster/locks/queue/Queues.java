@@ -1,5 +1,6 @@
 package io.roster.locks.queue;
 
+import java.util.List;
 import java.util.Objects;
 
 import io.roster.locks.LockCounts;
@@ -158,7 +159,10 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	 * @return the counts
 	 */
 	public LockCounts counts() {
-		return new LockCounts(this.locks.size(), this.held, this.waiting);
+		List<LockQueue> tasks = this.locks.values().stream().filter((queue) -> queue.task() != null).toList();
+		int held = this.held - tasks.stream().mapToInt(LockQueue::holders).sum();
+		int waiting = this.waiting - tasks.stream().mapToInt(LockQueue::waiters).sum();
+		return new LockCounts(this.locks.size(), held, waiting, tasks.size());
 	}
 
 }
