@@ -52,6 +52,11 @@ export function time(at, timeStyle = 'medium') {
 	return dated(timeStyle, at).format(new Date(at));
 }
 
+/** A time to the second, always with its date and all digits of the year. */
+export function fullTime(at) {
+	return format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' }).format(new Date(at));
+}
+
 /** From one minute to another, with the date if not both are today. */
 export function range(from, to) {
 	return dated('short', from, to).formatRange(from, to);

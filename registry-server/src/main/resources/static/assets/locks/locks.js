@@ -7,8 +7,9 @@ import { redraw, state } from '../store.js';
 import { link, replace } from '../router.js';
 import { refusal } from '../dialog.js';
 import { deadlock, remains } from './deadlock.js';
-import { foundCount, foundLocks, hasOwner, placeOf, searchOwners } from './owners.js';
-import { queueCard } from './queue.js';
+import { foundCount, foundLocks, foundTaskCount, hasOwner, placeOf, searchOwners } from './owners.js';
+import { queueCard, waitersCard } from './queue.js';
+import { claimsCard, tasksCard } from './tasks.js';
 import { wait } from './wait.js';
 import './messages.js';
 
@@ -130,14 +131,26 @@ function row(one, longest) {
 
 const COLUMNS = ['name', 'holder', 'held', 'waiting', 'oldest', 'kind'];
 
+const taskCount = () => counts.tasks ?? 0;
+
+/** The locks and tasks that match a search. */
+function matching(wanted) {
+	const all = (wanted && counts.locks + taskCount() > locks.size) ? new Map([...foundLocks(), ...locks]) : locks;
+	return [...all.values()].filter(({ name }) => name.toLowerCase().includes(wanted.toLowerCase()) || hasOwner(name));
+}
+
+function tasks(wanted) {
+	return tasksCard(matching(wanted).filter(({ task }) => task), wanted ? foundTaskCount() : taskCount());
+}
+
 function list(wanted) {
-	const all = (wanted && counts.locks > locks.size) ? new Map([...foundLocks(), ...locks]) : locks;
-	const found = [...all.values()].filter(({ name }) => name.toLowerCase().includes(wanted.toLowerCase()) || hasOwner(name))
+	const found = matching(wanted).filter(({ task }) => !task)
 		.sort((one, other) => age(other.waitingSince) - age(one.waitingSince) || other.waiters - one.waiters || ((one.name < other.name) ? -1 : 1));
 	const longest = age(found[0]?.waitingSince);
-	const count = Math.max(counts.locks, locks.size);
+	const listed = [...locks.values()].filter(({ task }) => !task).length;
+	const count = Math.max(counts.locks, listed);
 	const said = wanted ? t('locks.found', { found: Math.max(found.length, foundCount()), count }) : t('locks.count', { count });
-	const left = (wanted ? foundCount() > found.length : count > locks.size) ? t('locks.part', { shown: found.length }) : nothing;
+	const left = (wanted ? foundCount() > found.length : count > listed) ? t('locks.part', { shown: found.length }) : nothing;
 	return html`<div class="card">
 		<label class="find">${t('locks.search')} <input type="search" .value=${wanted} autocomplete="off" @input=${(e) => { shown = WINDOW; replace('locks', [], e.target.value ? { q: e.target.value } : {}); }}></label>
 		<p class="soft" role="status">${said} ${left}</p>
@@ -150,7 +163,12 @@ function list(wanted) {
 
 function one(name) {
 	const mine = (queue?.name === name) ? queue : null;
-	return html`<p><a href=${link('locks')}>← ${t('locks.back')}</a></p>
+	const back = html`<p><a href=${link('locks')}>← ${t('locks.back')}</a></p>`;
+	if (mine?.task) {
+		return html`${back}<h1>${mine.task.name} <span class="pill">${t('tasks.kind')}</span></h1>
+			${error ? refusal(error) : nothing}${claimsCard(mine)}${mine.waiters.length > 0 ? waitersCard(mine, mine.waiters.length, shown) : nothing}`;
+	}
+	return html`${back}
 		<h1>${name} ${mine ? html`<span class="pill">${t('kind.' + mine.kind)}</span>` : nothing}</h1>
 		${error ? refusal(error) : nothing}
 		${deadlocks.filter(({ locks: inIt }) => inIt.includes(name)).map(deadlock)}${remains()}
@@ -167,5 +185,5 @@ export function view(route) {
 	if (!told.available) {
 		return html`${title}<div class="note warn" role="alert"><strong>${t('locks.trouble.' + told.trouble)}</strong>${told.trouble === 'none' ? nothing : html`<p><code>${told.reason}</code></p>`}</div>`;
 	}
-	return (route.parts.length > 0) ? one(route.parts[0]) : html`${title}${q ? nothing : [deadlocks.map(deadlock), remains()]}${list(q)}${q ? deadlocks.map(deadlock) : nothing}`;
+	return (route.parts.length > 0) ? one(route.parts[0]) : html`${title}${q ? nothing : [deadlocks.map(deadlock), remains()]}${list(q)}${tasks(q)}${q ? deadlocks.map(deadlock) : nothing}`;
 }

@@ -12,6 +12,7 @@ let found = new Map();
 /** The locks that were found, by name, and how many there are in all. */
 let rows = new Map();
 let count = 0;
+let taskCount = 0;
 let timer = null;
 
 /** Searches for a part of a name until another one is wanted; '' ends it. */
@@ -19,7 +20,7 @@ export function searchOwners(text) {
 	if (text !== wanted) {
 		wanted = text;
 		found = rows = new Map();
-		count = 0;
+		count = taskCount = 0;
 		clearTimeout(timer);
 		timer = text ? setTimeout(ask, PAUSE) : null;
 	}
@@ -34,7 +35,8 @@ async function ask() {
 		const since = (ms) => (ms === undefined) ? undefined : Date.now() - ms;
 		rows = new Map(locks.filter(({ holders, waiters }) => holders + waiters > 0)
 			.map((one) => [one.name, { ...one, heldSince: since(one.heldMs), waitingSince: since(one.waitingMs) }]));
-		count = all?.locks ?? rows.size;
+		taskCount = all?.tasks ?? locks.filter(({ task }) => task).length;
+		count = all?.locks ?? rows.size - taskCount;
 		timer = setTimeout(ask, AGAIN);
 		redraw();
 	}
@@ -51,3 +53,6 @@ export const foundLocks = () => rows;
 
 /** How many there are: more than were found, if they are very many. */
 export const foundCount = () => count;
+
+/** The number of scheduled tasks that match. They do not count as locks. */
+export const foundTaskCount = () => taskCount;

@@ -99,7 +99,15 @@ export function queueCard(queue, counts, shown, more) {
 	}
 	return html`<section class="card" aria-labelledby="holders"><h2 id="holders">${t('queue.holders')} <small>${kind === 'SEMAPHORE' ? t('kind.permits', { used: held, all: permits }) : nothing}</small></h2>
 			${held === 0 ? html`<p class="soft">${t('queue.free')}</p>` : list(holders, held, shown, 'ul', (place) => holder(queue, place))}</section>
-		<section class="card" aria-labelledby="waiters"><h2 id="waiters">${t('queue.waiters')} <small>${waiting}</small></h2>
-			${waiting === 0 ? html`<p class="soft">${t('queue.nobody')}</p>` : list(waiters, waiting, shown, 'ol', (place, i) => waiter(queue, place, i))}
-			${Math.max(held, waiting) > shown ? html`<div class="buttons"><button class="quiet" @click=${more}>${t('locks.more')}</button></div>` : nothing}</section>`;
+		${waitersCard(queue, waiting, shown, Math.max(held, waiting) > shown ? more : null)}`;
+}
+
+/**
+ * The waiters of a queue.
+ * @param more shows more places, if there are any
+ */
+export function waitersCard(queue, waiting, shown, more) {
+	return html`<section class="card" aria-labelledby="waiters"><h2 id="waiters">${t('queue.waiters')} <small>${waiting}</small></h2>
+		${waiting === 0 ? html`<p class="soft">${t('queue.nobody')}</p>` : list(queue.waiters, waiting, shown, 'ol', (place, i) => waiter(queue, place, i))}
+		${more ? html`<div class="buttons"><button class="quiet" @click=${more}>${t('locks.more')}</button></div>` : nothing}</section>`;
 }

@@ -13,9 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * Lists the locks in use, or the queue of one.
+ * Lists the locks in use and the scheduled tasks, or the queue of one lock.
  */
-@Command(name = "locks", description = "List the locks in use, or the holders and waiters of one.")
+@Command(name = "locks",
+		description = "List the locks in use and the scheduled tasks, or the holders and waiters of one lock.")
 final class LocksCommand extends Subcommand implements Callable<Integer> {
 
 	@Parameters(arity = "0..1", paramLabel = "LOCK", description = "The name of a lock.")
@@ -26,32 +27,71 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
 		JsonObject found = api().read(path).require();
 		terminal().printJson(found);
+		if (this.lock == null) {
+			printLocks(found);
+			printTasks(TaskReport.of(found));
+		}
+		else if (TaskReport.isTask(found)) {
+			printClaims(found);
+		}
+		else {
+			printQueue(found);
+		}
+		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	private void printLocks(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>();
-		if (this.lock != null) {
-			rows.add(List.of("", "OWNER", "SINCE", "LEASE"));
-			places(found, "holders", "holds", rows);
-			places(found, "waiters", "waits", rows);
+		rows.add(List.of("LOCK", "HOLDER", "HELD FOR", "WAITERS", "LONGEST WAIT"));
+		for (JsonObject one : Api.entries(list, "locks")) {
+			if (!TaskReport.isTask(one) && one.getInt("holders") + one.getInt("waiters") > 0) {
+				rows.add(List.of(one.getString("name"), one.getString("holder", "?"), span(one, "heldMs"),
+						Integer.toString(one.getInt("waiters")), span(one, "waitingMs")));
+			}
 		}
-		else {
-			rows.add(List.of("LOCK", "HOLDER", "HELD FOR", "WAITERS", "LONGEST WAIT"));
-			Api.entries(found, "locks")
-				.stream()
-				.filter((one) -> one.getInt("holders") + one.getInt("waiters") > 0)
-				.forEach((one) -> rows.add(List.of(one.getString("name"), one.getString("holder", "?"),
-						span(one, "heldMs"), Integer.toString(one.getInt("waiters")), span(one, "waitingMs"))));
-		}
-		if (rows.size() == 1) {
-			terminal().print((this.lock != null) ? "Nobody holds " + this.lock + "." : "Nobody holds a lock.");
-		}
-		else {
-			terminal().printTable(rows);
-		}
-		JsonObject all = found.getObject("all");
+		printTable(rows, "Nobody holds a lock.");
+		JsonObject all = list.getObject("all");
 		if (all != null && all.getInt("locks") > rows.size() - 1) {
 			terminal().print("%d of %d locks, those with the longest waits. For another one: roster locks NAME"
 				.formatted(rows.size() - 1, all.getInt("locks")));
 		}
-		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	private void printTasks(TaskReport report) {
+		if (!report.tasks().isEmpty()) {
+			terminal().print("");
+			terminal().printTable(report.table());
+		}
+		if (report.count() > report.tasks().size()) {
+			terminal().print("%d of %s. The search in the console finds the others.".formatted(report.tasks().size(),
+					Terminal.counted(report.count(), "scheduled task")));
+		}
+	}
+
+	private void printClaims(JsonObject queue) {
+		terminal().print(Terminal.shown("Scheduled task " + TaskReport.Task.of(queue).line()));
+		List<List<String>> rows = new ArrayList<>();
+		rows.add(List.of("", "DUE", "SINCE", "LEASE"));
+		places(queue, "holders", "claim", rows);
+		places(queue, "waiters", "waits", rows);
+		terminal().printTable(rows);
+	}
+
+	private void printQueue(JsonObject queue) {
+		List<List<String>> rows = new ArrayList<>();
+		rows.add(List.of("", "OWNER", "SINCE", "LEASE"));
+		places(queue, "holders", "holds", rows);
+		places(queue, "waiters", "waits", rows);
+		printTable(rows, "Nobody holds " + this.lock + ".");
+	}
+
+	private void printTable(List<List<String>> rows, String ifEmpty) {
+		if (rows.size() == 1) {
+			terminal().print(ifEmpty);
+		}
+		else {
+			terminal().printTable(rows);
+		}
 	}
 
 	private static void places(JsonObject lock, String field, String word, List<List<String>> rows) {

@@ -52,6 +52,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private static final String ZOOKEEPER = "ZooKeeper";
 
+	private static final String TASKS = "Tasks";
+
 	/** One line for each topic. */
 	private final Map<String, String> summary = new LinkedHashMap<>();
 
@@ -61,6 +63,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	private final JsonObject ensembleFields = new JsonObject();
 
 	private final List<Finding> findings = new ArrayList<>();
+
+	private TaskReport tasks = new TaskReport(List.of(), 0);
 
 	@Override
 	public Integer call() {
@@ -117,6 +121,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		foundSome(WARNING, calls.sick(), "instances are ejected by most callers. See the console");
 		foundSome(NOTICE, calls.notices(), "notices of callers. See the console");
 		this.summary.put("Locks", ofLocks(api));
+		if (this.tasks.count() > 0) {
+			this.summary.put(TASKS, Terminal.counted(this.tasks.count(), "scheduled task"));
+		}
 		LimitReport limits = LimitReport.read(api);
 		if (!limits.unknown().isEmpty()) {
 			this.summary.put("Limits", "unknown: " + String.join(", ", limits.unknown()));
@@ -131,6 +138,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		if (topic.equals(ZOOKEEPER)) {
 			this.memberLines.forEach((line) -> printTopic("", line));
 		}
+		if (topic.equals(TASKS)) {
+			this.tasks.lines(MOST).forEach((line) -> printTopic("", line));
+		}
 	}
 
 	private void print(Finding finding) {
@@ -142,6 +152,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		JsonObject all = new JsonObject();
 		this.summary.forEach((topic, text) -> all.put(topic.toLowerCase(Locale.ROOT), text));
 		all.putAll(this.ensembleFields);
+		all.put("claims", this.tasks.tasks().stream().map(TaskReport.Task::json).toList());
 		all.put("findings", this.findings.stream().filter((one) -> one.level() != NOTICE).map(Finding::json).toList());
 		all.put("notices", this.findings.stream().filter((one) -> one.level() == NOTICE).map(Finding::text).toList());
 		terminal().printJson(all);
@@ -294,12 +305,15 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			found(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
 			return "unknown";
 		}
+		this.tasks = TaskReport.of(locks);
 		int holders = 0;
 		int waiters = 0;
 		Map<String, List<JsonObject>> waitedFor = new LinkedHashMap<>();
 		for (JsonObject lock : Api.entries(locks, "locks")) {
-			holders += lock.getInt("holders");
-			waiters += lock.getInt("waiters");
+			if (!TaskReport.isTask(lock)) {
+				holders += lock.getInt("holders");
+				waiters += lock.getInt("waiters");
+			}
 			if (lock.getLong("waitingMs") >= LONG_WAIT.toMillis() && !deadlocked.contains(lock.getString("name"))) {
 				waitedFor.computeIfAbsent(lock.getString("holder", "Somebody"), (holder) -> new ArrayList<>())
 					.add(lock);

@@ -3,6 +3,7 @@ package io.roster.command;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
+import io.roster.command.terminal.Terminal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +37,18 @@ class LockCommandsTest {
 				{'name':'free','holders':0,'waiters':0}]}""");
 		assertThat(this.server.run("locks").lines()).containsExactly("LOCK  HOLDER  HELD FOR  WAITERS  LONGEST WAIT",
 				"a     ann     5s        2        3s");
+	}
+
+	@Test
+	void tasksAreListedApartFromLocks() {
+		this.server.answer("GET /lock-service/locks", """
+				{'locks':[{'name':'task:Shop.mail:0123abcd','holders':1,'waiters':0,
+				'task':{'name':'Shop.mail','due':'2020-01-15T04:00:00Z'}}],'all':{'locks':0,'tasks':2}}""");
+
+		assertThat(this.server.run("locks").lines()).containsExactly("Nobody holds a lock.", "",
+				"TASK       LAST DUE          STORED AS",
+				"Shop.mail  " + Terminal.time("2020-01-15T04:00:00Z") + "  task:Shop.mail:0123abcd",
+				"1 of 2 scheduled tasks. The search in the console finds the others.");
 	}
 
 	@Test

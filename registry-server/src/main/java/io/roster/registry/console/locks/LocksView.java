@@ -6,6 +6,7 @@ import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the console shows of the locks.
@@ -35,10 +36,11 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 	 * @param locks how many there are
 	 * @param holders how many hold them
 	 * @param waiters how many wait for them
+	 * @param tasks how many scheduled tasks have a claim; the other numbers exclude them
 	 */
-	record Counts(int locks, int holders, int waiters) {
+	record Counts(int locks, int holders, int waiters, int tasks) {
 
-		static final Counts NONE = new Counts(0, 0, 0);
+		static final Counts NONE = new Counts(0, 0, 0, 0);
 
 	}
 
@@ -74,10 +76,12 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 	 * @param heldSince since when the first holder has held it, in milliseconds since
 	 * 1970
 	 * @param waitingSince since when the first waiter has waited, likewise
+	 * @param task the name and the last due time of the scheduled task, if the lock
+	 * stores its claims
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Queue(String name, String kind, int holders, int waiters, @Nullable String holder, @Nullable Long heldSince,
-			@Nullable Long waitingSince) {
+			@Nullable Long waitingSince, @Nullable JsonNode task) {
 
 		/** Ages are told in milliseconds, and take some to arrive. */
 		private static final long TOLERANCE = 1_000;
@@ -85,7 +89,7 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 		boolean isSame(Queue other) {
 			return this.holders == other.holders && this.waiters == other.waiters && this.kind.equals(other.kind)
 					&& Objects.equals(this.holder, other.holder) && isSame(this.heldSince, other.heldSince)
-					&& isSame(this.waitingSince, other.waitingSince);
+					&& isSame(this.waitingSince, other.waitingSince) && Objects.equals(this.task, other.task);
 		}
 
 		private static boolean isSame(@Nullable Long one, @Nullable Long other) {

@@ -167,7 +167,7 @@ final class LocksWatch {
 			return;
 		}
 		news.forEach((name) -> say("lock",
-				now.getOrDefault(name, new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null))));
+				now.getOrDefault(name, new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null, null))));
 		if (!this.counts.equals(before)) {
 			say("lock-counts", this.counts);
 		}
@@ -178,11 +178,14 @@ final class LocksWatch {
 	}
 
 	/** The lock service counts only where its list has not all locks. */
-	private static LocksView.Counts counts(JsonNode all, Collection<LocksView.Queue> locks) {
-		return all.isObject()
-				? new LocksView.Counts(all.path("locks").asInt(), all.path("held").asInt(), all.path("waiting").asInt())
-				: new LocksView.Counts(locks.size(), locks.stream().mapToInt(LocksView.Queue::holders).sum(),
-						locks.stream().mapToInt(LocksView.Queue::waiters).sum());
+	private static LocksView.Counts counts(JsonNode all, Collection<LocksView.Queue> queues) {
+		if (all.isObject()) {
+			return new LocksView.Counts(all.path("locks").asInt(), all.path("held").asInt(),
+					all.path("waiting").asInt(), all.path("tasks").asInt(0));
+		}
+		List<LocksView.Queue> locks = queues.stream().filter((queue) -> queue.task() == null).toList();
+		return new LocksView.Counts(locks.size(), locks.stream().mapToInt(LocksView.Queue::holders).sum(),
+				locks.stream().mapToInt(LocksView.Queue::waiters).sum(), queues.size() - locks.size());
 	}
 
 	private synchronized void tellDeadlocks(JsonNode list) {
@@ -197,7 +200,7 @@ final class LocksWatch {
 		return new LocksView.Queue(lock.path("name").asString(), lock.path("kind").asString(),
 				lock.path("holders").asInt(), lock.path("waiters").asInt(),
 				lock.has("holder") ? lock.path("holder").asString() : null, since(lock.path("heldMs")),
-				since(lock.path("waitingMs")));
+				since(lock.path("waitingMs")), lock.get("task"));
 	}
 
 	private @Nullable Long since(JsonNode age) {

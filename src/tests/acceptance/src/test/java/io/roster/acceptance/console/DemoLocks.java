@@ -29,6 +29,13 @@ public final class DemoLocks {
 		return lease;
 	}
 
+	/** Stores the claim of a scheduled task. */
+	void claim(String lock, String due) {
+		URI lease = this.service.resolve("/api/v1/locks/" + lock + "/leases/" + UUID.randomUUID());
+		Http.Answer answer = Http.put(lease, "{\"owner\":\"" + due + "\",\"ttl\":\"1h\",\"mode\":\"SHARED\"}");
+		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+	}
+
 	/** Gives a lock back, or a place up. */
 	public void release(URI lease) {
 		assertThat(Http.delete(lease).json().path("state").asString()).isEqualTo("RELEASED");

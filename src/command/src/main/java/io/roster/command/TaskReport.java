@@ -1,0 +1,72 @@
+package io.roster.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Terminal;
+
+/**
+ * The scheduled tasks in a list of locks.
+ *
+ * @param tasks the listed tasks, the latest due time first
+ * @param count the number of all tasks, including those that a long list omits
+ */
+record TaskReport(List<Task> tasks, int count) {
+
+	static TaskReport of(JsonObject list) {
+		List<Task> tasks = Api.entries(list, "locks")
+			.stream()
+			.filter(TaskReport::isTask)
+			.map(Task::of)
+			.sorted(Comparator.comparing(Task::due).reversed())
+			.toList();
+		return new TaskReport(tasks, list.getObject("all", new JsonObject()).getInt("tasks", tasks.size()));
+	}
+
+	/** Returns whether a lock stores the claims of a scheduled task. */
+	static boolean isTask(JsonObject lock) {
+		return lock.has("task");
+	}
+
+	List<List<String>> table() {
+		List<List<String>> rows = new ArrayList<>();
+		rows.add(List.of("TASK", "LAST DUE", "STORED AS"));
+		this.tasks.forEach((task) -> rows.add(List.of(task.name(), Terminal.time(task.due()), task.lock())));
+		return rows;
+	}
+
+	/** Returns a line for each of the first tasks, and a line that counts the others. */
+	List<String> lines(int most) {
+		List<String> lines = new ArrayList<>(this.tasks.stream().limit(most).map(Task::line).toList());
+		if (this.count > lines.size()) {
+			lines.add("%d not shown. See: roster locks".formatted(this.count - lines.size()));
+		}
+		return lines;
+	}
+
+	record Task(String name, Instant due, String lock) {
+
+		static Task of(JsonObject lock) {
+			JsonObject task = lock.getObject("task");
+			return new Task(task.getString("name"), Instant.parse(task.getString("due")), lock.getString("name"));
+		}
+
+		String line() {
+			return "%s: last due %s".formatted(this.name, Terminal.time(this.due));
+		}
+
+		JsonObject json() {
+			return JsonObject.builder()
+				.value("name", this.name)
+				.value("due", this.due.toString())
+				.value("lock", this.lock)
+				.done();
+		}
+
+	}
+
+}

@@ -1,0 +1,110 @@
+package io.roster.acceptance.console;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.ColorScheme;
+import io.roster.acceptance.FreePorts;
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.RunningApplication;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The claims of scheduled tasks in the command and in the console. */
+@Tag("console")
+class ScheduledTasksIT {
+
+	private static final String MAIL = "task:Shop.mail:0123abcd";
+
+	private static final String LONG = "task:" + "Settlement".repeat(8) + "." + "reconciles".repeat(8) + ":89abcdef";
+
+	private static final String DUE = "2020-06-15T04:00:00Z";
+
+	private static final String WRONG = "2999-06-15T04:00:00Z";
+
+	@TempDir
+	Path folder;
+
+	@Test
+	void tasksAreListedApartFromLocksAndAClaimCanBeRemoved() throws Exception {
+		try (RunningApplication server = RunningApplication.launch("src/server", FreePorts.next(), this.folder,
+				"roster.embedded.data-dir=" + this.folder.resolve("data"),
+				"roster.embedded.client-port=" + FreePorts.next()); Chromium chromium = new Chromium()) {
+			URI uri = server.awaitReady().uri("");
+			DemoLocks locks = new DemoLocks(uri);
+			locks.queue("task:import:20260131", "ann");
+			locks.claim(MAIL, DUE);
+			locks.claim(LONG, DUE);
+
+			checkLayout(chromium.browser(), uri);
+			try (ConsolePage console = ConsolePage.open(chromium.browser(), uri)) {
+				checkConsole(console, locks);
+			}
+			checkCommand(new InstalledCommand(this.folder, uri));
+		}
+	}
+
+	private static void checkLayout(Browser browser, URI server) {
+		Map.of(new ConsolePage.Look("en", ColorScheme.LIGHT, 1280), "Scheduled tasks",
+				new ConsolePage.Look("zh", ColorScheme.DARK, 360), "定时任务")
+			.forEach((look, title) -> {
+				try (ConsolePage console = ConsolePage.open(browser, server, look)) {
+					console.show("locks");
+					assertThat(console.main().locator(".tasks h2")).hasText(title);
+					assertThat(console.width()).isLessThanOrEqualTo(look.width());
+					assertThat(console.findings()).isEmpty();
+					console.show("locks/" + LONG);
+					assertThat(console.width()).isLessThanOrEqualTo(look.width());
+					assertThat(console.findings()).isEmpty();
+				}
+			});
+	}
+
+	private static void checkConsole(ConsolePage console, DemoLocks locks) {
+		console.show("overview");
+		assertThat(console.main().locator(".figures").last())
+			.containsText(Pattern.compile("1\\s*lock in use\\s*1\\s*held"));
+		console.show("locks");
+		assertThat(console.text("1 lock in use")).isVisible();
+		assertThat(console.row("task:import:20260131")).containsText("ann");
+		Locator due = console.row("Shop.mail").locator("time");
+		assertThat(due).hasAttribute("datetime", DUE);
+
+		locks.claim(MAIL, WRONG);
+		assertThat(due).hasAttribute("datetime", WRONG);
+
+		console.text("Shop.mail").click();
+		assertThat(console.holders()).hasCount(2);
+		console.press(console.holders().last(), "Remove claim");
+		console.dialog().getByLabel("Reason").fill("wrong clock");
+		console.agree("Remove claim");
+		console.show("locks?q=mail");
+		assertThat(due).hasAttribute("datetime", DUE);
+		assertThat(console.main().locator("tbody tr")).hasCount(1);
+
+		console.show("locks/task:import:20260131");
+		assertThat(console.button("Take away now")).isVisible();
+		assertThat(console.text("Nobody waits.")).isVisible();
+	}
+
+	private static void checkCommand(InstalledCommand command) throws Exception {
+		assertThat(command.run("status").output()).contains("1 held, 0 waiting", "2 scheduled tasks",
+				"Shop.mail: last due 2020-06-1");
+		assertThat(command.output("locks")).containsSubsequence("task:import:20260131", "LAST DUE", MAIL)
+			.containsOnlyOnce(MAIL);
+		assertThat(command.output("locks", MAIL)).contains("Scheduled task Shop.mail", "claim  " + DUE);
+
+		command.output("revoke", MAIL, "--force", "--why", "wrong clock");
+
+		assertThat(command.run("status", "--json").output()).contains(LONG).doesNotContain(MAIL);
+	}
+
+}
