@@ -72,6 +72,8 @@
     <spring-boot.version>4.0.10</spring-boot.version>
     <spring-cloud.version>2025.1.5</spring-cloud.version>
     <spring-cloud-zookeeper-config.version>5.0.1</spring-cloud-zookeeper-config.version>
+    <mybatis.version>3.5.19</mybatis.version>
+    <mybatis-spring.version>4.0.0</mybatis-spring.version>
 
     <!-- The tests of src/tests/acceptance with real processes: each tag has a command of its own, such as ./mvnw -Pfaults. -->
     <acceptance.skip>true</acceptance.skip>

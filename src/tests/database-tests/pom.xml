@@ -16,6 +16,8 @@
 
   <properties>
     <release.skip>true</release.skip>
+    <!-- The version of the newest Spring Boot. -->
+    <newest-hibernate.version>7.4.15.Final</newest-hibernate.version>
   </properties>
 
   <dependencies>
@@ -79,6 +81,24 @@
       <artifactId>kotlin-reflect</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis</artifactId>
+      <version>${mybatis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis-spring</artifactId>
+      <version>${mybatis-spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- For JSON columns. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -101,6 +121,44 @@
               <jvmTarget>17</jvmTarget>
               <javaParameters>true</javaParameters>
               <useDaemon>false</useDaemon>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The lock client is compiled with the Hibernate of the oldest Spring Boot. -->
+            <id>newest-hibernate</id>
+            <phase>test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <skip>${other-versions.skip}</skip>
+              <argLine>${test.jvm}</argLine>
+              <groups>slow</groups>
+              <includes>
+                <include>**/entitytests/*Tests.java</include>
+              </includes>
+              <reportNameSuffix>newest-hibernate</reportNameSuffix>
+              <systemPropertyVariables>
+                <entities.hibernate>${newest-hibernate.version}</entities.hibernate>
+                <entities.programs>1000</entities.programs>
+              </systemPropertyVariables>
+              <classpathDependencyExcludes>
+                <classpathDependencyExclude>org.hibernate.orm:hibernate-core</classpathDependencyExclude>
+                <classpathDependencyExclude>org.hibernate.models:hibernate-models</classpathDependencyExclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.hibernate.orm</groupId>
+                  <artifactId>hibernate-core</artifactId>
+                  <version>${newest-hibernate.version}</version>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

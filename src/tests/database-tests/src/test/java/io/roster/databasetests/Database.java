@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * A database server on a loopback port, with its data in a temporary folder. A test is
  * skipped if its server is not installed.
  */
-final class Database implements AutoCloseable {
+public final class Database implements AutoCloseable {
 
 	private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
@@ -39,7 +39,7 @@ final class Database implements AutoCloseable {
 
 	private final @Nullable Process server;
 
-	Database(Product product) throws IOException {
+	public Database(Product product) throws IOException {
 		int port;
 		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			port = free.getLocalPort();
@@ -107,7 +107,7 @@ final class Database implements AutoCloseable {
 		assertThat(process.onExit().join().exitValue()).as(Files.readString(this.log)).isZero();
 	}
 
-	String url() {
+	public String url() {
 		return this.url;
 	}
 
@@ -132,7 +132,7 @@ final class Database implements AutoCloseable {
 		FileSystemUtils.deleteRecursively(this.folder);
 	}
 
-	enum Product {
+	public enum Product {
 
 		H2("jdbc:h2:mem:test%d;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000"),
 

@@ -165,7 +165,7 @@ class TransactionMatrixTests {
 		as(Caller.OPEN_IN_VIEW, () -> {
 			entity(id).total = 7;
 			addAsOtherHolder(id);
-			assertThatThrownBy(() -> this.methods.fenced(id, (lock) -> 0L)).hasMessageContaining(TOO_OLD);
+			assertThatThrownBy(() -> this.methods.fenced(id, (lock) -> entity(id).total)).hasMessageContaining(TOO_OLD);
 		});
 		assertThat(Shop.total(this.shop, id)).isEqualTo(1);
 	}

@@ -3,6 +3,7 @@ package io.roster.locks.spring;
 import java.util.concurrent.Executor;
 
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.persistence.RepositoryPostProcessor;
 import io.roster.locks.spring.withlock.LockAnnotation;
 import io.roster.locks.spring.withlock.LockInterceptor;
 import io.roster.locks.spring.withlock.LockedTasks;
@@ -93,6 +94,12 @@ public final class WithLockAutoConfiguration {
 	@ConditionalOnClass(name = "org.springframework.transaction.TransactionExecutionListener")
 	static BeanPostProcessor withLockTransactionManagerPostProcessor() {
 		return new TransactionManagerPostProcessor();
+	}
+
+	@Bean
+	@ConditionalOnClass(name = { "org.hibernate.Session", "org.springframework.data.jpa.repository.JpaRepository" })
+	static BeanPostProcessor withLockRepositoryPostProcessor() {
+		return new RepositoryPostProcessor();
 	}
 
 	/** Also with {@code spring.aop.auto=false}, as for transactions. */

@@ -2,6 +2,8 @@ package io.roster.locks.spring.withlock;
 
 import java.util.Map;
 
+import io.roster.locks.spring.persistence.LoadedEntities;
+import io.roster.locks.spring.persistence.MyBatisCaches;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ final class TransactionHolds implements MethodInterceptor {
 
 	private static final boolean HAS_HIBERNATE = LockedMethod.isPresent("org.hibernate.Session")
 			&& LockedMethod.isPresent("org.springframework.orm.jpa.EntityManagerHolder");
+
+	private static final boolean HAS_MYBATIS = HAS_TRANSACTIONS
+			&& LockedMethod.isPresent("org.mybatis.spring.SqlSessionHolder");
 
 	static boolean isInTransaction() {
 		return HAS_TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive()
@@ -47,8 +52,12 @@ final class TransactionHolds implements MethodInterceptor {
 		if (HAS_TRANSACTIONS) {
 			OpenTransaction.join(call);
 		}
-		if (HAS_HIBERNATE && call.grant() > 0) {
-			LoadedEntities.refresh(call.method);
+		boolean hasNewLock = call.grant() > 0;
+		if (HAS_MYBATIS && hasNewLock) {
+			MyBatisCaches.clear();
+		}
+		if (HAS_HIBERNATE) {
+			return LoadedEntities.checkDuring(invocation, call.method, hasNewLock);
 		}
 		return invocation.proceed();
 	}

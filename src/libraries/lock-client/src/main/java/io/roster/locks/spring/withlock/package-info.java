@@ -7,7 +7,7 @@
  * <li>{@code DueTimeScheduler} gives a task its {@code Occurrence}, to claim it.
  * <li>{@code LockInterceptor} makes a {@code LockedCall}, which acquires the locks.
  * <li>{@code TransactionHolds} gives the locks to each {@code OpenTransaction}, and
- * refreshes the {@code LoadedEntities}.
+ * checks the {@code LoadedEntities}.
  * </ol>
  */
 @NullMarked

@@ -1,0 +1,52 @@
+package io.roster.locks.spring.persistence;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
+import java.util.Date;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes values that a column has rounded or padded. A session keeps a value as the
+ * application has written it, so such a difference is not the work of another writer.
+ */
+final class ColumnRounding {
+
+	private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+	private ColumnRounding() {
+	}
+
+	/** Returns whether a column can return the second value after it got the first. */
+	static boolean explains(@Nullable Object written, @Nullable Object stored) {
+		if (written instanceof BigDecimal exact && stored instanceof BigDecimal rounded) {
+			return exact.setScale(rounded.scale(), RoundingMode.HALF_UP).compareTo(rounded) == 0;
+		}
+		if (written instanceof String text && stored instanceof String padded) {
+			return padded.startsWith(text) && padded.substring(text.length()).isBlank();
+		}
+		boolean hasInstant = !(written instanceof java.sql.Date) && !(written instanceof java.sql.Time);
+		if (hasInstant && written instanceof Date exact && stored instanceof Timestamp rounded) {
+			return isRounded(exact.toInstant(), rounded.toInstant());
+		}
+		if (written instanceof Temporal exact && stored instanceof Temporal rounded) {
+			return rounded.isSupported(ChronoField.NANO_OF_SECOND) && isRounded(exact, rounded);
+		}
+		return false;
+	}
+
+	/** Returns whether the difference is less than the last digit of the rounded time. */
+	private static boolean isRounded(Temporal exact, Temporal rounded) {
+		long nanos = rounded.getLong(ChronoField.NANO_OF_SECOND);
+		long lastDigit = 1;
+		while (lastDigit < NANOS_PER_SECOND && nanos % (lastDigit * 10) == 0) {
+			lastDigit *= 10;
+		}
+		return Duration.between(exact, rounded).abs().compareTo(Duration.ofNanos(lastDigit)) < 0;
+	}
+
+}

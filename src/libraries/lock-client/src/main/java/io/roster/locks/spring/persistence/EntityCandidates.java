@@ -1,0 +1,83 @@
+package io.roster.locks.spring.persistence;
+
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.hibernate.Hibernate;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the objects in an argument or a result that may be entities. Loads nothing. */
+final class EntityCandidates {
+
+	private EntityCandidates() {
+	}
+
+	/**
+	 * Returns the candidates in all arguments. This includes the fields of an argument
+	 * that is not an entity, such as a command or an event.
+	 */
+	static List<Object> inArguments(@Nullable Object[] arguments, Predicate<Object> isEntity) {
+		List<Object> candidates = new ArrayList<>();
+		for (Object argument : arguments) {
+			candidates.addAll(in(argument));
+			if (argument != null && !isEntity.test(argument) && !(argument instanceof PersistentCollection)) {
+				addFields(argument, candidates);
+			}
+		}
+		return candidates;
+	}
+
+	/** Returns the elements of a container, or else the value itself. */
+	static List<Object> in(@Nullable Object value) {
+		if (value == null || !Hibernate.isInitialized(value)) {
+			return List.of();
+		}
+		if (value instanceof Optional<?> optional) {
+			return in(optional.orElse(null));
+		}
+		if (value instanceof Object[] array) {
+			return in(Arrays.asList(array));
+		}
+		if (!isInMemory(value)) {
+			return List.of(value);
+		}
+		if (value instanceof Map<?, ?> map) {
+			return in(map.values().toArray());
+		}
+		if (value instanceof Collection<?> collection) {
+			// Unlike an iterator, toArray tolerates other threads that add elements.
+			return Stream.of(collection.toArray()).filter(Objects::nonNull).toList();
+		}
+		return List.of(value);
+	}
+
+	/**
+	 * The collections of other libraries may be remote, or may compute their elements.
+	 */
+	private static boolean isInMemory(Object container) {
+		return container instanceof PersistentCollection || container.getClass().getName().startsWith("java.");
+	}
+
+	private static void addFields(Object argument, List<Object> candidates) {
+		ReflectionUtils.doWithFields(argument.getClass(), (field) -> {
+			if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+				Object value = field.get(argument);
+				if (value != null) {
+					candidates.add(value);
+				}
+			}
+		});
+	}
+
+}

@@ -1,0 +1,175 @@
+package io.roster.locks.spring.persistence;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import jakarta.persistence.OptimisticLockException;
+import org.hibernate.Hibernate;
+import org.hibernate.SessionEventListener;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.metamodel.mapping.AttributeMapping;
+import org.hibernate.metamodel.mapping.EntityValuedModelPart;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.ConcurrencyFailureException;
+
+/**
+ * A refresh of outdated entities. Hibernate's refresh has two side effects that could
+ * lose data. It cascades to other entities, and it replaces embeddables, collections and
+ * other mutable values to which the application may still hold references.
+ */
+final class EntityRefresh {
+
+	private final SessionImplementor session;
+
+	private final StoredEntities stored;
+
+	private final String method;
+
+	private final List<ManagedEntity> outdated = new ArrayList<>();
+
+	/** The outdated entities and the targets of their cascades, before the refresh. */
+	private final Map<EntityKey, ManagedEntity> affected = new LinkedHashMap<>();
+
+	EntityRefresh(SessionImplementor session, StoredEntities stored, String method) {
+		this.session = session;
+		this.stored = stored;
+		this.method = method;
+	}
+
+	/** Adds an entity, if all entities that its refresh can reach are refreshable. */
+	boolean tryAdd(ManagedEntity root) {
+		Map<EntityKey, ManagedEntity> reached = new LinkedHashMap<>();
+		for (EntityKey key : reachOf(root)) {
+			ManagedEntity entity = inSession(key);
+			if (entity != null) {
+				if (!entity.isRefreshable(this.stored.copyOf(entity))) {
+					return false;
+				}
+				reached.put(key, entity);
+			}
+		}
+		this.affected.putAll(reached);
+		this.outdated.add(root);
+		return true;
+	}
+
+	/**
+	 * Returns the further rows that a refresh may read again. Hibernate 7.4 also follows
+	 * the cascades of the entities that it joins for an eager association.
+	 */
+	private Set<EntityKey> reachOf(ManagedEntity root) {
+		Set<EntityKey> reach = new LinkedHashSet<>(List.of(root.key()));
+		Set<EntityKey> visited = new HashSet<>();
+		Deque<EntityKey> pending = new ArrayDeque<>(reach);
+		while (!pending.isEmpty()) {
+			EntityKey key = pending.remove();
+			if (this.affected.containsKey(key) || !visited.add(key)) {
+				continue;
+			}
+			List<EntityKey> cascaded = new ArrayList<>(this.stored.associatedKeys(key, Property::cascadesRefresh));
+			ManagedEntity entity = inSession(key);
+			if (entity != null) {
+				cascaded.addAll(entity.associatedKeys(Property::cascadesRefresh));
+			}
+			reach.addAll(cascaded);
+			pending.addAll(cascaded);
+			pending.addAll(this.stored.associatedKeys(key, Property::isEagerAssociation));
+		}
+		return reach;
+	}
+
+	private @Nullable ManagedEntity inSession(EntityKey key) {
+		return ManagedEntity.of(this.session, this.session.getPersistenceContext().getEntity(key));
+	}
+
+	void run() {
+		try {
+			for (ManagedEntity entity : this.outdated) {
+				this.session.refresh(entity.instance());
+			}
+		}
+		finally {
+			this.affected.values().forEach(this::protectReferences);
+		}
+		for (ManagedEntity entity : this.affected.values()) {
+			if (entity.hasOtherVersionThan(entity.instance())) {
+				// Another writer has committed between the comparison and the refresh.
+				this.session.markForRollbackOnly();
+				throw failure(entity, this.method, "its version has just changed", null);
+			}
+			loadAgain(entity);
+		}
+	}
+
+	/**
+	 * Gives the entity its own objects back where the refresh has replaced them with
+	 * equal objects. A later change of any other replaced object fails the flush.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	private void protectReferences(ManagedEntity entity) {
+		List<Property> replaced = new ArrayList<>();
+		for (Property property : entity.properties()) {
+			if (property.current() == null || !ValueComparison.isFetched(property.current()) || property.isChanged()) {
+				continue;
+			}
+			AttributeMapping mapping = property.mapping();
+			Object refreshed = mapping.getValue(entity.instance());
+			if (refreshed == property.current() || mapping instanceof EntityValuedModelPart) {
+				continue;
+			}
+			boolean hasCollection = property.flatten()
+				.stream()
+				.anyMatch((part) -> part.mapping().isPluralAttributeMapping());
+			if (!hasCollection && ValueComparison.EXACT.isSame(mapping, property.current(), refreshed)) {
+				mapping.setValue(entity.instance(), property.current());
+			}
+			else {
+				replaced.add(property);
+			}
+		}
+		if (!replaced.isEmpty()) {
+			this.session.addEventListeners(new ReplacedValues(entity.toString(), replaced));
+		}
+	}
+
+	/** Loads the associations that were loaded, for use after the session has closed. */
+	private void loadAgain(ManagedEntity entity) {
+		for (Property property : entity.properties()) {
+			if (ValueComparison.isFetched(property.current()) && Hibernate.isInitialized(property.current())) {
+				Hibernate.initialize(property.mapping().getValue(entity.instance()));
+			}
+		}
+	}
+
+	static ConcurrencyFailureException failure(ManagedEntity entity, String method, String reason,
+			@Nullable Throwable cause) {
+		return new ConcurrencyFailureException(
+				("%s is older than the lock of %s: another writer has changed it, and %s. "
+						+ "Repeat the request, or load and change the entity only under the lock")
+					.formatted(entity, method, reason),
+				cause);
+	}
+
+	/** Fails a flush that would miss the change of a replaced object. */
+	private record ReplacedValues(String entity, List<Property> properties) implements SessionEventListener {
+
+		@Override
+		public void flushStart() {
+			if (this.properties.removeIf(Property::isChanged)) {
+				throw new OptimisticLockException(this.entity + " was refreshed under a lock, and a value from before "
+						+ "the refresh was changed. After the locked call, get the value from its entity again");
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,151 @@
+package io.roster.locks.spring.persistence;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+import org.hibernate.Hibernate;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.FetchTiming;
+import org.hibernate.engine.spi.CascadingActions;
+import org.hibernate.metamodel.mapping.Association;
+import org.hibernate.metamodel.mapping.AttributeMapping;
+import org.hibernate.metamodel.mapping.AttributeMetadata;
+import org.hibernate.metamodel.mapping.BasicValuedModelPart;
+import org.hibernate.metamodel.mapping.DiscriminatedAssociationModelPart;
+import org.hibernate.metamodel.mapping.EmbeddableMappingType;
+import org.hibernate.metamodel.mapping.EmbeddableValuedModelPart;
+import org.hibernate.metamodel.mapping.EntityValuedModelPart;
+import org.hibernate.metamodel.mapping.ForeignKeyDescriptor;
+import org.hibernate.metamodel.mapping.ModelPart;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A persistent property of an entity or of an embeddable. The parameter {@code stored} of
+ * a method is the value that the database has now.
+ *
+ * @param mapping how the property is stored
+ * @param loaded the value that the session has last read or written
+ * @param current the value in the application's object
+ */
+record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Object current) {
+
+	/** Returns the innermost properties of an embeddable, or else this property. */
+	List<Property> flatten() {
+		if (!(this.mapping instanceof EmbeddableValuedModelPart embeddable)) {
+			return List.of(this);
+		}
+		List<Property> parts = new ArrayList<>();
+		EmbeddableMappingType type = embeddable.getEmbeddableTypeDescriptor();
+		for (int i = 0; i < type.getNumberOfAttributeMappings(); i++) {
+			Property part = new Property(type.getAttributeMapping(i), ValueComparison.partOf(type, this.loaded, i),
+					ValueComparison.partOf(type, this.current, i));
+			parts.addAll(part.flatten());
+		}
+		return parts;
+	}
+
+	/**
+	 * Tests each of the {@link #flatten() innermost properties} with its stored value.
+	 */
+	boolean anyPart(@Nullable Object stored, BiPredicate<Property, @Nullable Object> test) {
+		List<Property> parts = flatten();
+		List<Property> storedParts = new Property(this.mapping, stored, stored).flatten();
+		for (int i = 0; i < parts.size(); i++) {
+			if (test.test(parts.get(i), storedParts.get(i).current())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Returns whether the application has changed the value since it was loaded. */
+	boolean isChanged() {
+		if (this.mapping instanceof EmbeddableValuedModelPart) {
+			return flatten().stream().anyMatch(Property::isChanged);
+		}
+		if (!(this.mapping instanceof PluralAttributeMapping plural)) {
+			return !ValueComparison.EXACT.isSame(this.mapping, this.loaded, this.current);
+		}
+		if (this.current instanceof PersistentCollection<?> collection) {
+			return collection.isDirty() || (collection.wasInitialized()
+					&& !ValueComparison.EXACT.hasSameElements(plural, collection.getStoredSnapshot(), collection));
+		}
+		return ValueComparison.isFetched(this.current) && (this.current != null || this.loaded != null);
+	}
+
+	/** Returns whether a refresh would discard a change. */
+	boolean isUnsaved(@Nullable Object stored) {
+		return isChanged() && !isSavedByOtherSide(stored);
+	}
+
+	/** Returns whether the database has another value than the session has loaded. */
+	boolean isOutdated(@Nullable Object stored) {
+		if (this.mapping instanceof PluralAttributeMapping plural) {
+			return this.current instanceof PersistentCollection<?> collection && collection.wasInitialized()
+					&& !ValueComparison.AS_STORED.hasSameElements(plural, collection.getStoredSnapshot(), stored)
+					&& !isSavedByOtherSide(stored);
+		}
+		return !ValueComparison.AS_STORED.isSame(this.mapping, this.loaded, stored) && !isSavedByOtherSide(stored);
+	}
+
+	/**
+	 * Returns whether another writer has changed a value that a flush would overwrite.
+	 * Formulas, inverse sides, defaults and the text of JSON do not count, because they
+	 * can also differ after the session's own writes.
+	 */
+	boolean conflictsWith(@Nullable Object stored) {
+		if (isInverse()) {
+			return false;
+		}
+		if (this.mapping instanceof PluralAttributeMapping) {
+			return isChanged() && isOutdated(stored);
+		}
+		if (this.mapping instanceof BasicValuedModelPart column
+				&& (column.isFormula() || column.getJdbcMapping().getJdbcType().isJson())) {
+			return false;
+		}
+		AttributeMetadata metadata = this.mapping.getAttributeMetadata();
+		boolean mayHaveDefault = this.loaded == null
+				&& this.mapping.findContainingEntityMapping().getEntityPersister().isDynamicInsert();
+		return metadata.isInsertable() && metadata.isUpdatable() && !mayHaveDefault && isOutdated(stored);
+	}
+
+	/**
+	 * Hibernate keeps the loaded value of an inverse side when it writes the other side.
+	 */
+	private boolean isSavedByOtherSide(@Nullable Object stored) {
+		return isInverse() && Hibernate.isInitialized(this.current)
+				&& ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
+	}
+
+	private boolean isInverse() {
+		if (this.mapping instanceof PluralAttributeMapping plural) {
+			return plural.getCollectionDescriptor().isInverse();
+		}
+		return this.mapping instanceof Association association
+				&& association.getSideNature() == ForeignKeyDescriptor.Nature.TARGET;
+	}
+
+	boolean cascadesRefresh() {
+		return refersToEntities()
+				&& this.mapping.getAttributeMetadata().getCascadeStyle().doCascade(CascadingActions.REFRESH);
+	}
+
+	boolean isEagerAssociation() {
+		return refersToEntities() && this.mapping.getMappedFetchOptions().getTiming() == FetchTiming.IMMEDIATE;
+	}
+
+	/** Returns the loaded entities of an association. */
+	List<Object> entities() {
+		return refersToEntities() ? EntityCandidates.in(this.current) : List.of();
+	}
+
+	boolean refersToEntities() {
+		ModelPart target = (this.mapping instanceof PluralAttributeMapping plural) ? plural.getElementDescriptor()
+				: this.mapping;
+		return target instanceof EntityValuedModelPart || target instanceof DiscriminatedAssociationModelPart;
+	}
+
+}

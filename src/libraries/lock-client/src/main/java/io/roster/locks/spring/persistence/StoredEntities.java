@@ -1,0 +1,119 @@
+package io.roster.locks.spring.persistence;
+
+import java.sql.Connection;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import jakarta.persistence.EntityNotFoundException;
+import org.hibernate.CacheMode;
+import org.hibernate.Filter;
+import org.hibernate.FlushMode;
+import org.hibernate.Hibernate;
+import org.hibernate.ObjectNotFoundException;
+import org.hibernate.Session;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies of entities with the state that the database has now. A temporary session reads
+ * the copies on the connection of the application's session. So it sees the writes of the
+ * open transaction, and takes no second connection from the pool.
+ */
+final class StoredEntities {
+
+	/** The number of rows or collections that one statement reads. */
+	private static final int BATCH_SIZE = 256;
+
+	private final SessionImplementor session;
+
+	private StoredEntities(SessionImplementor session) {
+		this.session = session;
+	}
+
+	/** Reads copies of the entities. The copies are valid until the action returns. */
+	static void read(SessionImplementor original, List<ManagedEntity> entities, Consumer<StoredEntities> action) {
+		original.doWork((connection) -> {
+			try (Session temporary = open(original, connection)) {
+				StoredEntities stored = new StoredEntities(temporary.unwrap(SessionImplementor.class));
+				stored.prepareBatches(entities);
+				action.accept(stored);
+			}
+		});
+	}
+
+	private static Session open(SessionImplementor original, Connection connection) {
+		Session session = original.getFactory()
+			.withOptions()
+			.connection(connection)
+			.tenantIdentifier(original.getTenantIdentifierValue())
+			.jdbcTimeZone(original.getJdbcTimeZone())
+			.autoJoinTransactions(false)
+			.flushMode(FlushMode.MANUAL)
+			.openSession();
+		session.setCacheMode(CacheMode.IGNORE);
+		session.setDefaultReadOnly(true);
+		session.setFetchBatchSize(BATCH_SIZE);
+		copyFilters(original, session);
+		return session;
+	}
+
+	private static void copyFilters(SessionImplementor original, Session session) {
+		for (String name : original.getFactory().getDefinedFilterNames()) {
+			Filter filter = original.getEnabledFilter(name);
+			if (filter == null) {
+				session.disableFilter(name);
+				continue;
+			}
+			Filter copy = session.enableFilter(name);
+			for (String parameter : original.getFactory().getFilterDefinition(name).getParameterNames()) {
+				Object value = filter.getParameterValue(parameter);
+				if (value instanceof Collection<?> values) {
+					copy.setParameterList(parameter, values);
+				}
+				else if (value != null) {
+					copy.setParameter(parameter, value);
+				}
+			}
+		}
+	}
+
+	/** Creates references, which Hibernate then loads in batches. */
+	private void prepareBatches(List<ManagedEntity> entities) {
+		for (ManagedEntity entity : entities) {
+			EntityPersister type = entity.key().getPersister();
+			if (type.hasProxy() && !type.isConcreteProxy()) {
+				this.session.getReference(type.getEntityName(), entity.key().getIdentifier());
+			}
+		}
+	}
+
+	/** Returns the copy of an entity, or {@code null} if its row does not exist. */
+	@Nullable Object copyOf(ManagedEntity entity) {
+		return find(entity.key());
+	}
+
+	/** Returns the keys of the rows to which some associations of a row refer. */
+	List<EntityKey> associatedKeys(EntityKey key, Predicate<Property> associations) {
+		ManagedEntity copy = ManagedEntity.of(this.session, find(key));
+		if (copy == null) {
+			return List.of();
+		}
+		copy.load(associations);
+		return copy.associatedKeys(associations);
+	}
+
+	private @Nullable Object find(EntityKey key) {
+		try {
+			return Hibernate.unproxy(this.session.find(key.getEntityName(), key.getIdentifier()));
+		}
+		catch (EntityNotFoundException | ObjectNotFoundException ex) {
+			// The reference for the batch points to a row that does not exist.
+			return null;
+		}
+	}
+
+}

@@ -1,0 +1,184 @@
+package io.roster.locks.spring.persistence;
+
+import java.sql.Blob;
+import java.sql.Clob;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.metamodel.mapping.BasicValuedModelPart;
+import org.hibernate.metamodel.mapping.CollectionPart;
+import org.hibernate.metamodel.mapping.EmbeddableMappingType;
+import org.hibernate.metamodel.mapping.EmbeddableValuedModelPart;
+import org.hibernate.metamodel.mapping.EntityValuedModelPart;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.metamodel.mapping.ModelPart;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.proxy.HibernateProxy;
+import org.hibernate.proxy.LazyInitializer;
+import org.hibernate.type.descriptor.java.JavaType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares two values of a property, which may come from different sessions. Hibernate's
+ * dirty check cannot do that: it relies on {@code equals}, which many classes lack.
+ */
+enum ValueComparison {
+
+	/** Finds every change. Values that cannot be compared count as different. */
+	EXACT,
+
+	/**
+	 * Ignores that the database has rounded or padded the second value. Values that
+	 * cannot be compared count as equal.
+	 */
+	AS_STORED;
+
+	@SuppressWarnings("ReferenceEquality")
+	boolean isSame(ModelPart mapping, @Nullable Object first, @Nullable Object second) {
+		if (first == second) {
+			return true;
+		}
+		if (!isFetched(first) || !isFetched(second)) {
+			return this == AS_STORED;
+		}
+		if (mapping instanceof PluralAttributeMapping plural) {
+			return hasSameElements(plural, first, second);
+		}
+		if (mapping instanceof EmbeddableValuedModelPart embeddable) {
+			return hasSameParts(embeddable.getEmbeddableTypeDescriptor(), first, second);
+		}
+		if (mapping instanceof BasicValuedModelPart column) {
+			return isSameColumn(column.getJdbcMapping(), first, second);
+		}
+		if (mapping instanceof EntityValuedModelPart association) {
+			return Objects.equals(keyOf(association, first), keyOf(association, second));
+		}
+		return this == AS_STORED;
+	}
+
+	/** Returns {@code false} for a lazy column that has not been loaded. */
+	static boolean isFetched(@Nullable Object value) {
+		return !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(value);
+	}
+
+	static @Nullable Object partOf(EmbeddableMappingType type, @Nullable Object embeddable, int position) {
+		if (embeddable == null || !isFetched(embeddable)) {
+			return embeddable;
+		}
+		return type.getValues(embeddable)[position];
+	}
+
+	private boolean hasSameParts(EmbeddableMappingType type, @Nullable Object first, @Nullable Object second) {
+		for (int i = 0; i < type.getNumberOfAttributeMappings(); i++) {
+			if (!isSame(type.getAttributeMapping(i), partOf(type, first, i), partOf(type, second, i))) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	@SuppressWarnings("unchecked")
+	private boolean isSameColumn(JdbcMapping column, @Nullable Object first, @Nullable Object second) {
+		JavaType<Object> type = (JavaType<Object>) column.getJavaTypeDescriptor();
+		if (first != null && second != null) {
+			if (first instanceof Blob || first instanceof Clob) {
+				return this == AS_STORED;
+			}
+			if (type.areEqual(first, second)) {
+				return true;
+			}
+			boolean isDocument = column.getJdbcType().isJson() || column.getJdbcType().isXml();
+			if (isDocument && type.toString(first).equals(type.toString(second))) {
+				return true;
+			}
+		}
+		Object written = column.convertToRelationalValue(first);
+		Object stored = column.convertToRelationalValue(second);
+		return Objects.deepEquals(written, stored) || (this == AS_STORED && ColumnRounding.explains(written, stored));
+	}
+
+	/** Returns the key of an entity, or the entity itself if it has no id yet. */
+	private static @Nullable Object keyOf(EntityValuedModelPart association, @Nullable Object entity) {
+		if (entity == null) {
+			return null;
+		}
+		EntityPersister type = association.getEntityMappingType().getEntityPersister();
+		LazyInitializer proxy = HibernateProxy.extractLazyInitializer(entity);
+		Object id = (proxy != null) ? proxy.getInternalIdentifier() : type.getIdentifierMapping().getIdentifier(entity);
+		return (id != null) ? new EntityKey(id, type) : entity;
+	}
+
+	/** Compares two collections or maps, or Hibernate's snapshots of them. */
+	boolean hasSameElements(PluralAttributeMapping mapping, @Nullable Object first, @Nullable Object second) {
+		if (!isFetched(second)) {
+			return this == AS_STORED;
+		}
+		List<Element> expected = elementsOf(first);
+		Deque<Element> unmatched = new ArrayDeque<>(elementsOf(second));
+		if (expected.size() != unmatched.size()) {
+			return false;
+		}
+		if (mapping.getIndexDescriptor() == null
+				&& mapping.getElementDescriptor() instanceof EntityValuedModelPart type) {
+			return keysOf(type, expected).equals(keysOf(type, unmatched));
+		}
+		for (Element element : expected) {
+			if (!removeMatch(mapping, element, unmatched)) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private static Set<@Nullable Object> keysOf(EntityValuedModelPart type, Collection<Element> elements) {
+		Set<@Nullable Object> keys = new HashSet<>();
+		for (Element element : elements) {
+			keys.add(keyOf(type, element.value()));
+		}
+		return keys;
+	}
+
+	private boolean removeMatch(PluralAttributeMapping mapping, Element element, Deque<Element> candidates) {
+		CollectionPart index = mapping.getIndexDescriptor();
+		for (Iterator<Element> remaining = candidates.iterator(); remaining.hasNext();) {
+			Element candidate = remaining.next();
+			boolean hasSameIndex = index == null || isSame(index, element.index(), candidate.index());
+			if (hasSameIndex && isSame(mapping.getElementDescriptor(), element.value(), candidate.value())) {
+				remaining.remove();
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Hibernate does not store {@code null} elements, so they are left out. */
+	private static List<Element> elementsOf(@Nullable Object container) {
+		List<Element> elements = new ArrayList<>();
+		if (container instanceof Map<?, ?> map) {
+			map.forEach((key, value) -> elements.add(new Element(key, value)));
+		}
+		else if (container instanceof Collection<?> collection) {
+			for (Object value : collection) {
+				elements.add(new Element(elements.size(), value));
+			}
+		}
+		elements.removeIf((element) -> element.value() == null);
+		return elements;
+	}
+
+	/** An element of a collection, with its key or its position. */
+	private record Element(@Nullable Object index, @Nullable Object value) {
+	}
+
+}

@@ -1,0 +1,270 @@
+package io.roster.entitytests;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+import javax.sql.DataSource;
+
+import org.apache.ibatis.annotations.Select;
+import org.hibernate.Hibernate;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.mybatis.spring.SqlSessionFactoryBean;
+import org.mybatis.spring.SqlSessionTemplate;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.data.domain.Pageable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/** Tests what a locked method sees of the entities that its caller has loaded. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(OutputCaptureExtension.class)
+class LoadedEntitiesTests {
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	@AutoClose
+	private final Store store;
+
+	LoadedEntitiesTests() throws IOException {
+		this.store = new Store();
+	}
+
+	@BeforeEach
+	void saveAPurchase() {
+		this.store.deleteAll();
+		this.store.save(1);
+	}
+
+	@Test
+	void anUnrelatedMethodNeitherFlushesNorReads() {
+		this.store.inTransaction(() -> {
+			purchase().label.receipt = 7;
+			long before = this.store.statements();
+			locked(NOTHING);
+			assertThat(this.store.statements()).isEqualTo(before);
+		});
+		assertThat(purchase().label.receipt).isEqualTo(7);
+	}
+
+	@Test
+	void anOutdatedVersionStillFails() {
+		assertThatThrownBy(() -> this.store.inTransaction(() -> {
+			Purchase.Wallet wallet = purchase().wallet;
+			this.store.asOtherWriter(() -> purchase().wallet.balance -= 100);
+			this.store.methods.locked(wallet, NOTHING);
+			wallet.balance -= 100;
+		})).isInstanceOf(OptimisticLockingFailureException.class);
+		assertThat(purchase().wallet.balance).isEqualTo(-100);
+	}
+
+	@Test
+	void theMethodSeesTheCurrentStateOfWhatItLoads() {
+		List<Supplier<Purchase>> loads = List.of(this::purchase, () -> this.store.purchases.findByCode("P1"),
+				() -> this.store.purchases.getReferenceById(1L), () -> this.store.purchases.findAll().get(0),
+				() -> this.store.purchases.findAll(Pageable.ofSize(5)).getContent().get(0));
+		for (Supplier<Purchase> load : loads) {
+			withOutdatedPurchase((purchase) -> locked(() -> load.get().total++));
+		}
+		assertThat(purchase().total).isEqualTo(2L * loads.size());
+	}
+
+	@Test
+	void theMethodSeesTheCurrentStateOfWhatItReceives() {
+		record Command(Purchase purchase) {
+		}
+		List<Function<Purchase, Object>> arguments = List.of((purchase) -> purchase, List::of, Optional::of,
+				Command::new);
+		for (Function<Purchase, Object> argument : arguments) {
+			withOutdatedPurchase((purchase) -> {
+				this.store.methods.locked(argument.apply(purchase), NOTHING);
+				assertThat(purchase.total).isEqualTo(this.store.number("select total from purchase"));
+			});
+		}
+	}
+
+	@Test
+	void formulasInverseSidesAndChildrenAreCurrent() {
+		this.store.inRequest(() -> {
+			purchase().firstLine();
+			this.store.jdbc.update("insert into booking values (1)");
+			locked(() -> assertThat(purchase().bookings).isOne());
+			this.store.jdbc.update("insert into payment (id, purchase_id) values (1, 1)");
+			locked(() -> assertThat(purchase().payment).isNotNull());
+			this.store.jdbc.update("update line set quantity = 3");
+			locked(() -> assertThat(purchase().firstLine().quantity).isEqualTo(3));
+		});
+	}
+
+	@Test
+	void valuesWithoutEqualsDoNotPreventARefresh() {
+		this.store.inTransaction(() -> purchase().addValuesWithoutEquals());
+		withOutdatedPurchase((purchase) -> locked(() -> purchase().total++));
+		assertThat(purchase().total).isEqualTo(2);
+	}
+
+	@Test
+	void aConflictWithUnsavedChangesNamesTheEntity() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.label.receipt = 7;
+			assertThatThrownBy(() -> locked(() -> purchase().total++)).isInstanceOf(ConcurrencyFailureException.class)
+				.hasMessageContaining("Purchase 1 is older than the lock");
+		});
+		assertThat(purchase().total).isOne();
+	}
+
+	@Test
+	void anUnchangedEmbeddableSurvivesARefresh() {
+		withOutdatedPurchase((purchase) -> {
+			Purchase.Label label = purchase.label;
+			locked(this::purchase);
+			this.store.inTransaction(() -> label.receipt = 7);
+		});
+		assertThat(this.store.number("select total + receipt from purchase")).isEqualTo(8);
+	}
+
+	@Test
+	void aChangeOfAReplacedCollectionFails() {
+		withOutdatedPurchase((purchase) -> {
+			Purchase.Item item = purchase.items.get(0);
+			locked(this::purchase);
+			assertThat(Hibernate.isInitialized(purchase.items)).isTrue();
+			assertThatThrownBy(() -> this.store.inTransaction(() -> item.reserved = 1))
+				.hasMessageContaining("from its entity again");
+		});
+	}
+
+	@Test
+	void aDeletedEntityIsNotFound() {
+		this.store.inRequest(() -> {
+			purchase();
+			this.store.deleteAll();
+			locked(() -> assertThat(this.store.purchases.findById(1L)).isEmpty());
+		});
+	}
+
+	@Test
+	void aDeletedChildDoesNotComeBack() {
+		this.store.inRequest(() -> {
+			purchase().firstLine();
+			this.store.jdbc.update("delete from line");
+			// Hibernate 7.2 cannot refresh the parent, and 7.4 can.
+			assertThat(catchThrowable(() -> locked(() -> purchase().total++))).satisfiesAnyOf(
+					(failure) -> assertThat(failure).isNull(),
+					(failure) -> assertThat(failure).hasMessageContaining("older than the lock"));
+		});
+		assertThat(this.store.number("select count(*) from line")).isZero();
+	}
+
+	@Test
+	void aLoopOverIdsCostsNoFurtherStatement() {
+		LongStream.rangeClosed(2, 50).forEach(this.store::save);
+		assertThat(statementsOfLoop(this::locked, NOTHING))
+			.isEqualTo(statementsOfLoop(this.store::inTransaction, NOTHING));
+	}
+
+	@Test
+	void aLoopOverLoadedEntitiesCostsOneStatementForEachCall() {
+		LongStream.rangeClosed(2, 50).forEach(this.store::save);
+		Runnable loadAll = this.store.purchases::findAll;
+		assertThat(statementsOfLoop(this::locked, loadAll))
+			.isEqualTo(statementsOfLoop(this.store::inTransaction, loadAll) + 50);
+	}
+
+	private long statementsOfLoop(Consumer<Runnable> call, Runnable preparation) {
+		long before = this.store.statements();
+		this.store.inRequest(() -> {
+			preparation.run();
+			LongStream.rangeClosed(1, 50).forEach((id) -> call.accept(() -> this.store.find(id).total++));
+		});
+		return this.store.statements() - before;
+	}
+
+	@Test
+	void aQueryOutsideOfARepositoryWarnsOnce(CapturedOutput output) {
+		Runnable query = () -> this.store.entities.createQuery("from Purchase", Purchase.class).getResultList();
+		withOutdatedPurchase((purchase) -> this.store.methods.query(query));
+		withOutdatedPurchase((purchase) -> this.store.methods.query(query));
+		assertThat(output).containsOnlyOnce("Methods.query may have used an entity that is older than its lock");
+	}
+
+	@Test
+	void anAssociationToAnOutdatedEntityWarns(CapturedOutput output) {
+		withOutdatedPurchase((purchase) -> {
+			this.store.methods.navigate(() -> this.store.entities.find(Purchase.Line.class, 1L));
+			assertThat(purchase.total).isZero();
+		});
+		assertThat(output).contains("Methods.navigate may have used", "an association leads to");
+	}
+
+	@Test
+	void theMethodCanRefreshAVersionedEntityItself(CapturedOutput output) {
+		this.store.inRequest(() -> {
+			Purchase.Wallet wallet = purchase().wallet;
+			this.store.asOtherWriter(() -> purchase().wallet.balance++);
+			this.store.methods.refresh(() -> {
+				this.store.entities.refresh(wallet);
+				wallet.balance++;
+			});
+		});
+		assertThat(purchase().wallet.balance).isEqualTo(2);
+		assertThat(output).doesNotContain("Methods.refresh");
+	}
+
+	@Test
+	void myBatisReadsTheRowAgain() throws Exception {
+		SqlSessionFactoryBean factory = new SqlSessionFactoryBean();
+		factory.setDataSource(this.store.context.getBean(DataSource.class));
+		SqlSessionTemplate session = new SqlSessionTemplate(factory.getObject());
+		session.getConfiguration().addMapper(Totals.class);
+		Totals totals = session.getMapper(Totals.class);
+		this.store.inTransaction(() -> {
+			assertThat(totals.read()).isZero();
+			this.store.asOtherWriter(() -> purchase().total++);
+			assertThat(totals.read()).isZero();
+			locked(() -> assertThat(totals.read()).isOne());
+		});
+	}
+
+	/** Runs a request that has loaded the purchase before another writer has added 1. */
+	private void withOutdatedPurchase(Consumer<Purchase> request) {
+		this.store.inRequest(() -> {
+			Purchase purchase = purchase();
+			this.store.asOtherWriter(() -> purchase().total++);
+			request.accept(purchase);
+		});
+	}
+
+	private Purchase purchase() {
+		return this.store.find(1);
+	}
+
+	private void locked(Runnable work) {
+		this.store.methods.locked(null, work);
+	}
+
+	interface Totals {
+
+		@Select("select total from purchase")
+		long read();
+
+	}
+
+}

@@ -1,0 +1,157 @@
+package io.roster.entitytests;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.roster.databasetests.Database;
+import io.roster.locks.spring.WithLock;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import org.hibernate.SessionFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.test.context.support.TestPropertySourceUtils;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** An application with JPA on PostgreSQL. */
+final class Store implements AutoCloseable {
+
+	private final Database database = new Database(Database.Product.POSTGRESQL);
+
+	final ConfigurableApplicationContext context = start(this.database);
+
+	final EntityManager entities = this.context.getBean(EntityManager.class);
+
+	final JdbcTemplate jdbc = this.context.getBean(JdbcTemplate.class);
+
+	final Purchases purchases = this.context.getBean(Purchases.class);
+
+	final Methods methods = this.context.getBean(Methods.class);
+
+	Store() throws IOException {
+		assertThat(org.hibernate.Version.getVersionString()).startsWith(System.getProperty("entities.hibernate", "7"));
+		this.jdbc.execute("create table booking (purchase bigint)");
+	}
+
+	private static ConfigurableApplicationContext start(Database database) {
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
+				"spring.main.banner-mode=off", "spring.datasource.url=" + database.url(),
+				"spring.jpa.hibernate.ddl-auto=create-only",
+				"spring.jpa.properties.hibernate.generate_statistics=true");
+		return new SpringApplicationBuilder(Application.class).environment(environment).run();
+	}
+
+	void deleteAll() {
+		this.jdbc.execute("""
+				delete from booking; delete from payment; delete from line_notes; delete from line;
+				delete from purchase_items; delete from purchase_tags; delete from purchase; delete from wallet""");
+	}
+
+	/**
+	 * Saves a purchase. Its line and its wallet have its id, and its voucher the negative
+	 * id.
+	 */
+	Purchase save(long id) {
+		Purchase purchase = new Purchase();
+		purchase.id = id;
+		purchase.code = "P" + id;
+		purchase.wallet.id = id;
+		purchase.voucher.id = -id;
+		purchase.items.add(new Purchase.Item());
+		purchase.addLine(id);
+		inTransaction(() -> this.entities.persist(purchase));
+		return purchase;
+	}
+
+	Purchase find(long id) {
+		return this.entities.find(Purchase.class, id);
+	}
+
+	long number(String query) {
+		return Objects.requireNonNull(this.jdbc.queryForObject(query, Long.class));
+	}
+
+	long statements() {
+		return this.entities.getEntityManagerFactory()
+			.unwrap(SessionFactory.class)
+			.getStatistics()
+			.getPrepareStatementCount();
+	}
+
+	void inTransaction(Runnable work) {
+		this.context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> work.run());
+	}
+
+	/** Binds a session to the thread, as open-in-view does for a request. */
+	void inRequest(Runnable work) {
+		EntityManagerFactory factory = this.context.getBean(EntityManagerFactory.class);
+		try (EntityManager session = factory.createEntityManager()) {
+			TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(session));
+			work.run();
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource(factory);
+		}
+	}
+
+	/** Commits work in another session, and waits for it. */
+	void asOtherWriter(Runnable work) {
+		CompletableFuture.runAsync(() -> inTransaction(work)).orTimeout(1, TimeUnit.MINUTES).join();
+	}
+
+	@Override
+	public void close() throws IOException {
+		try (this.database) {
+			this.context.close();
+		}
+	}
+
+	@SpringBootConfiguration
+	@EnableAutoConfiguration
+	@Import(Methods.class)
+	static class Application {
+
+	}
+
+	/** A method warns only once, so each test of a warning has its own method. */
+	@Transactional
+	static class Methods {
+
+		@WithLock("purchases")
+		void locked(@Nullable Object argument, Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
+		void query(Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
+		void navigate(Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
+		void refresh(Runnable work) {
+			work.run();
+		}
+
+	}
+
+}
