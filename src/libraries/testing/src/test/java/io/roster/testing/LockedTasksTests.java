@@ -2,6 +2,7 @@ package io.roster.testing;
 
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.roster.ensemble.TcpProxy;
 import io.roster.locks.Mode;
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLimit;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.TaskClaims;
 import io.roster.locks.spring.LockClientAutoConfiguration;
@@ -45,6 +47,7 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /** Locked tasks beside other tasks, and during an outage of the lock service. */
@@ -209,6 +212,34 @@ class LockedTasksTests {
 		assertThat(output.getAll()).containsOnlyOnce("which this instance has claimed: lock " + this.name);
 	}
 
+	@Test
+	void aKeepAtLeastThatTheLockServiceRejectsFailsTheStart() throws InterruptedException {
+		assertThat(LeaseLimit.findViolation(this.locks, Duration.ofHours(24))).isEmpty();
+		assertThatIllegalStateException().isThrownBy(() -> start(KeptForDays.class))
+			.withMessageContaining("KeptForDays.work cannot work: keepAtLeast is too long");
+	}
+
+	@Test
+	void aLongKeepAtLeastOnlyWarnsDuringAnOutage(CapturedOutput output) {
+		this.network.cut();
+		start(KeptForDays.class);
+		assertThat(output).contains("KeptForDays.work is above 24 h");
+	}
+
+	@Test
+	void aFrequentlyCalledMethodLooksForTasksOnlyOnStandby(CapturedOutput output) {
+		var instance = start(SkippingService.class, Delegating.class);
+		for (int i = 0; i < 100; i++) {
+			instance.getBean(Service.class).work();
+		}
+		this.runs.clear();
+		scheduler(instance).fire("delegate");
+		assertThat(output).doesNotContain("is only locked");
+		instance.getBean(LockClient.class).standBy();
+		scheduler(instance).fire("delegate");
+		assertThat(this.runs).hasSize(1);
+	}
+
 	private static double skipped(AnnotationConfigApplicationContext instance, String reason) {
 		SimpleMeterRegistry meters = new SimpleMeterRegistry();
 		instance.getBean(MeterBinder.class).bindTo(meters);
@@ -360,6 +391,24 @@ class LockedTasksTests {
 		@WithLock("${job}")
 		public void work() {
 			ran();
+		}
+
+	}
+
+	static class SkippingService extends Service {
+
+		@Override
+		@WithLock(value = "${job}", ifBusy = WithLock.IfBusy.SKIP)
+		public void work() {
+			ran();
+		}
+
+	}
+
+	static class KeptForDays {
+
+		@WithLock(value = "${job}", keepAtLeast = "2d")
+		void work() {
 		}
 
 	}

@@ -38,7 +38,6 @@ class WithLockStartTest {
 				Arguments.of(OtherProperty.class, "Order has no property 'nr'"),
 				Arguments.of(MissingProperty.class, "missing.property"),
 				Arguments.of(WaitWithoutUnit.class, "maxWait needs a unit"),
-				Arguments.of(KeptForDays.class, "a lease lasts at most 24h"),
 				Arguments.of(SkippedNumber.class, "no long to return"),
 				Arguments.of(SharedFence.class, "cannot be fenced"),
 				Arguments.of(AtTheStart.class, "without the proxy"), Arguments.of(LazyStream.class, "Return a List"),
@@ -62,10 +61,8 @@ class WithLockStartTest {
 	}
 
 	@Test
-	void aRaisedLimitAllowsALongerKeepAtLeast() {
-		this.runner.withBean(KeptForDays.class)
-			.withPropertyValues("roster.locks.max-ttl=7d")
-			.run((context) -> assertThat(context).hasNotFailed());
+	void aLongKeepAtLeastStartsIfTheLimitIsUnknown() {
+		this.runner.withBean(KeptForDays.class).run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.scheduling.config.Task;
 
 /**
  * Whether a call of a locked method comes from a scheduled task. The invocation keeps its
@@ -23,21 +22,17 @@ final class CallOrigin {
 
 	private static final String BEAN_NAME = ORIGIN + ".beanName";
 
-	/** Spring runs each registered task through an inner class of {@link Task}. */
-	private static final String TASK_FRAME = Task.class.getName() + "$";
-
 	/** The occurrence, if the call comes from a locked task. */
 	final @Nullable Occurrence occurrence;
 
-	/** Whether the call comes from any scheduled task. */
+	/** Whether the call is known to come from a scheduled task. */
 	final boolean isTask;
 
 	private final AtomicBoolean attempted = new AtomicBoolean();
 
-	private CallOrigin() {
+	private CallOrigin(MethodInvocation invocation, TaskDetector detector) {
 		this.occurrence = CURRENT.get();
-		this.isTask = this.occurrence != null || StackWalker.getInstance()
-			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().startsWith(TASK_FRAME)));
+		this.isTask = this.occurrence != null || detector.detectsTask(invocation);
 	}
 
 	static void run(Occurrence occurrence, Runnable task) {
@@ -51,23 +46,23 @@ final class CallOrigin {
 	}
 
 	/** Returns the outermost advice of a bean, which runs on the caller's thread. */
-	static MethodInterceptor recorder(String beanName) {
+	static MethodInterceptor recorder(String beanName, TaskDetector detector) {
 		return (invocation) -> {
 			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
 			call.setUserAttribute(BEAN_NAME, beanName);
-			call.setUserAttribute(ORIGIN, new CallOrigin());
+			call.setUserAttribute(ORIGIN, new CallOrigin(call, detector));
 			return call.proceed();
 		};
 	}
 
-	static CallOrigin of(MethodInvocation invocation, LockedMethod method) {
+	static CallOrigin of(MethodInvocation invocation, LockedMethod method, TaskDetector detector) {
 		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
 		CallOrigin recorded = (CallOrigin) call.getUserAttribute(ORIGIN);
 		if (recorded != null && !method.isReactive()) {
 			return recorded;
 		}
 		// Spring calls a reactive task once, and subscribes for each run.
-		CallOrigin current = new CallOrigin();
+		CallOrigin current = new CallOrigin(call, detector);
 		if (recorded != null && !current.isTask) {
 			return recorded;
 		}

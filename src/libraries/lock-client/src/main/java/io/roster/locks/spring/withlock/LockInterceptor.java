@@ -41,6 +41,8 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	private final LockAnnotation annotation;
 
+	private final TaskDetector detector;
+
 	/** These beans are looked up late, because advisors are created first. */
 	private final Supplier<RunningCalls> running;
 
@@ -50,6 +52,7 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	public LockInterceptor(LockAnnotation annotation) {
 		this.annotation = annotation;
+		this.detector = new TaskDetector(annotation);
 		BeanFactory beans = annotation.beans();
 		this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
 		this.tasks = SingletonSupplier.of(() -> beans.getBean(LockedTasks.class))::obtain;
@@ -81,7 +84,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	private @Nullable LockedCall callOf(LockedMethod method, MethodInvocation invocation) throws InterruptedException {
 		List<String> names = method.names(invocation.getArguments());
 		LockClient client = this.running.get().client;
-		CallOrigin origin = CallOrigin.of(invocation, method);
+		CallOrigin origin = CallOrigin.of(invocation, method, this.detector);
 		if (client.isStandingBy() && (method.isScheduled() || (origin.isTask && method.skips(false)))) {
 			if (!origin.isTask && !method.skips(false)) {
 				throw new IllegalStateException(method + " is a task, and this instance stands by. "

@@ -65,16 +65,7 @@ final class LockedMethod {
 		this.ifBusy = this.annotation.getEnum("ifBusy").name();
 		this.maxWait = duration("maxWait", environment).orElse(this.isScheduled ? Duration.ZERO : null);
 		this.keepAtLeast = duration("keepAtLeast", environment).orElse(Duration.ZERO);
-		checkKeepAtLeast(environment);
 		check(annotationType);
-	}
-
-	/** The lock service rejects a longer lease, and may be unreachable at the start. */
-	private void checkKeepAtLeast(Environment environment) {
-		String limit = environment.getProperty("roster.locks.max-ttl", "24h");
-		require(this.keepAtLeast.compareTo(DurationStyle.detectAndParse(limit)) <= 0,
-				"keepAtLeast is " + this.annotation.getString("keepAtLeast") + ", but a lease lasts at most " + limit
-						+ ". Shorten it, or raise roster.locks.max-ttl in the lock service and in this application");
 	}
 
 	static boolean isPresent(String className) {

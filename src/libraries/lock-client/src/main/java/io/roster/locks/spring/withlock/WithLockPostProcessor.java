@@ -1,6 +1,7 @@
 package io.roster.locks.spring.withlock;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -22,16 +24,19 @@ import org.springframework.util.ReflectionUtils;
  * behind all other advice. No order of an advisor comes after that of transactions.
  */
 public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
-		implements MergedBeanDefinitionPostProcessor {
+		implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton {
 
 	private static final long serialVersionUID = 1L;
 
 	private final transient LockAnnotation annotation;
 
+	private final transient TaskDetector detector;
+
 	private final transient Map<Class<?>, List<LockedMethod>> checked = new ConcurrentHashMap<>();
 
 	public WithLockPostProcessor(LockAnnotation annotation) {
 		this.annotation = annotation;
+		this.detector = new TaskDetector(annotation);
 		this.advisor = annotation.advisor(new TransactionHolds());
 	}
 
@@ -45,9 +50,18 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			}
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
-			proxy.addAdvisor(0, this.annotation.advisor(CallOrigin.recorder(beanName)));
+			proxy.addAdvisor(0, this.annotation.advisor(CallOrigin.recorder(beanName, this.detector)));
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.checked.values()
+			.stream()
+			.flatMap(List::stream)
+			.max(Comparator.comparing(LockedMethod::keepAtLeast))
+			.ifPresent((longest) -> KeepAtLeastCheck.check(longest, this.annotation.beans()));
 	}
 
 	private List<LockedMethod> check(Class<?> type) {

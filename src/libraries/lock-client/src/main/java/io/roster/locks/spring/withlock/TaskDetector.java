@@ -1,0 +1,66 @@
+package io.roster.locks.spring.withlock;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+import io.roster.locks.client.LockClient;
+import org.aopalliance.intercept.MethodInvocation;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.core.MethodClassKey;
+import org.springframework.scheduling.config.Task;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Searches the stack for a scheduled task. The search is expensive, so it ends after the
+ * first calls of a method if only a warning depends on it. Thread-safe.
+ */
+final class TaskDetector {
+
+	private static final int CALLS_THAT_MAY_WARN = 100;
+
+	/** Spring runs each registered task through an inner class of {@link Task}. */
+	private static final String TASK_FRAME = Task.class.getName() + "$";
+
+	private final Map<MethodClassKey, Usage> usages = new ConcurrentHashMap<>();
+
+	private final LockAnnotation annotation;
+
+	private final Supplier<Optional<LockClient>> client;
+
+	TaskDetector(LockAnnotation annotation) {
+		this.annotation = annotation;
+		this.client = SingletonSupplier.of(this::findClient)::obtain;
+	}
+
+	private Optional<LockClient> findClient() {
+		return Optional.ofNullable(this.annotation.beans().getBeanProvider(LockClient.class).getIfUnique());
+	}
+
+	boolean detectsTask(MethodInvocation invocation) {
+		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
+		Usage usage = this.usages.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
+				(key) -> new Usage(this.annotation.read(invocation.getMethod(), type), new AtomicLong()));
+		if (usage.calls().incrementAndGet() > CALLS_THAT_MAY_WARN && !treatsTasksDifferently(usage.method())) {
+			return false;
+		}
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().startsWith(TASK_FRAME)));
+	}
+
+	private boolean treatsTasksDifferently(LockedMethod method) {
+		return method.isScheduled() || (method.skips(false) && isStandingBy());
+	}
+
+	private boolean isStandingBy() {
+		return this.client.get().filter(LockClient::isStandingBy).isPresent();
+	}
+
+	private record Usage(LockedMethod method, AtomicLong calls) {
+	}
+
+}
