@@ -257,6 +257,17 @@ class LaneNeighboursTests {
 	}
 
 	@Test
+	void aGatewayWithoutLanesWarnsAndPassesTheHeaderOn(CapturedOutput log) {
+		String gateway = "spring.cloud.gateway.server.webmvc.";
+		start("off", Hops.Gateway.class, WebApplicationType.SERVLET,
+				Stream.of("roster.lanes.enabled=false", "spring.autoconfigure.exclude=", gateway + "enabled=true",
+						gateway + "routes[0].id=all", gateway + "routes[0].uri=lb://bikes",
+						gateway + "routes[0].predicates[0]=Path=/**"));
+		assertThat(log.getAll()).contains("does not check the header 'baggage'");
+		assertThat(get("off", "/header-baggage", ANNA)).contains("lane=anna");
+	}
+
+	@Test
 	void theResponseCacheKeepsNoAnswerOfALaneThatARouteHasSet() {
 		assertThat(get("webflux", "/cached/tested", "X-Tester", "lane=bob")).isEqualTo("bikes@bob");
 		assertThat(get("webflux", "/cached/tested")).isEqualTo("bikes");

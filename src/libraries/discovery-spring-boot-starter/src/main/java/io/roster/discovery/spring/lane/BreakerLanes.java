@@ -1,22 +1,18 @@
 package io.roster.discovery.spring.lane;
 
-import java.lang.reflect.Modifier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.circuitbreaker.CircuitBreaker;
 import org.springframework.cloud.client.circuitbreaker.CircuitBreakerFactory;
 import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreaker;
 import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreakerFactory;
-import org.springframework.core.NativeDetector;
 
 /**
  * Runs what a circuit breaker of Spring Cloud protects in the lane of its caller. A
@@ -29,18 +25,10 @@ final class BreakerLanes implements BeanPostProcessor {
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (!(bean instanceof CircuitBreakerFactory || bean instanceof ReactiveCircuitBreakerFactory)
-				|| !canBeExtended(bean.getClass())) {
+				|| !SubclassProxies.canExtend(bean.getClass())) {
 			return bean;
 		}
-		ProxyFactory proxy = new ProxyFactory(bean);
-		proxy.setProxyTargetClass(true);
-		proxy.addAdvice((MethodInterceptor) BreakerLanes::create);
-		return proxy.getProxy(bean.getClass().getClassLoader());
-	}
-
-	private static boolean canBeExtended(Class<?> type) {
-		return !NativeDetector.inNativeImage() && !Modifier.isFinal(type.getModifiers())
-				&& type.getConstructors().length > 0;
+		return SubclassProxies.create(bean, BreakerLanes::create);
 	}
 
 	private static @Nullable Object create(MethodInvocation call) throws Throwable {

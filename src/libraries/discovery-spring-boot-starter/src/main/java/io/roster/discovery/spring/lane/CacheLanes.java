@@ -4,10 +4,13 @@ import java.util.List;
 
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.lane.Lanes;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.gateway.filter.factory.cache.keygenerator.CacheKeyGenerator;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.server.ServerWebExchange;
 
 /** Adds the lane to the keys of the WebFlux gateway's response cache. */
@@ -15,7 +18,13 @@ final class CacheLanes implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		return !(bean instanceof CacheKeyGenerator keys) ? bean : new CacheKeyGenerator() {
+		if (!(bean instanceof CacheKeyGenerator keys)) {
+			return bean;
+		}
+		if (bean.getClass() != CacheKeyGenerator.class && SubclassProxies.canExtend(bean.getClass())) {
+			return SubclassProxies.create(bean, CacheLanes::addLane);
+		}
+		return new CacheKeyGenerator() {
 			@Override
 			public String generateKey(ServerHttpRequest request, List<String> varyHeaders) {
 				return keys.generateKey(request, varyHeaders) + laneOf(request);
@@ -26,6 +35,21 @@ final class CacheLanes implements BeanPostProcessor {
 				return keys.generateKey(exchange, varyHeaders) + laneOf(exchange.getRequest());
 			}
 		};
+	}
+
+	private static @Nullable Object addLane(MethodInvocation call) throws Throwable {
+		Object result = call.proceed();
+		if (result instanceof String key && ClassUtils.hasMethod(CacheKeyGenerator.class, call.getMethod())) {
+			for (Object argument : call.getArguments()) {
+				if (argument instanceof ServerHttpRequest request) {
+					return key + laneOf(request);
+				}
+				if (argument instanceof ServerWebExchange exchange) {
+					return key + laneOf(exchange.getRequest());
+				}
+			}
+		}
+		return result;
 	}
 
 	private static String laneOf(ServerHttpRequest request) {

@@ -25,6 +25,24 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 		return (this.lane == null || this.lane.isBlank()) ? null : require("roster.lane", this.lane);
 	}
 
+	/** Rejects the settings that it would be unsafe to ignore when lanes are off. */
+	void requireNoUseOfLanes() {
+		if (ownLane() != null) {
+			throw needsLanes("roster.lane", this.lane);
+		}
+		if (Boolean.TRUE.equals(this.lanes.gateway())) {
+			throw needsLanes("roster.lanes.gateway", true);
+		}
+		if (!this.lanes.allowed().isEmpty()) {
+			throw needsLanes("roster.lanes.allowed", this.lanes.allowed());
+		}
+	}
+
+	private static RuntimeException needsLanes(String property, @Nullable Object value) {
+		return new InvalidConfigurationPropertyValueException(property, value,
+				"It cannot work with roster.lanes.enabled=false. Remove one of the two properties.");
+	}
+
 	private static String require(String property, String lane) {
 		try {
 			return Lanes.require(lane);
@@ -37,14 +55,16 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 	/**
 	 * How requests enter lanes.
 	 *
+	 * @param enabled whether this application reads the lane of a request, and passes it
+	 * on
 	 * @param gateway whether requests come from outside to this application. By default
 	 * true with Spring Cloud Gateway
 	 * @param allowed the lanes that a request to a gateway may ask for; * for all
 	 * @param stickyHeader a header that names the user, who then stays in a share
 	 * @param stickyCookie a cookie that names the user, where the header is missing
 	 */
-	record Entry(@Nullable Boolean gateway, @DefaultValue List<String> allowed, @Nullable String stickyHeader,
-			@Nullable String stickyCookie) {
+	record Entry(@DefaultValue("true") boolean enabled, @Nullable Boolean gateway, @DefaultValue List<String> allowed,
+			@Nullable String stickyHeader, @Nullable String stickyCookie) {
 
 		static final String ALL = "*";
 

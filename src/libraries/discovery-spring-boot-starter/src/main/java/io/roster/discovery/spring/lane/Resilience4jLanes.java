@@ -1,5 +1,7 @@
 package io.roster.discovery.spring.lane;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,11 +14,16 @@ import io.github.resilience4j.core.Registry;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.NativeDetector;
+import org.springframework.util.ClassUtils;
 
 /**
  * Gives a thread in a lane its own copy of each circuit breaker and bulkhead that it
@@ -25,6 +32,8 @@ import org.springframework.core.NativeDetector;
  */
 final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 
+	private static final Logger logger = LoggerFactory.getLogger(Resilience4jLanes.class);
+
 	/** By name, because an application may lack the classes of bulkheads. */
 	private static final Set<String> LOOKUPS = Set.of("circuitBreaker", "bulkhead");
 
@@ -32,18 +41,47 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 
 	private final Supplier<OtherLanes> lanes;
 
-	Resilience4jLanes(Supplier<OtherLanes> lanes) {
+	private final ConfigurableListableBeanFactory beans;
+
+	Resilience4jLanes(Supplier<OtherLanes> lanes, ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
 		this.lanes = lanes;
 	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		if (!(bean instanceof Registry) || NativeDetector.inNativeImage()) {
+		if (!(bean instanceof Registry) || !hasLookup(bean.getClass()) || NativeDetector.inNativeImage()) {
+			return bean;
+		}
+		if (SubclassProxies.canExtend(bean.getClass())) {
+			return SubclassProxies.create(bean, this::lookUp);
+		}
+		if (!Proxy.isProxyClass(bean.getClass()) && !isDeclaredAsInterface(name)) {
+			logger.info(
+					"All lanes share the entries of the registry '{}'. To separate them, declare the bean by its interface",
+					name);
 			return bean;
 		}
 		ProxyFactory proxy = new ProxyFactory(bean);
 		proxy.addAdvice((MethodInterceptor) this::lookUp);
 		return proxy.getProxy(bean.getClass().getClassLoader());
+	}
+
+	private static boolean hasLookup(Class<?> type) {
+		return LOOKUPS.stream().anyMatch((lookup) -> ClassUtils.hasMethod(type, lookup, String.class));
+	}
+
+	private boolean isDeclaredAsInterface(String name) {
+		if (!this.beans.containsBeanDefinition(name)) {
+			return false;
+		}
+		if (this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition) {
+			Method factoryMethod = definition.getResolvedFactoryMethod();
+			if (factoryMethod != null) {
+				return factoryMethod.getReturnType().isInterface();
+			}
+		}
+		return this.beans.getBeanDefinition(name).getResolvableType().toClass().isInterface();
 	}
 
 	private @Nullable Object lookUp(MethodInvocation call) throws Throwable {

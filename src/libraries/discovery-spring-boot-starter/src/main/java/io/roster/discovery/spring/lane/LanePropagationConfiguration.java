@@ -1,0 +1,122 @@
+package io.roster.discovery.spring.lane;
+
+import java.util.List;
+
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.grpc.ServerInterceptor;
+import io.roster.coordination.Coordination;
+import io.roster.discovery.lane.Lanes;
+import reactor.netty.http.client.HttpClient;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.grpc.server.GlobalServerInterceptor;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The filters and proxies that carry the lane of a request to the application's calls.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnBooleanProperty(name = "roster.lanes.enabled", matchIfMissing = true)
+@Import({ OtherLanes.class, AsyncLanes.class, BreakerLanes.class })
+final class LanePropagationConfiguration {
+
+	@Bean
+	LaneEntry rosterLaneEntry(LaneProperties properties, ApplicationContext context, Coordination coordination,
+			OtherLanes others) {
+		boolean isGateway = LaneConfiguration.isGateway(properties, context);
+		boolean isRemoteField = Binder.get(context.getEnvironment())
+			.bind("management.tracing.baggage.remote-fields", Bindable.listOf(String.class))
+			.orElseGet(List::of)
+			.stream()
+			.anyMatch(LaneEntry.FIELD::equalsIgnoreCase);
+		// A gateway does not know the remote fields of the services behind it.
+		return new LaneEntry(properties, isGateway, coordination,
+				(value) -> isRemoteField || (isGateway && others.running().contains(Lanes.parse(value))));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	static class ServletConfiguration {
+
+		@Bean
+		LaneFilter rosterLaneFilter(LaneEntry entry) {
+			return new LaneFilter(entry);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+	static class ReactiveConfiguration {
+
+		@Bean
+		LaneHandler rosterLaneHandler(LaneEntry entry) {
+			return new LaneHandler(entry);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ GlobalFilter.class, HttpClient.class })
+	static class WebFluxGatewayConfiguration {
+
+		@Bean
+		GatewayLanes rosterGatewayLanes() {
+			return new GatewayLanes();
+		}
+
+		@Bean
+		static CacheLanes rosterCacheLanes() {
+			return new CacheLanes();
+		}
+
+		@Bean
+		@ConditionalOnProperty("spring.cloud.gateway.server.webflux.discovery.locator.enabled")
+		ApplicationListener<HeartbeatEvent> rosterMissingRoutes(OtherLanes lanes) {
+			return (event) -> lanes.logMissingRoutes();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(CircuitBreakerRegistry.class)
+	static class Resilience4jConfiguration {
+
+		@Bean
+		static Resilience4jLanes rosterResilience4jLanes(ObjectProvider<OtherLanes> lanes,
+				ConfigurableListableBeanFactory beans) {
+			return new Resilience4jLanes(SingletonSupplier.of(lanes::getObject), beans);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ GlobalServerInterceptor.class, ServerInterceptor.class })
+	static class GrpcConfiguration {
+
+		@Bean
+		@GlobalServerInterceptor
+		@Order(Ordered.HIGHEST_PRECEDENCE)
+		LaneInterceptor rosterLaneInterceptor(LaneEntry entry) {
+			return new LaneInterceptor(entry);
+		}
+
+	}
+
+}
