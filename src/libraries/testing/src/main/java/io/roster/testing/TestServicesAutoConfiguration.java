@@ -1,5 +1,6 @@
 package io.roster.testing;
 
+import java.util.Map;
 import java.util.Optional;
 
 import io.roster.discovery.directory.Directory;
@@ -9,6 +10,7 @@ import io.roster.discovery.spring.registration.RosterRegistrationAutoConfigurati
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ZKPaths;
 
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -27,18 +29,29 @@ public final class TestServicesAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(Registrar.class)
-	TestServices testServices(Registrar registrar, Directory directory) {
+	TestServices rosterTestServices(Registrar registrar, Directory directory) {
 		return new TestServices(registrar, directory);
 	}
 
 	@Bean
 	@Lazy
-	TestConfig testConfig(CuratorFramework client, Environment environment, Optional<ImportedConfig> imported) {
+	TestConfig rosterTestConfig(CuratorFramework client, Environment environment, Optional<ImportedConfig> imported) {
 		String name = environment.getProperty("spring.cloud.zookeeper.config.name",
 				environment.getProperty("spring.application.name", "application"));
 		return new TestConfig(client,
 				ZKPaths.makePath(environment.getProperty("spring.cloud.zookeeper.config.root", "config"), name),
 				imported);
+	}
+
+	/** Registers the bean names of earlier releases as aliases, where they are free. */
+	@Bean
+	static BeanFactoryPostProcessor rosterTestAliases() {
+		return (beans) -> Map.of("rosterTestServices", "testServices", "rosterTestConfig", "testConfig")
+			.forEach((name, alias) -> {
+				if (beans.containsBeanDefinition(name) && !beans.containsBean(alias)) {
+					beans.registerAlias(name, alias);
+				}
+			});
 	}
 
 }

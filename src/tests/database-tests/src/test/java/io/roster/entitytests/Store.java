@@ -12,11 +12,14 @@ import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.SessionFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -40,7 +43,7 @@ final class Store implements AutoCloseable {
 
 	final Purchases purchases = this.context.getBean(Purchases.class);
 
-	final Methods methods = this.context.getBean(Methods.class);
+	final Methods methods = createMethods();
 
 	Store() throws IOException {
 		assertThat(org.hibernate.Version.getVersionString()).startsWith(System.getProperty("entities.hibernate", "7"));
@@ -54,6 +57,18 @@ final class Store implements AutoCloseable {
 				"spring.jpa.hibernate.ddl-auto=create-only",
 				"spring.jpa.properties.hibernate.generate_statistics=true");
 		return new SpringApplicationBuilder(Application.class).environment(environment).run();
+	}
+
+	private Methods createMethods() {
+		Advised repository = (Advised) this.purchases;
+		// Exception translation may put a second proxy around the repository.
+		if (AopProxyUtils.getSingletonTarget(repository) instanceof Advised inner) {
+			repository = inner;
+		}
+		assertThat(repository.toProxyConfigString()).doesNotContain("RepositoryPostProcessor");
+		Methods created = this.context.getBean("methods", Methods.class);
+		assertThat(repository.toProxyConfigString()).contains("RepositoryPostProcessor");
+		return created;
 	}
 
 	void deleteAll() {
@@ -123,8 +138,14 @@ final class Store implements AutoCloseable {
 
 	@SpringBootConfiguration
 	@EnableAutoConfiguration
-	@Import(Methods.class)
 	static class Application {
+
+		/** Roster cannot see the locked methods until after the repositories exist. */
+		@Bean
+		@Lazy
+		Object methods() {
+			return new Methods();
+		}
 
 	}
 

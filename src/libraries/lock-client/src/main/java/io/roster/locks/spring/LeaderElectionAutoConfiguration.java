@@ -24,7 +24,7 @@ public final class LeaderElectionAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	LeaderElections leaderElections(LockClient client, LeaderElectionProperties properties,
+	LeaderElections rosterLeaderElections(LockClient client, LeaderElectionProperties properties,
 			ApplicationContext context) {
 		return new LeaderElections(client, properties.locks(), properties.ttl(), new LockEvents(context)::publish);
 	}
@@ -34,7 +34,7 @@ public final class LeaderElectionAutoConfiguration {
 	static class MetricsConfiguration {
 
 		@Bean
-		MeterBinder leaderElectionMetrics(LeaderElections elections) {
+		MeterBinder rosterLeaderElectionMetrics(LeaderElections elections) {
 			return (registry) -> elections.locks()
 				.forEach((lock) -> Gauge
 					.builder("roster.locks.client.leader", elections, (all) -> all.isLeader(lock) ? 1 : 0)

@@ -27,6 +27,7 @@ import org.springframework.boot.ssl.SslOptions;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -38,11 +39,12 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "roster.locks.client.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(LockClientProperties.class)
+@Import(BeanAliases.class)
 public final class LockClientAutoConfiguration {
 
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
-	LockClient lockClient(LockClientProperties properties, Environment environment, ApplicationContext context,
+	LockClient rosterLockClient(LockClientProperties properties, Environment environment, ApplicationContext context,
 			ObjectProvider<LockClientBuilderCustomizer> customizers, ObjectProvider<SslBundles> bundles) {
 		String owner = properties.owner();
 		AcquireOptions defaults = AcquireOptions.defaults()
@@ -95,6 +97,7 @@ public final class LockClientAutoConfiguration {
 	@ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
 	static class HealthConfiguration {
 
+		/** The name has no prefix, because it names the health component. */
 		@Bean
 		@ConditionalOnMissingBean(name = "lockClientHealthIndicator")
 		@ConditionalOnEnabledHealthIndicator("lock-client")
@@ -110,7 +113,8 @@ public final class LockClientAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		LockClientMetrics lockClientMetrics(ObjectProvider<LockClient> client, ObjectProvider<LockedTasks> tasks) {
+		LockClientMetrics rosterLockClientMetrics(ObjectProvider<LockClient> client,
+				ObjectProvider<LockedTasks> tasks) {
 			return new LockClientMetrics(client, tasks);
 		}
 

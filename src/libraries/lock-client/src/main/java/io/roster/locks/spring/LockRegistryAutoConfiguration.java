@@ -1,29 +1,38 @@
 package io.roster.locks.spring;
 
 import io.roster.locks.client.LockClient;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for Spring Integration's
- * {@link LockRegistry}, with locks of the lock service.
+ * {@link LockRegistry}, with locks of the lock service. It comes last, so that it does
+ * not replace the lock store of another library.
  */
 @AutoConfiguration(after = { LockClientAutoConfiguration.class, ZookeeperLockRegistryAutoConfiguration.class })
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(DistributedLock.class)
 @ConditionalOnBean(LockClient.class)
 @ConditionalOnProperty(name = "roster.locks.registry", havingValue = "http", matchIfMissing = true)
 public final class LockRegistryAutoConfiguration {
 
+	private static final Logger log = LoggerFactory.getLogger(LockRegistryAutoConfiguration.class);
+
 	@Bean
 	@ConditionalOnMissingBean(LockRegistry.class)
-	RosterLockRegistry lockRegistry(LockClient client) {
+	RosterLockRegistry rosterLockRegistry(LockClient client) {
+		log.info("Spring Integration's LockRegistry uses Roster's lock service");
 		return new RosterLockRegistry(client);
 	}
 

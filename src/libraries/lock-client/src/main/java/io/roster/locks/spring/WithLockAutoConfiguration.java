@@ -1,7 +1,5 @@
 package io.roster.locks.spring;
 
-import java.util.concurrent.Executor;
-
 import io.roster.locks.client.LockClient;
 import io.roster.locks.spring.persistence.RepositoryPostProcessor;
 import io.roster.locks.spring.withlock.LockAnnotation;
@@ -10,6 +8,7 @@ import io.roster.locks.spring.withlock.LockedTasks;
 import io.roster.locks.spring.withlock.RunningCalls;
 import io.roster.locks.spring.withlock.TransactionManagerPostProcessor;
 import io.roster.locks.spring.withlock.WithLockPostProcessor;
+import io.roster.locks.spring.withlock.WithLockUsage;
 
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -20,13 +19,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
-import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
@@ -36,12 +34,12 @@ import org.springframework.core.type.AnnotationMetadata;
  * without a {@link LockClient}, such a method fails, and never runs without its lock.
  */
 @AutoConfiguration
-@Import(WithLockAutoConfiguration.Proxies.class)
+@Import({ WithLockAutoConfiguration.Proxies.class, BeanAliases.class })
 public final class WithLockAutoConfiguration {
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static DefaultPointcutAdvisor withLockAdvisor(BeanFactory beans, Environment environment) {
+	static DefaultPointcutAdvisor rosterWithLockAdvisor(BeanFactory beans, Environment environment) {
 		LockAnnotation annotation = new LockAnnotation(WithLock.class, beans, environment);
 		DefaultPointcutAdvisor advisor = annotation.advisor(new LockInterceptor(annotation));
 		// Inside of method security, and outside of transactions.
@@ -51,13 +49,20 @@ public final class WithLockAutoConfiguration {
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static WithLockPostProcessor withLockPostProcessor(BeanFactory beans, Environment environment) {
-		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment));
+	static WithLockUsage rosterWithLockUsage(ConfigurableListableBeanFactory beans) {
+		return new WithLockUsage(beans);
 	}
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static LockedTasks withLockTasks(ConfigurableListableBeanFactory beans, Environment environment) {
+	static WithLockPostProcessor rosterWithLockPostProcessor(BeanFactory beans, Environment environment,
+			WithLockUsage usage) {
+		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment), usage);
+	}
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static LockedTasks rosterWithLockTasks(ConfigurableListableBeanFactory beans, Environment environment) {
 		return new LockedTasks(new LockAnnotation(WithLock.class, beans, environment), beans);
 	}
 
@@ -69,37 +74,25 @@ public final class WithLockAutoConfiguration {
 
 	@Bean
 	@Lazy
-	RunningCalls withLockCalls(LockClient client) {
+	RunningCalls rosterWithLockCalls(LockClient client) {
 		return new RunningCalls(client);
 	}
 
-	/**
-	 * An executor awaits its tasks when it is destroyed, and the tasks need their locks.
-	 */
 	@Bean
-	ApplicationListener<ContextClosedEvent> lockClientStopOrder(ConfigurableListableBeanFactory beans) {
-		return (event) -> {
-			if (beans.getBeanProvider(LockClient.class).getIfUnique() != null) {
-				// A queued task may make the first call, when Spring creates no more
-				// beans.
-				beans.getBean(RunningCalls.class);
-				for (String executor : beans.getBeanNamesForType(Executor.class, false, false)) {
-					beans.registerDependentBean("withLockCalls", executor);
-				}
-			}
-		};
+	StopOrder rosterLockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
+		return new StopOrder(context, usage);
 	}
 
 	@Bean
 	@ConditionalOnClass(name = "org.springframework.transaction.TransactionExecutionListener")
-	static BeanPostProcessor withLockTransactionManagerPostProcessor() {
-		return new TransactionManagerPostProcessor();
+	static BeanPostProcessor rosterWithLockTransactionManagerPostProcessor(WithLockUsage usage) {
+		return new TransactionManagerPostProcessor(usage);
 	}
 
 	@Bean
 	@ConditionalOnClass(name = { "org.hibernate.Session", "org.springframework.data.jpa.repository.JpaRepository" })
-	static BeanPostProcessor withLockRepositoryPostProcessor() {
-		return new RepositoryPostProcessor();
+	static BeanPostProcessor rosterWithLockRepositoryPostProcessor(WithLockUsage usage) {
+		return new RepositoryPostProcessor(usage::whenFound);
 	}
 
 	/** Also with {@code spring.aop.auto=false}, as for transactions. */

@@ -1,8 +1,11 @@
 package io.roster.locks.spring;
 
 import org.apache.curator.framework.CuratorFramework;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -10,6 +13,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
 
@@ -17,19 +22,25 @@ import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
  * {@link AutoConfiguration Auto-configuration} for Spring Integration's
  * {@link ZookeeperLockRegistry}, if the application has a ZooKeeper connection of its
  * own. The locks are ephemeral znodes of this session, in the same queues as the leases
- * of the lock service.
+ * of the lock service. It comes last, so that it does not replace the lock store of
+ * another library.
  */
 @AutoConfiguration(afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration")
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({ ZookeeperLockRegistry.class, CuratorFramework.class })
 @ConditionalOnBean(CuratorFramework.class)
 @ConditionalOnProperty(name = "roster.locks.registry", havingValue = "zookeeper", matchIfMissing = true)
 @EnableConfigurationProperties(LockRegistryProperties.class)
+@Import(BeanAliases.class)
 public final class ZookeeperLockRegistryAutoConfiguration {
+
+	private static final Logger log = LoggerFactory.getLogger(ZookeeperLockRegistryAutoConfiguration.class);
 
 	@Bean
 	@ConditionalOnMissingBean(LockRegistry.class)
-	ZookeeperLockRegistry lockRegistry(CuratorFramework client, LockRegistryProperties properties,
+	ZookeeperLockRegistry rosterLockRegistry(CuratorFramework client, LockRegistryProperties properties,
 			ApplicationContext context) {
+		log.info("Spring Integration's LockRegistry uses ZooKeeper");
 		HoldingZookeeperLockRegistry registry = new HoldingZookeeperLockRegistry(client, properties.root(),
 				new LockEvents(context)::publish);
 		registry.setCacheCapacity(properties.zookeeper().cacheCapacity());

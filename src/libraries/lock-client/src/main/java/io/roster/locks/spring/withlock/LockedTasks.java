@@ -80,7 +80,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 			// Other configurers may set a scheduler, and have the lowest precedence by
 			// default. Spring lists a registered singleton after all defined beans.
 			SchedulingConfigurer configurer = this::wrapScheduler;
-			this.beans.registerSingleton("withLockDueTimes", configurer);
+			this.beans.registerSingleton("rosterWithLockDueTimes", configurer);
+			if (!this.beans.containsBean("withLockDueTimes")) {
+				this.beans.registerAlias("rosterWithLockDueTimes", "withLockDueTimes");
+			}
 		}
 	}
 

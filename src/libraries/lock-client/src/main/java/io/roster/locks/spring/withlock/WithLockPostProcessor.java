@@ -34,7 +34,10 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	private final transient Map<Class<?>, List<LockedMethod>> checked = new ConcurrentHashMap<>();
 
-	public WithLockPostProcessor(LockAnnotation annotation) {
+	private final transient WithLockUsage usage;
+
+	public WithLockPostProcessor(LockAnnotation annotation, WithLockUsage usage) {
+		this.usage = usage;
 		this.annotation = annotation;
 		this.detector = new TaskDetector(annotation);
 		this.advisor = annotation.advisor(new TransactionHolds());
@@ -49,6 +52,10 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 						+ "without the proxy. If the bean is in a cycle of injections, break the cycle with @Lazy");
 			}
 		}
+		// The annotation may be on an interface that only a proxy implements.
+		if (!methods.isEmpty() || isEligible(bean.getClass())) {
+			this.usage.markFound();
+		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
 			proxy.addAdvisor(0, this.annotation.advisor(CallOrigin.recorder(beanName, this.detector)));
 		}
@@ -57,6 +64,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		this.usage.searchUncreatedBeans(this::isEligible);
 		this.checked.values()
 			.stream()
 			.flatMap(List::stream)
