@@ -33,6 +33,13 @@
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-zookeeper-discovery</artifactId>
+      <exclusions>
+        <!-- Gradle needs this exclusion on each path to ZooKeeper. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Modules of ZooKeeper's starter ask for older ones, which refuse the application's Spring Boot. Maven takes the nearest:
          these stand here for applications that import no release train. -->
@@ -55,6 +62,29 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
+      <exclusions>
+        <!-- Netty would use it for all TLS connections of the application. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+        <!-- The application chooses its logging backend. -->
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Curator needs Jackson 2, and Hibernate then prefers it for JSON columns. Jackson 3 has these two modules built in. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <!-- spring.config.import=zookeeper:, in an application that has it. -->
     <dependency>
