@@ -8,9 +8,13 @@ import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.discovery.spring.config.ConfigMirrors;
 import io.roster.discovery.spring.config.ConnectString;
+import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -27,8 +31,24 @@ import org.springframework.core.annotation.Order;
  * application's own code share its session.
  */
 @AutoConfiguration(after = ZookeeperAutoConfiguration.class)
-@ConditionalOnBean(CuratorFramework.class)
+@ConditionalOnBean({ CuratorFramework.class, ZookeeperProperties.class })
 public final class CoordinationAutoConfiguration {
+
+	private static final Logger logger = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
+
+	private static final String BEAN_NAME = "rosterCoordination";
+
+	private static final String ALIAS = "coordination";
+
+	/** Keeps the bean name of earlier releases, unless the application uses it. */
+	@Bean
+	static BeanFactoryPostProcessor rosterCoordinationAlias() {
+		return (beans) -> {
+			if (beans.containsBeanDefinition(BEAN_NAME) && !beans.containsBean(ALIAS)) {
+				beans.registerAlias(BEAN_NAME, ALIAS);
+			}
+		};
+	}
 
 	/**
 	 * The members' own idea of their addresses need not be reachable from here. The first
@@ -44,10 +64,16 @@ public final class CoordinationAutoConfiguration {
 		};
 	}
 
-	@Bean(destroyMethod = "close")
+	@Bean(name = BEAN_NAME, destroyMethod = "close")
 	@ConditionalOnMissingBean
-	Coordination coordination(CuratorFramework client, ObjectProvider<ZnodeAccess> access,
-			ObjectProvider<ClientTls> tls, ObjectProvider<ConfigMirrors> imported) {
+	Coordination rosterCoordination(CuratorFramework client, ObjectProvider<ZnodeAccess> access,
+			ObjectProvider<ClientTls> tls, ObjectProvider<ConfigMirrors> imported, ZookeeperProperties properties,
+			ObjectProvider<EnsembleProvider> ensembles) {
+		// An import or an EnsembleProvider may replace the property on purpose.
+		boolean fromImport = imported.stream().anyMatch((early) -> early.coordination().client().equals(client));
+		if (!fromImport && ensembles.stream().findAny().isEmpty()) {
+			reportOtherAddress(client, properties.getConnectString());
+		}
 		CoordinationOptions options = CoordinationOptions.defaults()
 			.withAccess(access.getIfAvailable(ZnodeAccess::open))
 			.withTls(tls.getIfAvailable());
@@ -57,6 +83,16 @@ public final class CoordinationAutoConfiguration {
 					&& Objects.equals(early.tls(), options.tls()))
 			.findAny()
 			.orElseGet(() -> Coordination.over(client, options));
+	}
+
+	private static void reportOtherAddress(CuratorFramework client, String configured) {
+		String actual = client.getZookeeperClient().getCurrentConnectionString();
+		if (!configured.equals(actual)) {
+			logger.warn(
+					"Roster uses the application's CuratorFramework, which connects to {}, and ignores "
+							+ "spring.cloud.zookeeper.connect-string={}. Give both the address of Roster's ensemble",
+					actual, configured);
+		}
 	}
 
 }
