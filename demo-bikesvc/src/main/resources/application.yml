@@ -39,6 +39,9 @@ spring:
     problemdetails:
       enabled: true
 roster:
+  ssl:
+    # A half-written renewal must not replace a working key.
+    verify-all-bundles: true
   locks:
     client:
       urls: http://127.0.0.1:8770

@@ -25,6 +25,9 @@ spring:
     problemdetails:
       enabled: true
 roster:
+  ssl:
+    # A half-written renewal must not replace a working key.
+    verify-all-bundles: true
   discovery:
     # The page shows them before the first ride.
     services: bikesvc

@@ -59,6 +59,11 @@ spring:
           max-document-length: 65536
           max-nesting-depth: 20
 
+roster:
+  ssl:
+    # A half-written renewal must not replace a working key.
+    verify-all-bundles: true
+
 management:
   endpoints:
     web:

@@ -52,6 +52,9 @@ spring:
         # It shows who is registered; it is no instance itself.
         register: false
 roster:
+  ssl:
+    # A half-written renewal must not replace a working key.
+    verify-all-bundles: true
   discovery:
     # It shows the instances of all services.
     services: "*"
@@ -97,6 +100,8 @@ logging:
     # A stack trace for each attempt to connect. The cause is logged once, elsewhere.
     org.apache.zookeeper.ClientCnxnSocketNetty: off
     org.apache.zookeeper.client.HostConnectionManager: off
+    org.apache.zookeeper.client.StaticHostProvider: off
     org.apache.curator: warn
+    org.apache.curator.retry.ExponentialBackoffRetry: error
     # Whoever asks for the wrong thing is told so; it is nothing for this log.
     org.springframework.web.servlet.PageNotFound: error

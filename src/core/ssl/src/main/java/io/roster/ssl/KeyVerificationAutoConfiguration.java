@@ -1,5 +1,7 @@
 package io.roster.ssl;
 
+import java.util.List;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -19,8 +21,9 @@ import org.springframework.util.StringUtils;
 
 /**
  * {@link AutoConfiguration Auto-configuration} that makes {@code verify-keys} the default
- * of PEM bundles. Spring Boot then refuses an update whose key does not fit its
- * certificate, and logs the cause. All users of the bundle keep the old pair.
+ * of the PEM bundles that Roster's clients use. Spring Boot then refuses an update whose
+ * key does not fit its certificate, and logs the cause. All users of the bundle keep the
+ * old pair. Roster's own applications set {@code roster.ssl.verify-all-bundles}.
  * <p>
  * A bundle that fails the check at the start only gets a warning, and stays unchecked.
  * Its key may be unused, or of a kind that Spring Boot cannot check, such as RSASSA-PSS.
@@ -31,15 +34,24 @@ public final class KeyVerificationAutoConfiguration {
 
 	private static final Log log = LogFactory.getLog(KeyVerificationAutoConfiguration.class);
 
+	private static final List<String> BUNDLE_PROPERTIES = List.of("roster.zookeeper.ssl.bundle",
+			"roster.locks.client.ssl.bundle");
+
 	/** Spring Boot reads these properties again for each update. */
 	@Bean
 	InitializingBean rosterKeyVerification(SslProperties properties, Environment environment) {
 		return () -> properties.getBundle().getPem().forEach((name, bundle) -> {
 			String property = "spring.ssl.bundle.pem." + name + ".keystore.verify-keys";
-			if (StringUtils.hasText(bundle.getKeystore().getPrivateKey()) && !isSet(property, environment)) {
+			boolean hasKey = StringUtils.hasText(bundle.getKeystore().getPrivateKey());
+			if (hasKey && isSelected(name, environment) && !isSet(property, environment)) {
 				verify(name, bundle, property);
 			}
 		});
+	}
+
+	private static boolean isSelected(String bundle, Environment environment) {
+		return environment.getProperty("roster.ssl.verify-all-bundles", Boolean.class, false)
+				|| BUNDLE_PROPERTIES.stream().map(environment::getProperty).anyMatch(bundle::equals);
 	}
 
 	private static boolean isSet(String property, Environment environment) {

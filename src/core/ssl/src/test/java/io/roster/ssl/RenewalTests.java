@@ -13,9 +13,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -79,6 +82,15 @@ class RenewalTests {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "server.ssl.bundle=own, false", "roster.locks.client.ssl.bundle=own, true",
+			"roster.ssl.verify-all-bundles=true, true" })
+	void onlyRostersBundlesAreChecked(String property, boolean checked) throws IOException {
+		application(old, old).withPropertyValues("roster.zookeeper.ssl.bundle=other", property)
+			.run((context) -> assertThat(context.getBean(SslProperties.class).getBundle().getPem())
+				.hasEntrySatisfying("own", (own) -> assertThat(own.getKeystore().isVerifyKeys()).isEqualTo(checked)));
+	}
+
 	@Test
 	void aWrongNameIsRefusedWithTheNamesThatExist() throws IOException {
 		application(old, old).run((context) -> assertThatException().isThrownBy(() -> follow(context, "onw"))
@@ -90,6 +102,7 @@ class RenewalTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(SslAutoConfiguration.class, KeyVerificationAutoConfiguration.class))
+			.withPropertyValues("roster.zookeeper.ssl.bundle=own")
 			.withPropertyValues("spring.ssl.bundle.watch.file.quiet-period=100ms", BUNDLE + "reload-on-update=true",
 					BUNDLE + "key.alias=own", BUNDLE + "keystore.certificate=" + writeCertificate(certificate),
 					BUNDLE + "keystore.private-key=" + writeKey(key));

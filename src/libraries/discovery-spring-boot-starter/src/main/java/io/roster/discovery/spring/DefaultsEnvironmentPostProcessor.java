@@ -25,17 +25,7 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 			// roster.discovery.startup-wait waits for the ensemble instead
 			"spring.cloud.zookeeper.block-until-connected-wait", "0",
 			// the auto-registration fails to start without discovery
-			"spring.cloud.service-registry.auto-registration.enabled", "${spring.cloud.discovery.enabled:true}",
-			// a stack trace at each pushed change for each bean of properties that is a
-			// record, which is as it should be
-			"logging.level.org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder", "error",
-			// twenty lines about the environment, and then a line or a stack trace for
-			// each try; what counts is logged once by Roster
-			"logging.level.org.apache.zookeeper", "error",
-			"logging.level.org.apache.zookeeper.client.StaticHostProvider", "off",
-			"logging.level.org.apache.zookeeper.client.HostConnectionManager", "off",
-			"logging.level.org.apache.zookeeper.ClientCnxnSocketNetty", "off",
-			"logging.level.org.apache.curator.retry.ExponentialBackoffRetry", "error");
+			"spring.cloud.service-registry.auto-registration.enabled", "${spring.cloud.discovery.enabled:true}");
 
 	/** Where Roster stands behind Spring Cloud's discovery. */
 	static final Map<String, Object> OF_DISCOVERY = Map.of(

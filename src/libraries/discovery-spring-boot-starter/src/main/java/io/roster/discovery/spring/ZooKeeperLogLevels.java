@@ -1,0 +1,63 @@
+package io.roster.discovery.spring;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggerConfiguration;
+import org.springframework.boot.logging.LoggerConfiguration.ConfigurationScope;
+import org.springframework.boot.logging.LoggerConfiguration.LevelConfiguration;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.annotation.Order;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Sets default log levels for ZooKeeper's client, which logs a stack trace for each
+ * attempt to connect. Roster logs the loss of a connection once.
+ * <p>
+ * A level that the application has set for a logger or one of its packages wins. Default
+ * properties cannot do this, because they override the application's logging file.
+ */
+@Order(LoggingApplicationListener.DEFAULT_ORDER + 1)
+final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
+
+	private static final Map<String, LogLevel> DEFAULTS = Map.ofEntries(
+			Map.entry("org.apache.zookeeper", LogLevel.ERROR),
+			Map.entry("org.apache.zookeeper.client.StaticHostProvider", LogLevel.OFF),
+			Map.entry("org.apache.zookeeper.client.HostConnectionManager", LogLevel.OFF),
+			Map.entry("org.apache.zookeeper.ClientCnxnSocketNetty", LogLevel.OFF),
+			Map.entry("org.apache.curator.retry.ExponentialBackoffRetry", LogLevel.ERROR));
+
+	@Override
+	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+		LoggingSystem logging = LoggingSystem.get(event.getSpringApplication().getClassLoader());
+		LevelConfiguration root = configuredLevel(logging, LoggingSystem.ROOT_LOGGER_NAME);
+		if (root != null && root.getName().equals(LogLevel.OFF.name())) {
+			return;
+		}
+		// Selects first, so that one default does not count as the parent of another.
+		Map<String, LogLevel> levels = new HashMap<>(DEFAULTS);
+		levels.keySet().removeIf((logger) -> isConfigured(logging, logger));
+		levels.forEach(logging::setLogLevel);
+	}
+
+	private static boolean isConfigured(LoggingSystem logging, String logger) {
+		for (String name = logger; !name.isEmpty(); name = ClassUtils.getPackageName(name)) {
+			if (configuredLevel(logging, name) != null) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static @Nullable LevelConfiguration configuredLevel(LoggingSystem logging, String logger) {
+		LoggerConfiguration configuration = logging.getLoggerConfiguration(logger);
+		return (configuration != null) ? configuration.getLevelConfiguration(ConfigurationScope.DIRECT) : null;
+	}
+
+}
