@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 
 import org.apache.ibatis.annotations.Select;
 import org.hibernate.Hibernate;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -241,6 +242,124 @@ class LoadedEntitiesTests {
 			assertThat(totals.read()).isZero();
 			locked(() -> assertThat(totals.read()).isOne());
 		});
+	}
+
+	@Test
+	void aColumnThatADynamicUpdateSkipsIsNoConflict() {
+		withLoaded(new Article.Dynamic(), (article) -> {
+			this.store.jdbc.update("update dynamic set views = 5 where id = ?", article.id);
+			article.stock++;
+			this.store.methods.locked(article, NOTHING);
+			assertThat(this.store.number("select stock + views from dynamic where id = " + article.id)).isEqualTo(6);
+			article.views++;
+			assertThatThrownBy(() -> this.store.methods.locked(article, NOTHING))
+				.isInstanceOf(ConcurrencyFailureException.class);
+		});
+	}
+
+	@Test
+	void aChangeThatRepeatsOwnSqlIsNoConflict() {
+		this.store.inTransaction(() -> {
+			purchase().total = 5;
+			this.store.jdbc.update("update purchase set total = 5");
+			locked(() -> purchase().total++);
+		});
+		assertThat(purchase().total).isEqualTo(6);
+	}
+
+	@Test
+	void aChangeByPostLoadIsNoConflict() {
+		Article.Decoded saved = persist(new Article.Decoded());
+		this.store.inTransaction(() -> {
+			Article.Decoded article = find(saved);
+			article.name = "ink";
+			this.store.methods.locked(article, () -> article.stock++);
+		});
+		assertThat(this.store.number("select stock from decoded")).isOne();
+	}
+
+	@Test
+	void aValueThatItsColumnHasAlteredIsNoConflict() {
+		this.store.inRequest(() -> {
+			Article article = persist(new Article.Inexact());
+			article.stock++;
+			this.store.methods.locked(article, NOTHING);
+		});
+		assertThat(this.store.number("select stock from inexact")).isOne();
+	}
+
+	@Test
+	void aSecondMappingOfAColumnCausesNoRefresh() {
+		this.store.inRequest(() -> {
+			Article.Bundle bundle = new Article.Bundle();
+			bundle.gift = new Article.Restricted();
+			List<Article.Dynamic> parts = persist(bundle).parts;
+			this.store.methods.locked(bundle, () -> assertThat(bundle.parts).isSameAs(parts));
+		});
+	}
+
+	@Test
+	void aLargeObjectIsCheckedOnlyInATransaction() {
+		withLoaded(new Article.Described(), (article) -> {
+			this.store.jdbc.update("update described set stock = 1");
+			this.store.methods.withoutTransaction(article, () -> this.store.inTransaction(() -> find(article).stock++));
+		});
+		assertThat(this.store.number("select stock from described")).isEqualTo(2);
+	}
+
+	@Test
+	void aRowThatARestrictionHidesIsStillFound() {
+		withLoaded(new Article.Restricted(), (article) -> {
+			this.store.inTransaction(() -> article.stock = -1);
+			locked(() -> assertThat(find(article)).isSameAs(article));
+		});
+	}
+
+	@Test
+	void anImmutableEntityIsLeftAlone() {
+		withLoaded(new Article.Archived(), (article) -> {
+			article.views++;
+			this.store.methods.locked(article, () -> assertThat(article.views).isOne());
+		});
+	}
+
+	@Test
+	void aRefreshNeverBypassesAFilter() {
+		withLoaded(new Article.Bundle(), (bundle) -> {
+			this.store.entities.unwrap(Session.class).enableFilter("available");
+			this.store.methods.locked(bundle, NOTHING);
+			this.store.jdbc.update("update bundle set stock = 1");
+			assertThatThrownBy(() -> this.store.methods.locked(bundle, () -> assertThat(bundle.parts).isEmpty()))
+				.isInstanceOf(ConcurrencyFailureException.class);
+		});
+	}
+
+	@Test
+	void anEntityWithAnIdClassIsRefreshed() {
+		withLoaded(new Article.Shelf(), (shelf) -> {
+			this.store.jdbc.update("update shelf set stock = 1");
+			this.store.methods.locked(shelf, () -> shelf.stock++);
+		});
+		assertThat(this.store.number("select stock from shelf")).isEqualTo(2);
+	}
+
+	/** Saves an entity, and runs a request that has loaded it again. */
+	private <T> void withLoaded(T entity, Consumer<T> request) {
+		persist(entity);
+		this.store.inRequest(() -> {
+			this.store.inTransaction(() -> find(entity));
+			request.accept(find(entity));
+		});
+	}
+
+	private <T> T persist(T entity) {
+		this.store.inTransaction(() -> this.store.entities.persist(entity));
+		return entity;
+	}
+
+	private <T> T find(T entity) {
+		Object id = this.store.entities.getEntityManagerFactory().getPersistenceUnitUtil().getIdentifier(entity);
+		return this.store.entities.find(Hibernate.getClass(entity), id);
 	}
 
 	/** Runs a request that has loaded the purchase before another writer has added 1. */

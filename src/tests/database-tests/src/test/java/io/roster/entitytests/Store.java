@@ -24,6 +24,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.test.context.support.TestPropertySourceUtils;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -155,6 +156,12 @@ final class Store implements AutoCloseable {
 
 		@WithLock("purchases")
 		void locked(@Nullable Object argument, Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
+		@Transactional(propagation = Propagation.NEVER)
+		void withoutTransaction(Object argument, Runnable work) {
 			work.run();
 		}
 

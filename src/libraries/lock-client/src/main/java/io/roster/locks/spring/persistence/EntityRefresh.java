@@ -30,8 +30,6 @@ final class EntityRefresh {
 
 	private final SessionImplementor session;
 
-	private final StoredEntities stored;
-
 	private final String method;
 
 	private final List<ManagedEntity> outdated = new ArrayList<>();
@@ -39,19 +37,26 @@ final class EntityRefresh {
 	/** The outdated entities and the targets of their cascades, before the refresh. */
 	private final Map<EntityKey, ManagedEntity> affected = new LinkedHashMap<>();
 
-	EntityRefresh(SessionImplementor session, StoredEntities stored, String method) {
+	EntityRefresh(SessionImplementor session, String method) {
 		this.session = session;
-		this.stored = stored;
 		this.method = method;
 	}
 
 	/** Adds an entity, if all entities that its refresh can reach are refreshable. */
-	boolean tryAdd(ManagedEntity root) {
+	boolean tryAdd(ManagedEntity root, StoredEntities stored) {
+		if (root.isReadOnly()) {
+			return false;
+		}
 		Map<EntityKey, ManagedEntity> reached = new LinkedHashMap<>();
-		for (EntityKey key : reachOf(root)) {
+		for (EntityKey key : reachOf(root, stored)) {
+			ManagedEntity copy = stored.copyOf(key);
+			// A refresh ignores the filters of the collections that it joins.
+			if (copy != null && copy.hasFilteredCollection()) {
+				return false;
+			}
 			ManagedEntity entity = inSession(key);
 			if (entity != null) {
-				if (!entity.isRefreshable(this.stored.copyOf(entity))) {
+				if (!entity.isRefreshable(copy)) {
 					return false;
 				}
 				reached.put(key, entity);
@@ -66,7 +71,7 @@ final class EntityRefresh {
 	 * Returns the further rows that a refresh may read again. Hibernate 7.4 also follows
 	 * the cascades of the entities that it joins for an eager association.
 	 */
-	private Set<EntityKey> reachOf(ManagedEntity root) {
+	private Set<EntityKey> reachOf(ManagedEntity root, StoredEntities stored) {
 		Set<EntityKey> reach = new LinkedHashSet<>(List.of(root.key()));
 		Set<EntityKey> visited = new HashSet<>();
 		Deque<EntityKey> pending = new ArrayDeque<>(reach);
@@ -75,14 +80,14 @@ final class EntityRefresh {
 			if (this.affected.containsKey(key) || !visited.add(key)) {
 				continue;
 			}
-			List<EntityKey> cascaded = new ArrayList<>(this.stored.associatedKeys(key, Property::cascadesRefresh));
+			List<EntityKey> cascaded = new ArrayList<>(stored.associatedKeys(key, Property::cascadesRefresh));
 			ManagedEntity entity = inSession(key);
 			if (entity != null) {
 				cascaded.addAll(entity.associatedKeys(Property::cascadesRefresh));
 			}
 			reach.addAll(cascaded);
 			pending.addAll(cascaded);
-			pending.addAll(this.stored.associatedKeys(key, Property::isEagerAssociation));
+			pending.addAll(stored.associatedKeys(key, Property::isEagerAssociation));
 		}
 		return reach;
 	}
@@ -101,7 +106,8 @@ final class EntityRefresh {
 			this.affected.values().forEach(this::protectReferences);
 		}
 		for (ManagedEntity entity : this.affected.values()) {
-			if (entity.hasOtherVersionThan(entity.instance())) {
+			ManagedEntity refreshed = inSession(entity.key());
+			if (refreshed != null && entity.hasOtherVersionThan(refreshed)) {
 				// Another writer has committed between the comparison and the refresh.
 				this.session.markForRollbackOnly();
 				throw failure(entity, this.method, "its version has just changed", null);

@@ -13,6 +13,8 @@ import org.hibernate.LockMode;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.engine.spi.Status;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
@@ -30,19 +32,23 @@ final class ManagedEntity {
 
 	private final EntityEntry entry;
 
+	private final boolean readOnly;
+
 	private final List<Property> properties = new ArrayList<>();
 
 	private ManagedEntity(SessionImplementor session, Object instance, EntityEntry entry) {
 		this.session = session;
 		this.instance = instance;
 		this.entry = entry;
+		this.readOnly = entry.getStatus() == Status.READ_ONLY;
 		Object[] current = entry.getPersister().getValues(instance);
 		// A read-only entity has no loaded state.
 		Object[] loaded = Objects.requireNonNullElse(entry.getLoadedState(), current);
 		entry.getPersister().getAttributeMappings().forEach((mapping) -> {
 			int position = mapping.getStateArrayPosition();
-			// The foreign key of a unidirectional collection is no property of the class.
-			if (mapping.getAttributeMetadata().isSelectable()) {
+			// The foreign key of a unidirectional collection is no property of the class,
+			// and neither is the virtual property of an @IdClass.
+			if (mapping.getAttributeMetadata().isSelectable() && !mapping.isVirtual()) {
 				this.properties.add(new Property(mapping, loaded[position], current[position]));
 			}
 		});
@@ -87,36 +93,62 @@ final class ManagedEntity {
 		return this.entry.getLockMode() == LockMode.WRITE;
 	}
 
+	boolean isReadOnly() {
+		return this.readOnly;
+	}
+
+	/** Returns whether an {@code @SQLRestriction} can hide the row. */
+	boolean isRestricted() {
+		return this.entry.getPersister().hasWhereRestrictions();
+	}
+
+	/** Returns whether an enabled filter applies to a loaded collection. */
+	boolean hasFilteredCollection() {
+		return parts().anyMatch((part) -> part.mapping() instanceof PluralAttributeMapping plural
+				&& Hibernate.isInitialized(part.current())
+				&& plural.getCollectionDescriptor().isAffectedByEnabledFilters(this.session));
+	}
+
 	boolean isStoredIn(Set<String> tables) {
 		return Stream.of(this.entry.getPersister().getPropertySpaces()).anyMatch(tables::contains);
 	}
 
 	/** Returns whether a refresh would renew what optimistic locking compares. */
-	boolean hasOtherVersionThan(Object copy) {
+	boolean hasOtherVersionThan(ManagedEntity copy) {
 		EntityPersister type = this.entry.getPersister();
 		if (type.isVersioned()) {
-			return !type.getVersionType().isEqual(this.entry.getVersion(), type.getVersion(copy));
+			return !type.getVersionType().isEqual(this.entry.getVersion(), type.getVersion(copy.instance));
 		}
-		return isVersioned() && conflictsWith(copy);
+		return isVersioned() && isChangedInDatabase(copy);
 	}
 
 	/** Returns whether the database has other values than the session has loaded. */
-	boolean differsFrom(Object copy) {
-		return anyProperty(copy, Property::isOutdated);
+	boolean differsFrom(ManagedEntity copy) {
+		return anyProperty(copy, (property) -> !Columns.isSecondMapping(property.mapping(), this.properties),
+				Property::isOutdated);
 	}
 
-	/** Returns whether a value differs that only another writer can have changed. */
-	boolean conflictsWith(Object copy) {
-		return !isWrittenByTransaction() && !this.entry.isReadOnly() && anyProperty(copy, Property::conflictsWith);
+	/** Returns whether a value that a flush can write has changed in the database. */
+	boolean isChangedInDatabase(ManagedEntity copy) {
+		return !isWrittenByTransaction() && !isReadOnly() && anyProperty(copy, Property::isChangedInDatabase);
+	}
+
+	/** Returns whether saving the entity would undo a change of another writer. */
+	boolean conflictsWith(ManagedEntity copy) {
+		return isChangedInDatabase(copy) && anyProperty(copy, this::isPartOfUpdate, Property::conflictsWith);
+	}
+
+	private boolean isPartOfUpdate(Property property) {
+		return !this.entry.getPersister().isDynamicUpdate() || property.isChanged();
 	}
 
 	/** Returns whether a refresh discards no change and renews no version. */
-	boolean isRefreshable(@Nullable Object copy) {
+	boolean isRefreshable(@Nullable ManagedEntity copy) {
 		if (!hasRow() || !REFRESHABLE_MODES.contains(this.entry.getLockMode())) {
 			return false;
 		}
 		// Changes of a read-only entity cannot be detected.
-		if (this.entry.isReadOnly() && this.entry.getPersister().isMutable()) {
+		if (isReadOnly() && this.entry.getPersister().isMutable()) {
 			return false;
 		}
 		if (copy == null) {
@@ -125,10 +157,19 @@ final class ManagedEntity {
 		return !hasOtherVersionThan(copy) && !anyProperty(copy, Property::isUnsaved);
 	}
 
-	private boolean anyProperty(Object copy, BiPredicate<Property, @Nullable Object> test) {
-		Object[] stored = this.entry.getPersister().getValues(copy);
+	private boolean anyProperty(ManagedEntity copy, BiPredicate<Property, @Nullable Object> test) {
+		return anyProperty(copy, (property) -> true, test);
+	}
+
+	private boolean anyProperty(ManagedEntity copy, Predicate<Property> included,
+			BiPredicate<Property, @Nullable Object> test) {
+		// Unlike the fields, the loaded state has no changes of @PostLoad methods.
+		Object[] stored = copy.entry.getLoadedState();
+		if (stored == null || isReadOnly()) {
+			stored = this.entry.getPersister().getValues(copy.instance);
+		}
 		for (Property property : this.properties) {
-			if (property.anyPart(stored[property.mapping().getStateArrayPosition()], test)) {
+			if (included.test(property) && property.anyPart(stored[property.mapping().getStateArrayPosition()], test)) {
 				return true;
 			}
 		}

@@ -91,11 +91,25 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Returns whether another writer has changed a value that a flush would overwrite.
+	 * Returns whether writing the value would undo a change of another writer. A conflict
+	 * fails the call, so a difference with another explanation does not count.
+	 */
+	boolean conflictsWith(@Nullable Object stored) {
+		if (!isChangedInDatabase(stored) || ValueComparison.AS_STORED.isSame(this.mapping, this.current, stored)) {
+			return false;
+		}
+		if (this.mapping instanceof PluralAttributeMapping plural) {
+			return !plural.hasWhereRestrictions();
+		}
+		return this.loaded == null || stored == null || !Columns.mayAlterValuesOf(this.mapping);
+	}
+
+	/**
+	 * Returns whether a value that a flush can write has changed in the database.
 	 * Formulas, inverse sides, defaults and the text of JSON do not count, because they
 	 * can also differ after the session's own writes.
 	 */
-	boolean conflictsWith(@Nullable Object stored) {
+	boolean isChangedInDatabase(@Nullable Object stored) {
 		if (isInverse()) {
 			return false;
 		}

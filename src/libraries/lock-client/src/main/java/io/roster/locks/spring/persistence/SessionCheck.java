@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 import jakarta.persistence.EntityNotFoundException;
 import org.hibernate.Hibernate;
+import org.hibernate.HibernateException;
 import org.hibernate.UnresolvableObjectException;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -113,35 +114,43 @@ final class SessionCheck {
 				}
 			}
 		}
-		compare(older, (stored) -> refreshOutdated(older, stored));
+		EntityRefresh refresh = new EntityRefresh(this.session, this.method);
+		if (tryCompare(older, (stored) -> findOutdated(older, stored, refresh))) {
+			withoutChecks(older, refresh::run);
+		}
 		inspect(associated);
 		forgetDetachedEntities();
 	}
 
-	private void refreshOutdated(List<ManagedEntity> entities, StoredEntities stored) {
-		EntityRefresh refresh = new EntityRefresh(this.session, stored, this.method);
+	private void findOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
-			Object copy = stored.copyOf(entity);
+			this.problems.remove(entity.instance());
+			ManagedEntity copy = stored.copyOf(entity.key());
 			if (copy == null) {
 				recordDeleted(entity);
 			}
 			else if (entity.hasOtherVersionThan(copy)) {
 				this.problems.put(entity.instance(), entity + " has an outdated version");
 			}
-			else if (entity.differsFrom(copy) && !refresh.tryAdd(entity)) {
+			else if (entity.differsFrom(copy) && !refresh.tryAdd(entity, stored)) {
 				if (entity.conflictsWith(copy)) {
 					throw EntityRefresh.failure(entity, this.method,
-							"a refresh would discard unsaved changes or renew a version", null);
+							"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
 				}
 				this.problems.put(entity.instance(), entity + " differs from the database, and cannot be refreshed");
 			}
 		}
-		refresh.run();
 	}
 
 	private void recordDeleted(ManagedEntity entity) {
-		// The transaction's own update may hide a row, for example by @SQLRestriction.
-		if (!entity.isWrittenByTransaction()) {
+		if (entity.isWrittenByTransaction()) {
+			return;
+		}
+		if (entity.isRestricted()) {
+			// The session's own update may have hidden the row.
+			this.problems.put(entity.instance(), entity + " was deleted, or its @SQLRestriction hides it");
+		}
+		else {
 			this.deleted.add(entity.instance());
 			this.problems.put(entity.instance(), entity + " was deleted");
 		}
@@ -159,23 +168,45 @@ final class SessionCheck {
 				older.add(entity);
 			}
 		}
-		compare(older, (stored) -> {
+		tryCompare(older, (stored) -> {
 			for (ManagedEntity entity : older) {
-				Object copy = stored.copyOf(entity);
-				if (copy != null && entity.conflictsWith(copy)) {
+				ManagedEntity copy = stored.copyOf(entity.key());
+				if (copy != null && entity.isChangedInDatabase(copy)) {
 					this.problems.put(entity.instance(), "an association leads to " + entity + ", which is outdated");
 				}
 			}
 		});
 	}
 
-	private void compare(List<ManagedEntity> entities, Consumer<StoredEntities> comparison) {
+	/**
+	 * Returns {@code false} if the copies cannot be read outside of a transaction, as the
+	 * large objects of PostgreSQL. The next load of such an entity checks it again.
+	 */
+	private boolean tryCompare(List<ManagedEntity> entities, Consumer<StoredEntities> comparison) {
+		try {
+			withoutChecks(entities, () -> StoredEntities.read(this.session, entities, comparison));
+			return true;
+		}
+		catch (HibernateException ex) {
+			if (this.session.isTransactionInProgress()) {
+				throw ex;
+			}
+			for (ManagedEntity entity : entities) {
+				this.checked.remove(entity.instance());
+				this.problems.put(entity.instance(), entity + " could not be read without a transaction (" + ex + ")");
+			}
+			return false;
+		}
+	}
+
+	/** Runs work on some entities. The loads of this work cause no further checks. */
+	private void withoutChecks(List<ManagedEntity> entities, Runnable work) {
 		if (entities.isEmpty()) {
 			return;
 		}
 		this.comparing = true;
 		try {
-			StoredEntities.read(this.session, entities, comparison);
+			work.run();
 		}
 		catch (EntityNotFoundException | UnresolvableObjectException ex) {
 			// A surrounding find would return null for these exceptions.

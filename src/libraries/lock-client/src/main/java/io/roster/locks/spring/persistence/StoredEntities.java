@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies of entities with the state that the database has now. A temporary session reads
  * the copies on the connection of the application's session. So it sees the writes of the
- * open transaction, and takes no second connection from the pool.
+ * open transaction, and takes no second connection from the pool. It is never flushed.
  */
 final class StoredEntities {
 
@@ -55,7 +55,6 @@ final class StoredEntities {
 			.flushMode(FlushMode.MANUAL)
 			.openSession();
 		session.setCacheMode(CacheMode.IGNORE);
-		session.setDefaultReadOnly(true);
 		session.setFetchBatchSize(BATCH_SIZE);
 		copyFilters(original, session);
 		return session;
@@ -92,13 +91,13 @@ final class StoredEntities {
 	}
 
 	/** Returns the copy of an entity, or {@code null} if its row does not exist. */
-	@Nullable Object copyOf(ManagedEntity entity) {
-		return find(entity.key());
+	@Nullable ManagedEntity copyOf(EntityKey key) {
+		return ManagedEntity.of(this.session, find(key));
 	}
 
 	/** Returns the keys of the rows to which some associations of a row refer. */
 	List<EntityKey> associatedKeys(EntityKey key, Predicate<Property> associations) {
-		ManagedEntity copy = ManagedEntity.of(this.session, find(key));
+		ManagedEntity copy = copyOf(key);
 		if (copy == null) {
 			return List.of();
 		}

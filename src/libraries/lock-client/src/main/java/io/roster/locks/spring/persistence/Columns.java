@@ -1,0 +1,62 @@
+package io.roster.locks.spring.persistence;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import org.hibernate.metamodel.mapping.AttributeMapping;
+import org.hibernate.metamodel.mapping.BasicValuedModelPart;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+
+/** Describes the columns in which a property is stored. */
+final class Columns {
+
+	private Columns() {
+	}
+
+	/**
+	 * Returns whether a value may come back altered although nobody has changed it. A
+	 * column can round a number or a time, and a converter can encrypt with a random
+	 * salt.
+	 */
+	static boolean mayAlterValuesOf(AttributeMapping property) {
+		if (!(property instanceof BasicValuedModelPart column)) {
+			return false;
+		}
+		JdbcMapping type = column.getJdbcMapping();
+		boolean isConvertedObject = type.getValueConverter() != null
+				&& property.getAttributeMetadata().getMutabilityPlan().isMutable();
+		boolean isTransformed = !"?".equals(column.getWriteExpression());
+		return isConvertedObject || isTransformed || type.getJdbcType().isFloat() || type.getJdbcType().isTemporal();
+	}
+
+	/**
+	 * Returns whether a property only reads columns that another property writes, such as
+	 * the id of an association. The session's own writes leave such a property outdated.
+	 */
+	static boolean isSecondMapping(AttributeMapping property, List<Property> all) {
+		if (isWritable(property)) {
+			return false;
+		}
+		Set<String> written = new HashSet<>();
+		for (Property other : all) {
+			if (isWritable(other.mapping())) {
+				written.addAll(namesOf(other.mapping()));
+			}
+		}
+		Set<String> names = namesOf(property);
+		return !names.isEmpty() && written.containsAll(names);
+	}
+
+	private static boolean isWritable(AttributeMapping property) {
+		return property.getAttributeMetadata().isInsertable() || property.getAttributeMetadata().isUpdatable();
+	}
+
+	private static Set<String> namesOf(AttributeMapping property) {
+		Set<String> names = new HashSet<>();
+		property.forEachSelectable((index, column) -> names
+			.add(column.getContainingTableExpression() + "." + column.getSelectionExpression()));
+		return names;
+	}
+
+}

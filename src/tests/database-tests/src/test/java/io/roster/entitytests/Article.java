@@ -1,0 +1,124 @@
+package io.roster.entitytests;
+
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+import jakarta.persistence.CascadeType;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
+import jakarta.persistence.JoinColumn;
+import jakarta.persistence.Lob;
+import jakarta.persistence.ManyToOne;
+import jakarta.persistence.MappedSuperclass;
+import jakarta.persistence.OneToMany;
+import jakarta.persistence.PostLoad;
+import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.DynamicUpdate;
+import org.hibernate.annotations.Filter;
+import org.hibernate.annotations.FilterDef;
+import org.hibernate.annotations.Immutable;
+import org.hibernate.annotations.SQLRestriction;
+import org.jspecify.annotations.Nullable;
+
+/** The parent of small entities that each have one special mapping. */
+@MappedSuperclass
+abstract class Article {
+
+	@Id
+	@GeneratedValue
+	long id;
+
+	long stock;
+
+	long views;
+
+	@Entity(name = "Dynamic")
+	@DynamicUpdate
+	static class Dynamic extends Article {
+
+	}
+
+	@Entity(name = "Decoded")
+	static class Decoded extends Article {
+
+		String name = "PEN";
+
+		@PostLoad
+		void decode() {
+			this.name = this.name.toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+	@Entity(name = "Inexact")
+	static class Inexact extends Article {
+
+		@Column(columnDefinition = "numeric(10, 2)")
+		double price = 0.125;
+
+		@ColumnTransformer(write = "lower(?)")
+		String name = "PEN";
+
+	}
+
+	@Entity(name = "Described")
+	static class Described extends Article {
+
+		@Lob
+		String description = "A pen";
+
+	}
+
+	@Entity(name = "Restricted")
+	@SQLRestriction("stock >= 0")
+	static class Restricted extends Article {
+
+	}
+
+	@Entity(name = "Archived")
+	@Immutable
+	static class Archived extends Article {
+
+	}
+
+	@Entity(name = "Bundle")
+	@FilterDef(name = "available", defaultCondition = "stock > 0")
+	static class Bundle extends Article {
+
+		@OneToMany(cascade = CascadeType.ALL)
+		@JoinColumn
+		@Filter(name = "available")
+		List<Dynamic> parts = new ArrayList<>(List.of(new Dynamic()));
+
+		@ManyToOne(cascade = CascadeType.PERSIST)
+		@JoinColumn(name = "gift_id")
+		@Nullable Restricted gift;
+
+		@Column(name = "gift_id", insertable = false, updatable = false)
+		@Nullable Long giftId;
+
+	}
+
+	@Entity(name = "Shelf")
+	@IdClass(Place.class)
+	static class Shelf {
+
+		@Id
+		int aisle = 1;
+
+		@Id
+		int height = 2;
+
+		long stock;
+
+	}
+
+	record Place(int aisle, int height) implements Serializable {
+	}
+
+}
