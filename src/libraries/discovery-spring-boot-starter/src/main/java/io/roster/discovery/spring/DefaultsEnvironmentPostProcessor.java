@@ -31,8 +31,6 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 	static final Map<String, Object> OF_DISCOVERY = Map.of(
 			// its suppliers would compete with those that read the directory
 			"spring.cloud.zookeeper.loadbalancer.enabled", "false",
-			// the directory is in memory, and is newer than any cache of it
-			"spring.cloud.loadbalancer.cache.enabled", "false",
 			// it blocks and says DOWN in an outage that the application survives; the
 			// indicator "roster" says how old the lists are
 			"management.health.zookeeper.enabled", "false");

@@ -31,7 +31,7 @@ class DefaultsEnvironmentPostProcessorTests {
 		set("defaultProperties", SESSION_TIMEOUT, "20s");
 		process();
 		assertThat(this.environment.getProperty(SESSION_TIMEOUT)).isEqualTo("20s");
-		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.cache.enabled")).isEqualTo("false");
+		assertThat(this.environment.getProperty("spring.cloud.loadbalancer.cache.enabled")).isNull();
 		set("file", SESSION_TIMEOUT, "30s");
 		assertThat(this.environment.getProperty(SESSION_TIMEOUT)).isEqualTo("30s");
 	}

@@ -103,7 +103,7 @@ class RegistrationConditionsTests {
 			assertThat(context.getBeansOfType(ZookeeperDiscoveryClient.class)).hasSize(1);
 			assertThat(context.getBean(DiscoveryClient.class).getInstances("plain")).hasSize(1);
 			assertThat(context.getBean(ServiceDiscovery.class).queryForInstances("plain")).hasSize(1);
-			assertThat(context.getEnvironment().getProperty("spring.cloud.loadbalancer.cache.enabled")).isNull();
+			assertThat(context.getEnvironment().getProperty("spring.cloud.zookeeper.loadbalancer.enabled")).isNull();
 		}
 	}
 

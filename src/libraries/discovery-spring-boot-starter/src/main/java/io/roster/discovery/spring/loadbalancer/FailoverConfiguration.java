@@ -22,6 +22,7 @@ import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterc
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestFactory;
 import org.springframework.cloud.client.loadbalancer.RestTemplateCustomizer;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.gateway.config.HttpClientCustomizer;
@@ -30,7 +31,6 @@ import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Primary;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -54,7 +54,11 @@ class FailoverConfiguration {
 	static class RestClientConfiguration {
 
 		@Bean
-		@Primary
+		static FailoverPrecedence rosterInterceptorPrecedence() {
+			return new FailoverPrecedence(BlockingLoadBalancerInterceptor.class, FailoverInterceptor.class);
+		}
+
+		@Bean
 		FailoverInterceptor rosterFailoverInterceptor(LoadBalancerClient client,
 				LoadBalancerRequestFactory requestFactory, Failover failover, CurrentLane lane) {
 			return new FailoverInterceptor(client, requestFactory, failover, lane);
@@ -69,7 +73,7 @@ class FailoverConfiguration {
 		/** Spring Cloud's own adds the interceptor of Spring Retry, if that is there. */
 		@Bean
 		@ConditionalOnMissingBean
-		RestTemplateCustomizer rosterRestTemplateCustomizer(FailoverInterceptor interceptor) {
+		RestTemplateCustomizer rosterRestTemplateCustomizer(BlockingLoadBalancerInterceptor interceptor) {
 			return (restTemplate) -> {
 				List<ClientHttpRequestInterceptor> interceptors = new ArrayList<>(restTemplate.getInterceptors());
 				interceptors.add(interceptor);
@@ -130,7 +134,11 @@ class FailoverConfiguration {
 	static class WebClientConfiguration {
 
 		@Bean
-		@Primary
+		static FailoverPrecedence rosterExchangeFilterPrecedence() {
+			return new FailoverPrecedence(LoadBalancedExchangeFilterFunction.class, FailoverExchangeFilter.class);
+		}
+
+		@Bean
 		FailoverExchangeFilter rosterFailoverExchangeFilter(ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
 				List<LoadBalancerClientRequestTransformer> transformers, Failover failover, CurrentLane lane) {
 			return new FailoverExchangeFilter(loadBalancers, transformers, failover, lane);

@@ -44,6 +44,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 
 	private static final int FEIGN_CONNECT_MILLIS = new Request.Options().connectTimeoutMillis();
 
+	private final Client client;
+
 	private final Failover failover;
 
 	private final CurrentLane lane;
@@ -54,9 +56,16 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		super((request, options) -> exchange(client, ownTls, request, options), beans.getBean(LoadBalancerClient.class),
 				beans.getBean(LoadBalancerClientFactory.class),
 				beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList());
+		this.client = client;
 		this.failover = beans.getBean(Failover.class);
 		this.lane = beans.getBean(CurrentLane.class);
 		this.properties = beans.getBeanProvider(FeignClientProperties.class).getIfUnique();
+	}
+
+	/** Returns the original client, which Spring Cloud gives to clients with a URL. */
+	@Override
+	public Client getDelegate() {
+		return this.client;
 	}
 
 	@Override

@@ -13,6 +13,7 @@ import io.roster.discovery.lane.Lanes;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import org.aopalliance.intercept.MethodInvocation;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -155,8 +156,12 @@ record FailoverProxyExchange(ProxyExchange gateway,
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
-			return (bean instanceof ProxyExchange exchange)
-					? new FailoverProxyExchange(exchange, this.beans.getBeanProvider(LoadBalancerClient.class)) : bean;
+			if (!(bean instanceof ProxyExchange exchange)) {
+				return bean;
+			}
+			ProxyExchange failover = new FailoverProxyExchange(exchange,
+					this.beans.getBeanProvider(LoadBalancerClient.class));
+			return SubclassProxy.create(ProxyExchange.class, exchange, failover, MethodInvocation::proceed);
 		}
 
 	}

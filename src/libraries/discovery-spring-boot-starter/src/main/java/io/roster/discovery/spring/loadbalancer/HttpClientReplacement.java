@@ -42,7 +42,8 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 		if (bean instanceof ClientHttpConnectorBuilder<?> builder && isOfSpringBoot(name)) {
 			boolean customized = isCustomized(ClientHttpConnectorBuilderCustomizer.class);
 			return (ClientHttpConnectorBuilder<ClientHttpConnector>) (settings) -> (customized && settings == null)
-					? builder.build() : new InstanceConnector(builder, settings, customized);
+					? builder.build()
+					: new InstanceConnector(builder, settings, customized).withOriginalClass(ClientHttpConnector.class);
 		}
 		return bean;
 	}
@@ -54,7 +55,8 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	private static ClientHttpRequestFactoryBuilder<ClientHttpRequestFactory> replaced(
 			ClientHttpRequestFactoryBuilder<?> builder, boolean customized) {
 		return (settings) -> (customized && settings == null) ? builder.build()
-				: new InstanceRequestFactory(builder, settings, customized);
+				: new InstanceRequestFactory(builder, settings, customized)
+					.withOriginalClass(ClientHttpRequestFactory.class);
 	}
 
 	private boolean isCustomized(Class<?> customizer) {

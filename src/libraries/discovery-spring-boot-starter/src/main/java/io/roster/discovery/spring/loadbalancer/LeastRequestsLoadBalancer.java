@@ -56,17 +56,20 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private final ReserveLookup reserves;
 
+	private final boolean lanesEnabled;
+
 	private final AtomicBoolean missing = new AtomicBoolean();
 
 	private volatile Home home = new Home(List.of(), List.of(), true);
 
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
-			String service, ServiceLookup lookup, ReserveLookup reserves) {
+			String service, ServiceLookup lookup, ReserveLookup reserves, boolean lanesEnabled) {
 		this.instances = SingletonSupplier.of(() -> instances.getIfAvailable(NoopServiceInstanceListSupplier::new));
 		this.balancers = balancers;
 		this.service = service;
 		this.lookup = lookup;
 		this.reserves = reserves;
+		this.lanesEnabled = lanesEnabled;
 	}
 
 	@Override
@@ -74,7 +77,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	public Mono<Response<ServiceInstance>> choose(Request request) {
 		RequestData data = ServiceBalancers.data(request);
 		Attempts attempts = Attempt.of(data).attempts();
-		String lane = (data != null && data.getHeaders() != null)
+		String lane = (this.lanesEnabled && data != null && data.getHeaders() != null)
 				? Baggage.lane(data.getHeaders().getOrEmpty(Baggage.HEADER)) : null;
 		if (lane == null) {
 			return choose(request, attempts, List.of());

@@ -28,11 +28,13 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class ReactorNettyClients {
 
+	private static final int NETTY_TIMEOUT_MILLIS = 30_000;
+
 	/**
-	 * Netty's default of 30 s, and one millisecond. A channel that still has this value
-	 * has no timeout of the application or of a gateway's route.
+	 * Netty's default, and one millisecond. A channel that still has this value has no
+	 * timeout of the application or of a gateway's route.
 	 */
-	private static final int NO_OWN_TIMEOUT_MILLIS = 30_001;
+	private static final int NO_OWN_TIMEOUT_MILLIS = NETTY_TIMEOUT_MILLIS + 1;
 
 	private ReactorNettyClients() {
 	}
@@ -87,9 +89,10 @@ final class ReactorNettyClients {
 		public void connect(ChannelHandlerContext handler, SocketAddress remote, SocketAddress local,
 				ChannelPromise promise) throws Exception {
 			ChannelConfig config = handler.channel().config();
-			if (config.getConnectTimeoutMillis() == NO_OWN_TIMEOUT_MILLIS
-					&& isInstance(remote, ReactorNetty.getChannelContext(handler.channel()))) {
-				config.setConnectTimeoutMillis((int) Failover.CONNECT_TIMEOUT.toMillis());
+			if (config.getConnectTimeoutMillis() == NO_OWN_TIMEOUT_MILLIS) {
+				boolean balanced = isInstance(remote, ReactorNetty.getChannelContext(handler.channel()));
+				config.setConnectTimeoutMillis(
+						balanced ? (int) Failover.CONNECT_TIMEOUT.toMillis() : NETTY_TIMEOUT_MILLIS);
 			}
 			super.connect(handler, remote, local, promise);
 		}

@@ -1,24 +1,29 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.util.List;
+import java.util.Objects;
 
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.ServiceLookup;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerEnvironmentPropertyUtils;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -30,15 +35,19 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * of the application. {@link RosterLoadBalancerAutoConfiguration} names it to Spring
  * Cloud. Its simple name must differ from the name of Spring Cloud's own class, which
  * would otherwise replace it.
+ * <p>
+ * Spring Cloud registers default configurations in no defined order. The beans are
+ * fallbacks, so that the application's beans also win if they are registered later.
  */
 public class RosterLoadBalancerClientConfiguration {
 
 	@Bean
+	@Fallback
 	@ConditionalOnMissingBean
 	ReactorLoadBalancer<ServiceInstance> rosterLoadBalancer(Environment environment, ServiceLookup lookup,
 			ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers, ReserveLookup reserves) {
 		return new LeastRequestsLoadBalancer(instances, balancers, LoadBalancerClientFactory.getName(environment),
-				lookup, reserves);
+				lookup, reserves, environment.getProperty("roster.lanes.enabled", Boolean.class, true));
 	}
 
 	/**
@@ -46,6 +55,7 @@ public class RosterLoadBalancerClientConfiguration {
 	 * stand on the {@code DiscoveryClient}, which reads the directory too.
 	 */
 	@Bean
+	@Fallback
 	@ConditionalOnMissingBean
 	@Conditional(OnDefaultSupplier.class)
 	ServiceInstanceListSupplier rosterInstanceListSupplier(Environment environment, ServiceLookup lookup,
@@ -56,6 +66,18 @@ public class RosterLoadBalancerClientConfiguration {
 					client) -> !(client instanceof CompositeDiscoveryClient || client instanceof RosterDiscoveryClient))
 			.toList();
 		return new DirectoryInstanceListSupplier(service, lookup, new OtherRegistries(service, others));
+	}
+
+	/**
+	 * Returns {@code null} if the application has no cache for load balancers. Spring
+	 * Cloud's cache manager is no autowire candidate, so a condition would not find it.
+	 */
+	@Bean(autowireCandidate = false)
+	@Fallback
+	@Nullable LoadBalancerCacheManager rosterLoadBalancerCacheManager(ApplicationContext context, ServiceLookup lookup) {
+		ApplicationContext application = Objects.requireNonNull(context.getParent());
+		LoadBalancerCacheManager shared = application.getBeanProvider(LoadBalancerCacheManager.class).getIfUnique();
+		return (shared != null) ? new DirectoryAwareCacheManager(shared, lookup) : null;
 	}
 
 	static class OnDefaultSupplier implements Condition {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.netty.http.client.HttpClient;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -48,9 +51,11 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.client.BufferingClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.HttpComponentsClientHttpRequestFactory;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.http.client.reactive.ClientHttpConnector;
 import org.springframework.http.client.reactive.ReactorClientHttpConnector;
@@ -71,13 +76,14 @@ class HttpClientReplacementTests {
 
 	private static final HttpClientSettings NONE = HttpClientSettings.defaults();
 
-	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+	private final ApplicationContextRunner withoutRoster = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(HttpClientAutoConfiguration.class,
 				ImperativeHttpClientAutoConfiguration.class, ReactiveHttpClientAutoConfiguration.class))
-		.withUserConfiguration(FailoverConfiguration.HttpClientConfiguration.class,
-				FailoverConfiguration.ApacheConfiguration.class,
-				FailoverConfiguration.ReactiveApacheConfiguration.class)
 		.withBean(ReactorResourceFactory.class, KeptResources::new);
+
+	private final ApplicationContextRunner runner = this.withoutRoster.withUserConfiguration(
+			FailoverConfiguration.HttpClientConfiguration.class, FailoverConfiguration.ApacheConfiguration.class,
+			FailoverConfiguration.ReactiveApacheConfiguration.class);
 
 	private final Peer silent = Peer.unreachable();
 
@@ -148,6 +154,53 @@ class HttpClientReplacementTests {
 		Client retrying = apache((builder) -> builder.withHttpClientCustomizer((client) -> client
 			.setRetryStrategy(new DefaultHttpRequestRetryStrategy(2, TimeValue.ZERO_MILLISECONDS))));
 		assertThat(arrivals(retrying, true)).isEqualTo(3);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "jdk,jdk", "simple,jdk", "http-components,http-components", "jetty,jetty", "reactor,reactor" })
+	void clientsAreInstancesOfTheSameClassAsWithoutRoster(String factory, String connector) {
+		String[] properties = { "spring.http.clients.imperative.factory=" + factory,
+				"spring.http.clients.reactive.connector=" + connector };
+		this.withoutRoster.withPropertyValues(properties)
+			.run((plain) -> this.runner.withPropertyValues(properties).run((context) -> {
+				assertThat(context.getBean(ClientHttpRequestFactoryBuilder.class).build(NONE))
+					.isInstanceOf(plain.getBean(ClientHttpRequestFactoryBuilder.class).build(NONE).getClass());
+				assertThat(context.getBean(ClientHttpConnector.class))
+					.isInstanceOf(plain.getBean(ClientHttpConnector.class).getClass());
+			}));
+	}
+
+	@Test
+	void aSetterAppliesToAllRequestsBeforeAndAfterTheFirstOne() throws IOException {
+		List<Boolean> compressed = new CopyOnWriteArrayList<>();
+		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		server.createContext("/", (exchange) -> {
+			compressed.add(exchange.getRequestHeaders().containsKey("Accept-Encoding"));
+			exchange.sendResponseHeaders(204, -1);
+			exchange.close();
+		});
+		server.start();
+		try {
+			this.runner.withPropertyValues("spring.http.clients.imperative.factory=jdk").run((context) -> {
+				ClientHttpRequestFactory factory = context.getBean(ClientHttpRequestFactoryBuilder.class).build(NONE);
+				for (boolean compression : List.of(false, true)) {
+					((JdkClientHttpRequestFactory) factory).enableCompression(compression);
+					send(blocking(factory), server.getAddress().getPort(), false);
+					send(blocking(factory), server.getAddress().getPort(), true);
+				}
+			});
+		}
+		finally {
+			server.stop(0);
+		}
+		assertThat(compressed).containsExactly(false, false, true, true);
+	}
+
+	@Test
+	void aFactoryWithAFinalMethodStillSends() throws IOException {
+		InstanceRequestFactory pair = new InstanceRequestFactory(
+				(settings) -> new BufferingClientHttpRequestFactory(new JdkClientHttpRequestFactory()), NONE, true);
+		assertThat(arrivals(blocking(pair.withOriginalClass(ClientHttpRequestFactory.class)), true)).isOne();
 	}
 
 	/** How often a request arrives that is answered with 503. */

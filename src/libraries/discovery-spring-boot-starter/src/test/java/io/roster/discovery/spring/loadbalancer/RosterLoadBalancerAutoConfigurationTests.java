@@ -29,6 +29,7 @@ import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchan
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -157,6 +158,16 @@ class RosterLoadBalancerAutoConfigurationTests {
 					assertThat(factory.getInstances(service, ServiceInstanceListSupplier.class)).isNotEmpty();
 				});
 			});
+	}
+
+	@Test
+	void theCacheCanBeSwitchedOff() {
+		this.runner
+			.withPropertyValues("spring.cloud.loadbalancer.cache.enabled=false",
+					"spring.cloud.loadbalancer.configurations=zone-preference")
+			.run((context) -> assertThat(context.getBean(LoadBalancerClientFactory.class)
+				.getProvider("bikes", LoadBalancerCacheManager.class)
+				.getIfAvailable()).isNull());
 	}
 
 	@Test
