@@ -25,12 +25,13 @@ public final class Attempts {
 
 	private final List<Target> failed = new ArrayList<>();
 
-	/** {@code null} for a last resort, and if another load balancer has chosen. */
+	/** The refusals that did not count as attempts. */
+	private final List<Target> refused = new ArrayList<>();
+
+	/** The target of the running attempt, unless another load balancer has chosen it. */
 	private @Nullable Target current;
 
 	private int counted;
-
-	private int refusals;
 
 	private int uploads;
 
@@ -69,13 +70,15 @@ public final class Attempts {
 	 * @return whether the request goes to another instance
 	 */
 	public boolean repeatAfter(Outcome outcome, long nanos) {
-		boolean atOnce = outcome == Outcome.REFUSED && nanos < Pause.AFTER_REFUSAL;
-		if (this.current == null || this.most <= 1) {
+		boolean atOnce = outcome == Outcome.REFUSED && nanos < Pause.SHORTEST;
+		boolean isLastResort = this.current == null || this.current.place() == null;
+		boolean isFree = atOnce && !isLastResort && this.most > 1 && this.refused.size() < FREE_REFUSALS;
+		if (!isFree) {
 			this.counted++;
 		}
-		else if (!atOnce || ++this.refusals > FREE_REFUSALS) {
-			this.counted++;
-			this.failed.add(this.current);
+		if (this.current != null) {
+			List<Target> targets = isFree ? this.refused : this.failed;
+			targets.add(this.current);
 		}
 		this.current = null;
 		return this.counted < this.most && switch (outcome.repeat) {
@@ -86,19 +89,31 @@ public final class Attempts {
 		};
 	}
 
-	void chosen(Place place, Candidate instance, boolean probe) {
+	void chosen(@Nullable Place place, Candidate instance, boolean probe) {
 		this.current = new Target(place, instance, probe);
 	}
 
 	/** A request loses at most one attempt in each place to an ejected instance. */
-	boolean mayProbe(Place place) {
+	boolean mayProbe(@Nullable Place place) {
 		return this.failed.isEmpty() || failures((each) -> each.probe() && each.place() == place) == 0;
 	}
 
-	/** Whether the request has failed at this instance, or several times in its zone. */
-	boolean avoids(Candidate instance) {
-		return !this.failed.isEmpty() && (failures((each) -> each.instance().identity().equals(instance.identity())) > 0
-				|| failures((each) -> each.instance().isIn(instance.zone())) >= COMMON_CAUSE);
+	boolean hasTried(Candidate instance) {
+		return contains(this.failed, instance) || contains(this.refused, instance);
+	}
+
+	private static boolean contains(List<Target> targets, Candidate instance) {
+		for (Target target : targets) {
+			if (target.instance().identity().equals(instance.identity())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Returns whether several attempts have failed in the zone of an instance. */
+	boolean avoidsZoneOf(Candidate instance) {
+		return !this.failed.isEmpty() && failures((each) -> each.instance().isIn(instance.zone())) >= COMMON_CAUSE;
 	}
 
 	private long failures(Predicate<Target> kind) {
@@ -112,7 +127,7 @@ public final class Attempts {
 
 	}
 
-	private record Target(Place place, Candidate instance, boolean probe) {
+	private record Target(@Nullable Place place, Candidate instance, boolean probe) {
 	}
 
 }

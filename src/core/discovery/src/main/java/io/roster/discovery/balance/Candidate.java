@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  * not say
  * @param weight how large a share of the requests it wants, compared with the others: 0
  * for none, as long as there is another
- * @param suspect whether it may be gone already: one that refuses a connection is not
- * tried again while it is a suspect, unless all others refuse too, or one of them has
- * come back
+ * @param suspect whether it may be gone already, so that other instances come first
  * @param warmUp the age at which the instance gets its full share; zero for at once
  * @param age for how long the instance has been registered
  */

@@ -9,8 +9,7 @@ import java.time.Duration;
  * @param reason the same for people, with figures
  * @param pauses how many pauses the instance has had for this cause since it last took
  * part, 1 or more
- * @param remaining the time until one request may try the instance; zero if it is over. A
- * suspect may have to wait longer
+ * @param remaining the time until one request may try the instance; zero if it is over.
  */
 public record Ejection(Cause cause, String reason, int pauses, Duration remaining) {
 

@@ -13,16 +13,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 import io.roster.discovery.balance.Attempts.Place;
-import io.roster.discovery.balance.InstanceGroups.Choice;
-import io.roster.discovery.balance.InstanceGroups.Entry;
-import io.roster.discovery.balance.Outcome.Verdict;
+import io.roster.discovery.balance.Ejector.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the instance for each request to one service. The description of the package
- * has the rules.
+ * Chooses the instance for each request to one service. Instances take turns, and an
+ * instance with many requests in progress skips its turn.
  * <p>
  * One object balances one service, for as long as the caller runs. What it knows of an
  * instance belongs to the instance's identity, and is forgotten when the instance is
@@ -35,24 +34,15 @@ public final class LeastRequests<T> {
 
 	private static final long FORGET_AFTER = Duration.ofMinutes(1).toNanos();
 
-	private static final long SHORTEST_TIMEOUT = Duration.ofMillis(500).toNanos();
-
-	/** The attempts that a request usually has left after its first one. */
-	private static final int BETWEEN_PROBES = 4;
-
 	private final Function<? super T, Candidate> candidate;
 
 	private final @Nullable String zone;
 
 	private final LongSupplier ticker;
 
-	private final LongUnaryOperator random;
-
 	private final Map<Object, InstanceLoad> loads = new HashMap<>();
 
 	private final RecentFailures.Totals totals = new RecentFailures.Totals();
-
-	private final Routes routes = new Routes();
 
 	private final Turns turns;
 
@@ -61,14 +51,6 @@ public final class LeastRequests<T> {
 	private InstanceGroups<T> groups;
 
 	private long sweptAt;
-
-	/**
-	 * So many requests go to instances that answer, if there are any, before one may try
-	 * another. A request that was refused is among them, and does not fail.
-	 */
-	private int untilProbe;
-
-	private volatile boolean ejectsForFailures = true;
 
 	/**
 	 * Balances by the system's monotonic clock.
@@ -94,60 +76,71 @@ public final class LeastRequests<T> {
 		this.candidate = candidate;
 		this.zone = zone;
 		this.ticker = ticker;
-		this.random = random;
 		this.turns = new Turns(random);
-		this.ejector = new Ejector<>(listener, this.routes);
+		this.ejector = new Ejector<>(listener, ticker.getAsLong());
 		this.sweptAt = ticker.getAsLong();
-		this.groups = new InstanceGroups<>(List.of(), List.of(), random);
+		this.groups = new InstanceGroups<>(List.of(), List.of());
 	}
 
 	/** From now on, {@link Outcome#FAILED} counts as an answer. */
-	public void ignoreFailures() {
-		this.ejectsForFailures = false;
+	public synchronized void ignoreFailures() {
+		this.ejector.ignoreFailures();
 	}
 
 	/**
 	 * Chooses the instance for the next attempt of a request. An immutable list, of
 	 * {@link List#of} or {@link List#copyOf}, is grouped only at its first use: the cost
-	 * of further calls does not grow with its size.
+	 * of further calls hardly grows with its size.
 	 * @param instances the instances that are there now, in any order. If instances are
 	 * in the list several times, these numbers are the weights
 	 * @param preferred some of them, which get the request if one of them is usable
-	 * @param route a hash of the method and the path, or 0 if they are unknown
 	 * @param attempts what the request has tried
 	 * @param place where the instances run; {@code null} if they are the last resort, so
 	 * that the ejected ones take part
 	 * @return empty if the request should look in its next place
 	 */
-	public Optional<T> choose(List<T> instances, List<T> preferred, int route, Attempts attempts,
+	public synchronized Optional<T> choose(List<T> instances, List<T> preferred, Attempts attempts,
 			@Nullable Place place) {
-		Entry<T> chosen;
-		List<Runnable> news;
-		synchronized (this) {
-			long now = this.ticker.getAsLong();
-			if (!this.groups.areOf(instances)) {
-				this.groups = group(List.copyOf(instances), now);
-				this.ejector.listed(this.groups.entries(), now);
-			}
-			forgetTheGone(now);
-			boolean mayProbe = place == null || attempts.mayProbe(place);
-			Choice<T> choice = new Choice<>(now, mayProbe && this.untilProbe == 0, mayProbe && place != null,
-					this.routes.onlyTriedAt(route), attempts);
-			this.untilProbe = Math.max(this.untilProbe - 1, 0);
-			boolean trial = this.totals.takeTrial();
-			// A single preferred instance has a session, which no trial may leave.
-			if (preferred.size() < instances.size() && (!trial || preferred.size() == 1)) {
-				known(preferred).offerTo(choice, false);
-			}
-			this.groups.offerTo(choice, trial);
-			chosen = (place == null || choice.isUsable()) ? choice.take() : null;
-			if (chosen != null && place != null) {
-				attempts.chosen(place, chosen.candidate(), chosen.load().isEjected());
-			}
-			news = this.ejector.takeNews();
+		long now = this.ticker.getAsLong();
+		if (!this.groups.areOf(instances)) {
+			this.groups = group(List.copyOf(instances), now);
+			this.ejector.listed(this.groups.entries());
 		}
-		news.forEach(Runnable::run);
-		return Optional.ofNullable(chosen).map(Entry::instance);
+		forgetTheGone(now);
+		InstanceGroups<T> first = (preferred.size() < instances.size()) ? known(preferred) : null;
+		boolean mayProbe = attempts.mayProbe(place);
+		Entry<T> chosen = nextUntried(first, (entry) -> isUsable(entry.load(), mayProbe, now), attempts, now);
+		if (chosen == null && place == null) {
+			chosen = nextOfAll(first, attempts, now);
+		}
+		if (chosen == null) {
+			return Optional.empty();
+		}
+		chosen.load().chosen(now);
+		attempts.chosen(place, chosen.candidate(), chosen.load().isEjected());
+		return Optional.of(chosen.instance());
+	}
+
+	private static boolean isUsable(InstanceLoad load, boolean mayProbe, long now) {
+		return !load.isEjected() || (mayProbe && !load.pause().lasts(now));
+	}
+
+	/** Chooses as if no instance were ejected. */
+	private @Nullable Entry<T> nextOfAll(@Nullable InstanceGroups<T> preferred, Attempts attempts, long now) {
+		Entry<T> untried = nextUntried(preferred, (entry) -> true, attempts, now);
+		return (untried != null) ? untried : next(preferred, (entry) -> true, now);
+	}
+
+	private @Nullable Entry<T> nextUntried(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> usable,
+			Attempts attempts, long now) {
+		Predicate<Entry<T>> untried = usable.and((entry) -> !attempts.hasTried(entry.candidate()));
+		Entry<T> inGoodZone = next(preferred, untried.and((entry) -> !attempts.avoidsZoneOf(entry.candidate())), now);
+		return (inGoodZone != null) ? inGoodZone : next(preferred, untried, now);
+	}
+
+	private @Nullable Entry<T> next(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> eligible, long now) {
+		Entry<T> chosen = (preferred != null) ? preferred.next(eligible, now) : null;
+		return (chosen != null) ? chosen : this.groups.next(eligible, now);
 	}
 
 	private InstanceGroups<T> group(List<T> instances, long now) {
@@ -158,16 +151,16 @@ public final class LeastRequests<T> {
 			if (times.merge(known.identity(), 1, Integer::sum) == 1) {
 				InstanceLoad load = this.loads.computeIfAbsent(known.identity(),
 						(identity) -> new InstanceLoad(known.age(), this.turns.new Turn(),
-								new RecentFailures(this.totals), now));
+								new RecentFailures(this.totals, now), now));
 				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
 			}
 		}
 		for (Entry<T> entry : entries) {
 			Candidate known = entry.candidate();
 			boolean byRepetition = entries.size() < instances.size() && known.weight() > 0;
-			entry.load().listed(known, byRepetition ? times.getOrDefault(known.identity(), 1) : known.weight(), now);
+			entry.load().listed(known, byRepetition ? times.getOrDefault(known.identity(), 1) : known.weight());
 		}
-		return new InstanceGroups<>(instances, entries, this.random);
+		return new InstanceGroups<>(instances, entries);
 	}
 
 	/** Groups a part of the current list. */
@@ -180,7 +173,7 @@ public final class LeastRequests<T> {
 				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
 			}
 		}
-		return new InstanceGroups<>(instances, entries, this.random);
+		return new InstanceGroups<>(instances, entries);
 	}
 
 	/**
@@ -200,10 +193,10 @@ public final class LeastRequests<T> {
 	/**
 	 * Counts a request as in flight.
 	 * @param instance an instance that was chosen here; for any other nothing is counted
-	 * @param route a hash of the method and the path, or 0 if they are unknown
+	 * @param routing why the request goes to this instance
 	 * @return ends the count
 	 */
-	public synchronized Call begin(T instance, int route) {
+	public synchronized Call begin(T instance, Routing routing) {
 		InstanceLoad load = loadOf(instance);
 		if (load == null) {
 			return (outcome, status) -> {
@@ -211,42 +204,20 @@ public final class LeastRequests<T> {
 		}
 		long begunAt = this.ticker.getAsLong();
 		load.begun(begunAt);
+		Exchange<T> exchange = new Exchange<>(instance, load, begunAt, routing);
 		AtomicBoolean ended = new AtomicBoolean();
 		return (outcome, status) -> {
 			if (ended.compareAndSet(false, true)) {
-				finish(instance, load, route, begunAt, outcome, status).forEach(Runnable::run);
+				finish(exchange, outcome, status).forEach(Runnable::run);
 			}
 		};
 	}
 
-	/**
-	 * Ends a request.
-	 * @return what the listener is to be told, outside of the lock
-	 */
-	private synchronized List<Runnable> finish(T instance, InstanceLoad load, int route, long begunAt, Outcome outcome,
-			int status) {
-		long now = this.ticker.getAsLong();
-		if (outcome.verdict == Verdict.EJECT) {
-			this.untilProbe = BETWEEN_PROBES;
-		}
-		if (!load.ended(begunAt, now)) {
-			return List.of();
-		}
-		boolean late = outcome.verdict == Verdict.FAILURE_IF_LATE && now - begunAt >= SHORTEST_TIMEOUT;
-		// A probe without an answer does not show that the instance accepts connections.
-		if (outcome.verdict == Verdict.EJECT || (load.refuses() && (late || outcome.isOfConnection()))) {
-			load.streak().failed(status, load.isEjected(), now);
-			this.ejector.refused(instance, load, route, outcome, begunAt, now);
-		}
-		else if (this.ejectsForFailures && (late || outcome.verdict == Verdict.FAILURE)) {
-			load.streak().failed(status, load.isEjected(), now);
-			this.ejector.failed(instance, load, route, now);
-		}
-		else if (outcome.verdict == Verdict.ALIVE || outcome.verdict == Verdict.FAILURE) {
-			load.answered(outcome);
-			this.ejector.answered(instance, load, route, now);
-		}
-		return this.ejector.takeNews();
+	/** Ends an attempt, and returns the calls of the listener. */
+	private synchronized List<Runnable> finish(Exchange<T> exchange, Outcome outcome, int status) {
+		exchange.load().ended(exchange.begunAt(), outcome);
+		this.ejector.ended(exchange, outcome, status, this.ticker.getAsLong());
+		return this.ejector.takeNotifications();
 	}
 
 	/**
@@ -256,7 +227,7 @@ public final class LeastRequests<T> {
 	 */
 	public synchronized int inFlight(T instance) {
 		InstanceLoad load = loadOf(instance);
-		return (load != null) ? load.inFlight() : 0;
+		return (load != null) ? load.requests().all() : 0;
 	}
 
 	/**

@@ -8,15 +8,18 @@ package io.roster.discovery.balance;
 public enum Outcome {
 
 	/** No connection was opened. */
-	REFUSED(Repeat.ALWAYS, Verdict.EJECT),
+	REFUSED(Repeat.ALWAYS, Verdict.UNREACHABLE),
 
 	/** The instance refused a stream of HTTP/2 without processing it. */
-	NOT_PROCESSED(Repeat.ALWAYS, Verdict.EJECT),
+	NOT_PROCESSED(Repeat.ALWAYS, Verdict.UNREACHABLE),
 
-	/** The connection ended without an answer. */
-	DROPPED(Repeat.IF_IDEMPOTENT, Verdict.EJECT),
+	/** The connection ended without an answer. Three in a row count as a refusal. */
+	DROPPED(Repeat.IF_IDEMPOTENT, Verdict.FAILURE),
 
-	/** The same with a large body. A healthy server refuses an upload in this way. */
+	/**
+	 * The connection ended during a large body. A healthy server refuses an upload in
+	 * this way.
+	 */
 	UPLOAD_DROPPED(Repeat.ONCE_IF_IDEMPOTENT, Verdict.FAILURE),
 
 	/** Something else than the instance ended the attempt. */
@@ -28,10 +31,10 @@ public enum Outcome {
 	/** A server error, an answer that is no HTTP, or a read timeout. */
 	FAILED(Repeat.NEVER, Verdict.FAILURE),
 
-	/** The instance sheds load. For a while, it gets no more than its share. */
+	/** The instance sheds load. */
 	OVERLOADED(Repeat.NEVER, Verdict.ALIVE),
 
-	/** The request is wrong. Such answers are fast, and must not attract requests. */
+	/** The request is wrong. */
 	REJECTED(Repeat.NEVER, Verdict.ALIVE),
 
 	/** Any other answer. */
@@ -72,7 +75,7 @@ public enum Outcome {
 	/** Failures eject an instance only if it has clearly more than the others. */
 	enum Verdict {
 
-		EJECT, FAILURE, FAILURE_IF_LATE, ALIVE, NONE
+		UNREACHABLE, FAILURE, FAILURE_IF_LATE, ALIVE, NONE
 
 	}
 

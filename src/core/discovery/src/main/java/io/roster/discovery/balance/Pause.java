@@ -6,21 +6,19 @@ import io.roster.discovery.balance.Ejection.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ejection of one instance, for any cause. The instance gets no requests for a time,
- * and then a single one: the probe. Each failed probe doubles the time. Finagle and
- * Linkerd call this failure accrual. All times are nanoseconds.
+ * The ejection of one instance. The instance gets no requests for a time, and then a
+ * single one, the probe. Finagle calls this failure accrual. All times are nanoseconds.
  */
 final class Pause {
 
-	/** An instance that restarts in place soon gets requests again. */
-	static final long AFTER_REFUSAL = Duration.ofSeconds(1).toNanos();
+	static final long SHORTEST = Duration.ofSeconds(1).toNanos();
 
-	/** Longer if a failed probe does harm: the request fails, or loses seconds. */
+	/** The least pause if a probe can fail its request, or delay it for seconds. */
 	static final long AFTER_HARM = Duration.ofSeconds(8).toNanos();
 
 	private static final long LONGEST = Duration.ofSeconds(30).toNanos();
 
-	/** {@code null} while the instance takes part. */
+	/** The cause of the ejection, or {@code null} while the instance is in use. */
 	private @Nullable Cause cause;
 
 	private String reason = "";
@@ -35,52 +33,61 @@ final class Pause {
 
 	private long nextProbeAt;
 
-	/** An instance that fails again before this time continues with longer pauses. */
-	private long forgottenAt;
+	private long probationEndsAt;
 
 	Pause(long now) {
-		this.forgottenAt = now;
+		this.probationEndsAt = now;
 	}
 
 	@Nullable Cause cause() {
 		return this.cause;
 	}
 
-	/**
-	 * Ejects the instance, or begins its next pause.
-	 * @param first the shortest time
-	 */
-	void begin(Cause why, String words, long first, long now) {
-		boolean again = this.cause == why;
-		boolean relapse = why == Cause.FAILURES && this.forgottenAt - now > 0;
-		this.length = (again || relapse) ? Math.max(first, Math.min(2 * this.length, LONGEST)) : first;
-		this.pauses = again ? this.pauses + 1 : 1;
-		this.reason = again ? this.reason : words;
-		this.cause = why;
+	/** Ejects the instance, or begins its next pause. */
+	void begin(Cause newCause, String newReason, long newLength, long now) {
+		if (this.cause != newCause) {
+			this.cause = newCause;
+			this.reason = newReason;
+			this.pauses = 0;
+		}
+		this.pauses++;
+		this.length = newLength;
 		this.begunAt = now;
-		this.endsAt = now + this.length;
+		this.endsAt = now + newLength;
 		this.nextProbeAt = now;
 	}
 
-	/** The instance takes part again. */
+	/** Returns the length of the next pause, which doubles while the trouble goes on. */
+	long nextLength(long least, long now) {
+		if (this.cause == null && !isOnProbation(now)) {
+			return least;
+		}
+		return Math.max(least, Math.min(2 * this.length, LONGEST));
+	}
+
+	/** Makes the probe due at once. If it fails, the pauses grow from the start. */
+	void expire(long now) {
+		this.endsAt = now;
+		this.length = 0;
+	}
+
 	void end(long now) {
 		if (this.cause == Cause.FAILURES) {
-			this.forgottenAt = now + LONGEST;
+			this.probationEndsAt = now + LONGEST;
 		}
 		this.cause = null;
 	}
 
-	/** Lets a pause of this cause end by the given time. The next one is short. */
-	void limit(Cause why, long end) {
-		if (this.cause == why) {
-			this.length = AFTER_REFUSAL;
-			this.endsAt = (this.endsAt - end > 0) ? end : this.endsAt;
-		}
+	/** Returns whether the instance has just returned from an ejection for failures. */
+	boolean isOnProbation(long now) {
+		return this.probationEndsAt - now > 0;
 	}
 
-	/** The next probe waits for a second, in case nobody reports that this one began. */
+	/**
+	 * Holds further probes back for a second, because the client may never send this one.
+	 */
 	void requestChosen(long now) {
-		this.nextProbeAt = now + AFTER_REFUSAL;
+		this.nextProbeAt = now + SHORTEST;
 	}
 
 	void requestBegun(long now) {
@@ -91,27 +98,29 @@ final class Pause {
 		this.nextProbeAt = now;
 	}
 
-	/**
-	 * Whether a request is older than the pause, and so says nothing new. A server that
-	 * shuts down answers what it has accepted, and refuses the rest.
-	 */
-	boolean beganAfter(long requestBegunAt) {
-		return this.cause != null && requestBegunAt - this.begunAt < 0;
+	long begunAt() {
+		return this.begunAt;
 	}
 
-	/** Whether the instance is ejected, and no probe is due. */
+	/** Returns whether the instance is ejected, and its pause began after the time. */
+	boolean beganAfter(long time) {
+		return this.cause != null && this.begunAt - time > 0;
+	}
+
+	/** Returns whether the instance is ejected, and no probe is due. */
 	boolean lasts(long now) {
-		return this.cause != null && (this.endsAt - now > 0 || this.nextProbeAt - now > 0);
-	}
-
-	int pauses() {
-		return this.pauses;
+		return this.cause != null && remaining(now) > 0;
 	}
 
 	@Nullable Ejection describe(long now) {
-		long remaining = Math.max(0, Math.max(this.endsAt - now, this.nextProbeAt - now));
-		return (this.cause != null) ? new Ejection(this.cause, this.reason, this.pauses, Duration.ofNanos(remaining))
-				: null;
+		if (this.cause == null) {
+			return null;
+		}
+		return new Ejection(this.cause, this.reason, this.pauses, Duration.ofNanos(remaining(now)));
+	}
+
+	private long remaining(long now) {
+		return Math.max(0, Math.max(this.endsAt - now, this.nextProbeAt - now));
 	}
 
 }

@@ -3,107 +3,86 @@ package io.roster.discovery.balance;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The weighted round robin of one service, on a clock that only requests move. An
- * instance of the weight w has w turns in each round. Each turn lies at a random place in
- * its part of the round. So a pattern in the requests cannot hit one instance again and
- * again, and callers that start together do not begin with the same instance.
+ * The weighted round robin of one service, on a clock that only requests advance. An
+ * instance of the weight w has w turns in each round. Each turn is at a random position
+ * in its part of the round. So a pattern in the requests cannot hit one instance again
+ * and again, and callers that start together do not begin with the same instance.
  */
 final class Turns {
 
-	/** A skipped instance makes up for so many turns at most, so it is not flooded. */
-	private static final int MADE_UP = 3;
+	private static final int POSITIONS = 1 << 20;
 
-	private static final int PLACES = 1 << 20;
+	/**
+	 * The number of requests that earn one skipped turn. Each skipped turn raises the
+	 * share of the other instances, and this limits the rise to a third.
+	 */
+	private static final int REQUESTS_PER_SKIP = 3;
+
+	private static final int MOST_SAVED_SKIPS = 10;
 
 	private final LongUnaryOperator random;
 
 	private double round;
 
-	private long requests;
+	private int skipBudget;
 
 	Turns(LongUnaryOperator random) {
 		this.random = random;
 	}
 
-	/** Faster than {@link Math#max}, which looks for NaN and -0. */
-	private static double later(double one, double other) {
-		return (one > other) ? one : other;
-	}
-
-	/** The turns of one instance. */
+	/** The next turn of one instance. */
 	final class Turn {
 
-		/** Where its part of the round begins. */
-		private double start;
+		private int weight = 1;
+
+		/** The number of the turn, counted from the first round. */
+		private long number;
 
 		private double due;
 
-		/** The length of its part of the round. */
-		private double step;
-
-		/** The number of the service's request from which on it is within its share. */
-		private double withinShareFrom;
-
-		/** The number of the service's requests in which its share is one request. */
-		private double gap = 1;
-
-		private double restsUntil;
-
-		/** Takes part from its next turn on, with none to make up for. */
-		void join(double weight) {
-			place(Math.ceil(Turns.this.round * weight) / weight, 1 / weight);
+		/** Sets the weight, and schedules the first turn whose time has not begun. */
+		void join(int newWeight) {
+			this.weight = newWeight;
+			schedule((long) Math.ceil(Turns.this.round * newWeight));
 		}
 
-		/**
-		 * Counts a request.
-		 * @param allWeights those of all instances that competed for it
-		 */
-		void take(double weight, double allWeights) {
-			double step = 1 / weight;
-			Turns.this.round = later(Turns.this.round, this.due);
-			place(later(this.start, Turns.this.round - MADE_UP * step) + step, step);
-			double number = (double) Turns.this.requests++;
-			this.gap = allWeights / weight;
-			this.withinShareFrom = (this.withinShareFrom > number) ? number + this.gap
-					: later(this.withinShareFrom + this.gap, number);
-		}
-
-		/** Brings the next turn nearer, by as much as the weight has grown. */
-		void grow(double weight) {
-			double shorter = 1 / weight;
-			if (shorter < this.step) {
-				double now = Turns.this.round;
-				this.start = now + (this.start - now) * shorter / this.step;
-				this.due = now + (this.due - now) * shorter / this.step;
-				this.step = shorter;
+		/** Drops the missed turns, so that an instance is not flooded when it returns. */
+		void catchUp() {
+			if (this.due < Turns.this.round - 1.0 / this.weight) {
+				join(this.weight);
 			}
 		}
 
-		private void place(double from, double step) {
-			this.start = from;
-			this.step = step;
-			this.due = from + step * ((double) Turns.this.random.applyAsLong(PLACES) / PLACES);
+		/** Uses the turn for a request. */
+		void take() {
+			Turns.this.round = Math.max(Turns.this.round, this.due);
+			Turns.this.skipBudget = Math.min(Turns.this.skipBudget + 1, MOST_SAVED_SKIPS * REQUESTS_PER_SKIP);
+			pass();
 		}
 
-		boolean isBefore(Turn other) {
-			return this.due < other.due;
+		/** Gives the turn up, unless too many turns have been skipped. */
+		boolean trySkip() {
+			if (Turns.this.skipBudget < REQUESTS_PER_SKIP) {
+				return false;
+			}
+			Turns.this.skipBudget -= REQUESTS_PER_SKIP;
+			pass();
+			return true;
 		}
 
-		boolean hasHadItsShare() {
-			return Turns.this.requests < this.withinShareFrom;
+		void pass() {
+			schedule(this.number + 1);
 		}
 
-		/** Whether no other instance competed for its last request. */
-		boolean wasAlone() {
-			return this.gap <= 1;
+		/** Returns the time of the turn, in rounds. */
+		double due() {
+			return this.due;
 		}
 
-		void rest(double turns) {
-			this.restsUntil = Turns.this.requests + turns * this.gap;
-		}
-
-		boolean rests() {
-			return Turns.this.requests < this.restsUntil;
+		private void schedule(long next) {
+			double position = (double) Turns.this.random.applyAsLong(POSITIONS) / POSITIONS;
+			this.number = next;
+			this.due = (next + position) / this.weight;
 		}
 
 	}

@@ -110,6 +110,7 @@ class AttemptsTests {
 			kill(service.servers, Outcome.UPLOAD_DROPPED, 0);
 			assertThat(service.send(3, 0).ejected()).isZero();
 			service.servers.forEach((server) -> server.dead = false);
+			service.reserve.get(0).requests = 0;
 			assertAnsweredAtHome(service.send(20, 0));
 		});
 	}

@@ -10,11 +10,11 @@ final class Choices {
 	}
 
 	static <T> Optional<T> next(LeastRequests<T> balancer, List<T> instances) {
-		return next(balancer, instances, instances, 0);
+		return next(balancer, instances, instances);
 	}
 
-	static <T> Optional<T> next(LeastRequests<T> balancer, List<T> instances, List<T> preferred, int route) {
-		return balancer.choose(instances, preferred, route, new Attempts(1, false), null);
+	static <T> Optional<T> next(LeastRequests<T> balancer, List<T> instances, List<T> preferred) {
+		return balancer.choose(instances, preferred, new Attempts(1, false), null);
 	}
 
 }

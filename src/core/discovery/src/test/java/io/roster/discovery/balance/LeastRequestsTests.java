@@ -41,26 +41,26 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void theOneWithFewerRequestsInFlightComesFirstWhateverWasServed() {
+	void aBusyInstanceGetsLessAndAnIdleOneAThirdMoreAtMost() {
 		List<String> instances = List.of("busy", "idle");
 		counts(100, instances);
-		Call first = this.balancer.begin("busy", 0);
-		Call second = this.balancer.begin("busy", 0);
-		assertThat(counts(50, instances)).isEqualTo(Map.of("idle", 50));
+		Call first = this.balancer.begin("busy", Routing.BALANCED);
+		Call second = this.balancer.begin("busy", Routing.BALANCED);
+		assertThat(counts(3_000, instances).get("idle")).isBetween(1_990, 2_010);
 		first.end(Outcome.ANSWERED);
 		second.end(Outcome.ANSWERED);
-		assertThat(counts(50, instances).get("busy")).as("it is not flooded").isBetween(25, 28);
+		assertThat(counts(50, instances).get("busy")).as("it is not flooded").isBetween(24, 26);
 	}
 
 	@Test
 	void aRequestThatHangsKeepsOthersAwayForHalfAMinuteAtMost() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
-		Call hung = this.balancer.begin("a", 0);
+		Call hung = this.balancer.begin("a", Routing.BALANCED);
 		pass(Duration.ofSeconds(14));
-		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
+		assertThat(counts(100, instances).get("a")).isBetween(32, 34);
 		pass(Duration.ofSeconds(16));
-		assertThat(counts(100, instances).get("a")).isBetween(50, 53);
+		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
 		hung.end(Outcome.UNKNOWN);
 		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
 	}
@@ -71,13 +71,13 @@ class LeastRequestsTests {
 		int rejected = 0;
 		for (int i = 0; i < 200; i++) {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
-			Call call = this.balancer.begin(chosen, 0);
+			Call call = this.balancer.begin(chosen, Routing.BALANCED);
 			if (chosen.equals("rejects")) {
 				call.end(Outcome.REJECTED);
 				rejected++;
 			}
 		}
-		assertThat(rejected).isBetween(100, 105);
+		assertThat(rejected).isBetween(99, 101);
 	}
 
 	@ParameterizedTest
@@ -86,7 +86,7 @@ class LeastRequestsTests {
 		List<String> instances = List.of("slow", "a", "b");
 		for (int i = 0; i < 100; i++) {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
-			Call call = this.balancer.begin(chosen, 0);
+			Call call = this.balancer.begin(chosen, Routing.BALANCED);
 			if (chosen.equals("slow")) {
 				pass(Duration.ofMillis(millis));
 				call.end(Outcome.CANCELLED);
@@ -97,19 +97,21 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void aRouteThatDropsEveryConnectionSoonEjectsNobody() {
-		List<String> instances = List.of("a", "b", "c");
-		for (int i = 0; i < 20; i++) {
-			pass(Duration.ofSeconds(2));
-			for (int good = 0; good < 10; good++) {
-				this.balancer.begin(Choices.next(this.balancer, instances, instances, 1).orElseThrow(), 1)
-					.end(Outcome.ANSWERED);
-			}
-			this.balancer.begin(Choices.next(this.balancer, instances, instances, 2).orElseThrow(), 2)
-				.end(Outcome.DROPPED);
-			assertThat(instances.stream().flatMap((each) -> this.balancer.ejection(each).stream()))
-				.hasSize((i < 5) ? 1 : 0);
+	void onlyThreeDropsInARowEjectAnInstance() {
+		counts(2, List.of("a", "b"));
+		for (Outcome outcome : List.of(Outcome.DROPPED, Outcome.ANSWERED, Outcome.DROPPED, Outcome.DROPPED)) {
+			this.balancer.begin("a", Routing.BALANCED).end(outcome);
+			assertThat(this.balancer.ejection("a")).isEmpty();
 		}
+		this.balancer.begin("a", Routing.BALANCED).end(Outcome.DROPPED);
+		assertThat(this.balancer.ejection("a")).isPresent();
+	}
+
+	@Test
+	void pausesStayShortWhileNoInstanceSucceeds() {
+		List<String> instances = List.of("a", "b");
+		refuseFor(Duration.ofMinutes(1), instances, instances);
+		assertThat(this.balancer.ejection("a").orElseThrow().remaining()).isLessThanOrEqualTo(Duration.ofSeconds(1));
 	}
 
 	@Test
@@ -121,7 +123,7 @@ class LeastRequestsTests {
 	@Test
 	void aCallEndsOnceHoweverOftenItIsEnded() {
 		Choices.next(this.balancer, List.of("a"));
-		Call call = this.balancer.begin("a", 0);
+		Call call = this.balancer.begin("a", Routing.BALANCED);
 		assertThat(this.balancer.inFlight("a")).isOne();
 		call.end(Outcome.UNKNOWN);
 		call.end(Outcome.ANSWERED);
@@ -131,7 +133,7 @@ class LeastRequestsTests {
 
 	@Test
 	void anInstanceThatWasNeverChosenIsNotCounted() {
-		this.balancer.begin("stranger", 0).end(Outcome.REFUSED);
+		this.balancer.begin("stranger", Routing.BALANCED).end(Outcome.REFUSED);
 		assertThat(this.balancer.size()).isZero();
 	}
 
@@ -140,9 +142,9 @@ class LeastRequestsTests {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);
 		for (int seconds : new int[] { 1, 2, 4, 8, 16, 30, 30 }) {
-			this.balancer.begin("dead", 0).end(Outcome.REFUSED);
+			this.balancer.begin("dead", Routing.BALANCED).end(Outcome.REFUSED);
 			pass(Duration.ofSeconds(seconds).minusNanos(1));
-			assertThat(counts(20, instances)).isEqualTo(Map.of("alive", 20));
+			assertThat(answers(20, instances)).isEqualTo(Map.of("alive", 20));
 			pass(Duration.ofNanos(1));
 			assertThat(counts(20, instances)).as("a single request tries it").containsEntry("dead", 1);
 		}
@@ -152,8 +154,9 @@ class LeastRequestsTests {
 	void oneThatLetsARequestWaitForItsConnectionIsPassedOverForLonger() {
 		List<String> instances = List.of("silent", "alive");
 		counts(2, instances);
-		Call waiting = this.balancer.begin("silent", 0);
+		Call waiting = this.balancer.begin("silent", Routing.BALANCED);
 		pass(Duration.ofSeconds(2));
+		this.balancer.begin("alive", Routing.BALANCED).end(Outcome.ANSWERED);
 		waiting.end(Outcome.REFUSED);
 		assertThat(this.balancer.ejection("silent").map(Ejection::remaining)).contains(Duration.ofSeconds(8));
 	}
@@ -162,7 +165,9 @@ class LeastRequestsTests {
 	void aBurstOfRefusalsCountsOnce() {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);
-		List<Call> burst = IntStream.range(0, 50).mapToObj((i) -> this.balancer.begin("dead", 0)).toList();
+		List<Call> burst = IntStream.range(0, 50)
+			.mapToObj((i) -> this.balancer.begin("dead", Routing.BALANCED))
+			.toList();
 		burst.forEach((call) -> call.end(Outcome.REFUSED));
 		pass(Duration.ofSeconds(1));
 		assertThat(counts(10, instances)).containsKey("dead");
@@ -172,25 +177,29 @@ class LeastRequestsTests {
 	void anAnswerLiftsThePassingOverUnlessItsRequestIsOlderThanTheRefusal() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
-		Call accepted = this.balancer.begin("a", 0);
+		Call accepted = this.balancer.begin("a", Routing.BALANCED);
 		pass(Duration.ofMillis(10));
-		this.balancer.begin("a", 0).end(Outcome.REFUSED);
+		this.balancer.begin("a", Routing.BALANCED).end(Outcome.REFUSED);
 		accepted.end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
-		this.balancer.begin("a", 0).end(Outcome.ANSWERED);
-		assertThat(counts(10, instances)).as("and it is not flooded").isEqualTo(Map.of("a", 5, "b", 5));
+		this.balancer.begin("a", Routing.BALANCED).end(Outcome.ANSWERED);
+		assertThat(counts(10, instances).get("a")).as("and it is not flooded").isBetween(5, 6);
 	}
 
 	@Test
 	void whenAllRefuseAllAreTried() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
-		instances.forEach((instance) -> this.balancer.begin(instance, 0).end(Outcome.REFUSED));
+		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(Outcome.REFUSED));
 		for (int i = 0; i < 5; i++) {
 			pass(Duration.ofMillis(1));
-			String first = Choices.next(this.balancer, instances).orElseThrow();
-			this.balancer.begin(first, 0).end(Outcome.REFUSED);
-			assertThat(Choices.next(this.balancer, instances)).isPresent().get().isNotEqualTo(first);
+			Attempts attempts = new Attempts(5, true);
+			String first = this.balancer.choose(instances, instances, attempts, null).orElseThrow();
+			this.balancer.begin(first, Routing.BALANCED).end(Outcome.REFUSED);
+			attempts.repeatAfter(Outcome.REFUSED, 0);
+			assertThat(this.balancer.choose(instances, instances, attempts, null)).isPresent()
+				.get()
+				.isNotEqualTo(first);
 		}
 	}
 
@@ -205,63 +214,29 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void mostInstancesAreNeverPassedOverForLong() {
-		List<String> instances = List.of("a", "b", "c", "alive");
-		counts(4, instances);
-		refuseFor(Duration.ofMinutes(5), instances, List.of("a", "b", "c"));
-		pass(Duration.ofSeconds(1));
-		assertThat(answers(12, instances)).containsOnlyKeys(instances);
-	}
-
-	@Test
-	void aRequestThatWasRefusedGoesToOneThatAnswers() {
-		List<String> instances = IntStream.range(0, 10).mapToObj(String::valueOf).toList();
-		counts(10, instances);
-		instances.stream().skip(1).forEach((instance) -> this.balancer.begin(instance, 0).end(Outcome.REFUSED));
-		for (int i = 0; i < 10; i++) {
-			assertThat(counts(4, instances)).isEqualTo(Map.of("0", 4));
-			pass(Duration.ofMinutes(1));
-			String probed = Choices.next(this.balancer, instances).orElseThrow();
-			assertThat(probed).isNotEqualTo("0");
-			this.balancer.begin(probed, 0).end(Outcome.REFUSED);
-		}
-	}
-
-	@Test
-	void oneThatDroppedASingleConnectionIsTriedBeforeThoseThatRefuseForLong() {
-		List<String> instances = List.of("a", "b", "c", "d", "e", "f", "alive");
-		counts(7, instances);
-		refuseFor(Duration.ofMinutes(1), instances, instances.subList(0, 6));
-		this.balancer.begin("alive", 0).end(Outcome.REFUSED);
-		assertThat(Choices.next(this.balancer, instances)).contains("alive");
-		this.balancer.begin("alive", 0).end(Outcome.REFUSED);
-		assertThat(Choices.next(this.balancer, instances)).isPresent().get().isNotEqualTo("alive");
-	}
-
-	@Test
 	void oneThatHangsIsTriedByOneRequestAtATime() {
 		List<String> instances = List.of("hangs", "alive");
 		counts(2, instances);
-		this.balancer.begin("alive", 0);
-		Call old = this.balancer.begin("hangs", 0);
+		this.balancer.begin("alive", Routing.BALANCED);
+		Call old = this.balancer.begin("hangs", Routing.BALANCED);
 		pass(Duration.ofMillis(1));
-		this.balancer.begin("hangs", 0).end(Outcome.REFUSED);
+		this.balancer.begin("hangs", Routing.BALANCED).end(Outcome.REFUSED);
 		pass(Duration.ofSeconds(1));
 		assertThat(counts(20, instances)).containsEntry("hangs", 1);
-		Call probe = this.balancer.begin("hangs", 0);
+		Call probe = this.balancer.begin("hangs", Routing.BALANCED);
 		pass(Duration.ofSeconds(20));
 		old.end(Outcome.REFUSED);
 		assertThat(counts(20, instances)).isEqualTo(Map.of("alive", 20));
-		this.balancer.begin("alive", 0);
+		this.balancer.begin("alive", Routing.BALANCED);
 		probe.end(Outcome.UNKNOWN);
 		assertThat(counts(20, instances)).containsEntry("hangs", 1);
 	}
 
 	@Test
-	void ofALargeListTwoAreComparedAndTheLoadStaysEven() {
+	void theLoadOfALargeListStaysEven() {
 		List<String> instances = List.copyOf(IntStream.range(0, 1_000).mapToObj(String::valueOf).toList());
 		for (int i = 0; i < 20_000; i++) {
-			this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), 0);
+			this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), Routing.BALANCED);
 		}
 		// 20 on the average; one random choice would leave the fullest with some 36
 		assertThat(instances).allSatisfy((instance) -> assertThat(this.balancer.inFlight(instance)).isBetween(13, 24));
@@ -271,7 +246,9 @@ class LeastRequestsTests {
 	void ofALargeListNoneThatRefusesIsChosenWhileAnotherIsThere() {
 		List<String> instances = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
 		counts(5_000, instances);
-		instances.stream().skip(1).forEach((instance) -> this.balancer.begin(instance, 0).end(Outcome.REFUSED));
+		instances.stream()
+			.skip(1)
+			.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(Outcome.REFUSED));
 		assertThat(counts(100, instances)).isEqualTo(Map.of("0", 100));
 	}
 
@@ -279,7 +256,7 @@ class LeastRequestsTests {
 	void theGoneAreForgottenAndTheFilteredAreNot() {
 		List<String> before = IntStream.range(0, 20).mapToObj((i) -> "old" + i).toList();
 		counts(20, before);
-		this.balancer.begin("old0", 0);
+		this.balancer.begin("old0", Routing.BALANCED);
 		List<String> after = List.of("new0", "new1");
 		pass(Duration.ofSeconds(61));
 		counts(1, after);
@@ -298,7 +275,7 @@ class LeastRequestsTests {
 	void callsOfManyThreadsLeaveNoCountBehind() throws Exception {
 		List<String> instances = List.of("a", "b", "c", "d");
 		together(() -> {
-			Call call = this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), 0);
+			Call call = this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), Routing.BALANCED);
 			call.end(Outcome.ANSWERED);
 			call.end(Outcome.UNKNOWN);
 		});
@@ -342,7 +319,7 @@ class LeastRequestsTests {
 			for (int attempt = 0; attempt < 5 && (attempt == 0 || refusing.contains(chosen)); attempt++) {
 				pass(Duration.ofMillis(1));
 				chosen = Choices.next(this.balancer, instances).orElseThrow();
-				Call call = this.balancer.begin(chosen, 0);
+				Call call = this.balancer.begin(chosen, Routing.BALANCED);
 				if (refusing.contains(chosen)) {
 					call.end(Outcome.REFUSED);
 				}
@@ -357,7 +334,7 @@ class LeastRequestsTests {
 		Map<String, Integer> answers = new TreeMap<>();
 		for (int i = 0; i < requests; i++) {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
-			this.balancer.begin(chosen, 0).end(Outcome.ANSWERED);
+			this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.ANSWERED);
 			answers.merge(chosen, 1, Integer::sum);
 		}
 		return answers;

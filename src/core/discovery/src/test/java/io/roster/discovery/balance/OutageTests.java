@@ -90,12 +90,11 @@ class OutageTests {
 		}
 
 		/**
-		 * While most are out, none waits for long. One of a few waits no longer than it
-		 * was out since another came back.
+		 * An instance waits no longer than it was out since another one came back.
 		 */
 		private long longestPause(long begin, long[] ends) {
 			return IntStream.range(0, ends.length)
-				.filter((i) -> 2 * (ends.length - i) <= this.instances.size())
+				.filter((i) -> ends.length - i < this.instances.size())
 				.mapToLong((i) -> ends[i] - ((i > 0) ? ends[i - 1] : begin))
 				.map((out) -> Math.min(out, LONGEST_PAUSE))
 				.max()
@@ -120,9 +119,10 @@ class OutageTests {
 		private void request() {
 			boolean answerable = this.instances.stream().anyMatch((instance) -> isUp(instance) && !instance.refused);
 			int probes = 0;
+			Attempts attempts = new Attempts(ATTEMPTS, true);
 			for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-				Instance chosen = Choices.next(this.balancer, this.instances).orElseThrow();
-				Call call = this.balancer.begin(chosen, 0);
+				Instance chosen = this.balancer.choose(this.instances, this.instances, attempts, null).orElseThrow();
+				Call call = this.balancer.begin(chosen, Routing.BALANCED);
 				this.now += 1_000;
 				if (isUp(chosen)) {
 					call.end(Outcome.ANSWERED);
@@ -131,6 +131,7 @@ class OutageTests {
 					return;
 				}
 				call.end(Outcome.REFUSED);
+				attempts.repeatAfter(Outcome.REFUSED, 0);
 				if (answerable && chosen.refused) {
 					probes++;
 					chosen.probes++;

@@ -67,7 +67,7 @@ class PreferenceTests {
 		refuse(near);
 		pass(SECOND);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("near", 1, "far", 9));
-		this.balancer.begin(near, 0).end(Outcome.ANSWERED);
+		this.balancer.begin(near, Routing.BALANCED).end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("near", 10));
 	}
 
@@ -93,7 +93,8 @@ class PreferenceTests {
 	void requestsInFlightAreSharedByWeight() {
 		List<Candidate> instances = List.of(weighing(1, "a"), weighing(3, "b"));
 		IntStream.range(0, 400)
-			.forEach((i) -> this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), 0));
+			.forEach(
+					(i) -> this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), Routing.BALANCED));
 		assertThat(this.balancer.inFlight(instances.get(0))).isEqualTo(100);
 		assertThat(this.balancer.inFlight(instances.get(1))).isEqualTo(300);
 	}
@@ -103,7 +104,7 @@ class PreferenceTests {
 		List<Candidate> instances = IntStream.range(0, 200).mapToObj((i) -> weighing((i < 10) ? 19 : 1, i)).toList();
 		List<Candidate> fixed = List.copyOf(instances);
 		IntStream.range(0, 38_000)
-			.forEach((i) -> this.balancer.begin(Choices.next(this.balancer, fixed).orElseThrow(), 0));
+			.forEach((i) -> this.balancer.begin(Choices.next(this.balancer, fixed).orElseThrow(), Routing.BALANCED));
 		// 100 for each unit of weight on the average, of 380 units
 		assertThat(fixed).allSatisfy(
 				(instance) -> assertThat(this.balancer.inFlight(instance) / instance.weight()).as("%s", instance)
@@ -167,17 +168,6 @@ class PreferenceTests {
 	}
 
 	@Test
-	void aSuspectThatRefusesIsPassedOverForAsLongAsItIsOne() {
-		Candidate suspect = new Candidate("a", null, 1, true);
-		List<Candidate> instances = List.of(suspect, new Candidate("b", null, 1, true));
-		assertThat(counts(10, instances)).containsOnlyKeys("a", "b");
-		refuse(suspect);
-		pass(Duration.ofHours(1));
-		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
-		assertThat(counts(10, List.of(Candidate.of("a"), Candidate.of("b")))).containsEntry("a", 1);
-	}
-
-	@Test
 	void aSuspectIsTriedWhenNothingElseIsLeft() {
 		Candidate suspect = new Candidate("a", null, 1, true);
 		counts(1, List.of(suspect));
@@ -193,7 +183,7 @@ class PreferenceTests {
 		counts(2, instances);
 		refuse(suspect);
 		refuse(other);
-		this.balancer.begin(other, 0).end(Outcome.ANSWERED);
+		this.balancer.begin(other, Routing.BALANCED).end(Outcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("a", 1, "b", 9));
 	}
 
@@ -208,10 +198,10 @@ class PreferenceTests {
 			Candidate chosen = Choices.next(this.balancer, instances).orElseThrow();
 			if (chosen.equals(instances.get(0))) {
 				tries++;
-				this.balancer.begin(chosen, 0).end(Outcome.REFUSED);
+				this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.REFUSED);
 			}
 			else {
-				this.balancer.begin(chosen, 0).end(Outcome.ANSWERED);
+				this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.ANSWERED);
 			}
 		}
 		assertThat(tries).isBetween(2, 7);
@@ -224,7 +214,7 @@ class PreferenceTests {
 			pass(Duration.ofMillis(1));
 			refuse(Choices.next(this.balancer, instances).orElseThrow());
 		}
-		instances.forEach((instance) -> this.balancer.begin(instance, 0).end(Outcome.ANSWERED));
+		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(Outcome.ANSWERED));
 		assertThat(counts(100, instances)).isEqualTo(Map.of("a", 20, "b", 80));
 	}
 
@@ -236,10 +226,12 @@ class PreferenceTests {
 		fixed.forEach(this::refuse);
 		for (int i = 0; i < 3; i++) {
 			List<Candidate> tried = new ArrayList<>();
+			Attempts attempts = new Attempts(10, true);
 			for (int attempt = 0; attempt < 10; attempt++) {
 				pass(Duration.ofMillis(1));
-				Candidate next = Choices.next(this.balancer, fixed).orElseThrow();
-				this.balancer.begin(next, 0).end(Outcome.REFUSED);
+				Candidate next = this.balancer.choose(fixed, fixed, attempts, null).orElseThrow();
+				this.balancer.begin(next, Routing.BALANCED).end(Outcome.REFUSED);
+				attempts.repeatAfter(Outcome.REFUSED, 0);
 				tried.add(next);
 			}
 			assertThat(tried).doesNotHaveDuplicates();
@@ -266,9 +258,10 @@ class PreferenceTests {
 		refuse(dead);
 		refuse(dead);
 		pass(SECOND);
+		this.balancer.begin(Candidate.of("alive"), Routing.BALANCED).end(Outcome.ANSWERED);
 		refuse(dead);
-		this.balancer.begin(dead, 0).end(Outcome.ANSWERED);
-		this.balancer.begin(dead, 0).end(Outcome.ANSWERED);
+		this.balancer.begin(dead, Routing.BALANCED).end(Outcome.ANSWERED);
+		this.balancer.begin(dead, Routing.BALANCED).end(Outcome.ANSWERED);
 		assertThat(this.told).containsExactly("dead 1 PT1S", "dead 2 PT2S", "dead is back");
 	}
 
@@ -278,7 +271,7 @@ class PreferenceTests {
 	}
 
 	private void refuse(Candidate instance) {
-		this.balancer.begin(instance, 0).end(Outcome.REFUSED);
+		this.balancer.begin(instance, Routing.BALANCED).end(Outcome.REFUSED);
 	}
 
 	private Map<String, Integer> counts(int requests, List<Candidate> instances) {

@@ -104,6 +104,7 @@ class RandomServicesTests {
 					: (withIds ? 1 + (int) number : 1);
 			if (seed % 2 == 0) {
 				// The sessions are sticky, and one of them calls the route.
+				service.sticky = true;
 				service.preferred = (all) -> List
 					.of(all.get(((service.requests - 1) % period < burst) ? 0 : service.random.nextInt(all.size())));
 			}

@@ -40,19 +40,20 @@ class SickInstanceTests {
 	void aSlowInstanceGetsLessAlsoBesideALightOne() {
 		play(33, 0.2, (service) -> {
 			service.servers.get(0).latency = 4;
-			assertThat(service.run(TWO_MINUTES, 50).share(service.servers.get(0))).isLessThan(0.04);
+			assertThat(service.run(TWO_MINUTES, 50).share(service.servers.get(0))).isLessThan(0.12);
 		});
 	}
 
 	@ParameterizedTest
 	@ValueSource(doubles = { 0, 0.2 })
-	void anInstanceThatHasRecoveredHasItsShareAfterHalfAMinute(double everywhere) {
+	void anInstanceThatHasRecoveredHasItsShareAfterItsNextGoodProbe(double everywhere) {
 		play(1, 0.2, (service) -> {
 			service.servers.forEach((server) -> server.fails(everywhere));
 			last(service).fails(1);
 			assertThat(service.run(service.between(100, 200), 20).share(last(service))).isLessThan(0.06);
 			last(service).fails(everywhere);
-			service.run(31, 20);
+			// A probe that meets a common failure costs another pause.
+			service.run((everywhere > 0) ? 121 : 31, 20);
 			assertThat(service.run(20, 20).share(last(service))).isBetween(0.18, 0.32);
 		});
 	}
@@ -64,7 +65,7 @@ class SickInstanceTests {
 			for (int second = 0; second < 60; second++) {
 				assertThat(service.run(1, 50).ejected()).isLessThanOrEqualTo(2);
 			}
-			assertThat(service.run(60, 50).failedPart()).isBetween(0.15, 0.5);
+			assertThat(service.run(60, 50).failedPart()).isBetween(0.45, 0.55);
 		});
 	}
 

@@ -41,6 +41,9 @@ final class Simulation {
 	/** The instances that a request prefers. */
 	UnaryOperator<List<Server>> preferred = UnaryOperator.identity();
 
+	/** Whether the preference comes from a sticky session. */
+	boolean sticky;
+
 	/** Whether instances may process a request twice. */
 	boolean idempotent = true;
 
@@ -130,9 +133,10 @@ final class Simulation {
 		Attempts attempts = new Attempts(ATTEMPTS, this.idempotent);
 		Server server;
 		do {
-			server = choose(caller, attempts, first, route);
+			server = choose(caller, attempts, first);
 			LeastRequests<Server> balancer = this.reserve.contains(server) ? caller.abroad() : caller.balancer();
-			Call call = balancer.begin(server, route);
+			Call call = balancer.begin(server,
+					(this.sticky && first.contains(server)) ? Routing.STICKY : Routing.BALANCED);
 			if (!server.dead) {
 				serve(server, call, route, balancer.inFlight(server) > server.room);
 				return;
@@ -144,17 +148,17 @@ final class Simulation {
 		this.failed++;
 	}
 
-	private Server choose(Caller caller, Attempts attempts, List<Server> first, int route) {
+	private Server choose(Caller caller, Attempts attempts, List<Server> first) {
 		List<Server> abroad = this.reserve;
 		for (Place place : attempts.places(false, this.listed.stream().anyMatch((server) -> !server.suspect))) {
 			Optional<Server> chosen = (place == Place.HOME)
-					? caller.balancer().choose(this.listed, first, route, attempts, place)
-					: caller.abroad().choose(abroad, abroad, route, attempts, place);
+					? caller.balancer().choose(this.listed, first, attempts, place)
+					: caller.abroad().choose(abroad, abroad, attempts, place);
 			if (chosen.isPresent()) {
 				return chosen.get();
 			}
 		}
-		return Choices.next(caller.balancer(), this.listed, first, route).orElseThrow();
+		return caller.balancer().choose(this.listed, first, attempts, null).orElseThrow();
 	}
 
 	private void serve(Server server, Call call, int route, boolean full) {

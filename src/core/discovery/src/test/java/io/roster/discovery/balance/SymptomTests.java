@@ -33,7 +33,7 @@ class SymptomTests {
 	@Test
 	void aSymptomLastsWhileAProbeWaitsForItsTimeout() {
 		call(BOTH, 500, 50);
-		Call probe = this.balancer.begin("sick", 0);
+		Call probe = this.balancer.begin("sick", Routing.BALANCED);
 		this.now += TimeUnit.SECONDS.toNanos(90);
 		assertThat(this.balancer.symptom("sick")).isPresent();
 		probe.end(Outcome.FAILED);
@@ -45,7 +45,7 @@ class SymptomTests {
 		call(BOTH, 500, 50);
 		this.now += TimeUnit.MINUTES.toNanos(1);
 		assertThat(this.balancer.ejection("sick")).isPresent();
-		Call probe = this.balancer.begin("sick", 0);
+		Call probe = this.balancer.begin("sick", Routing.BALANCED);
 		assertThat(this.balancer.symptom("sick")).isEmpty();
 		probe.end(Outcome.FAILED, 500);
 		assertThat(this.balancer.symptom("sick")).isPresent();
@@ -65,7 +65,7 @@ class SymptomTests {
 		for (int i = 0; i < seconds; i++) {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
 			int status = chosen.equals("sick") ? statusOfSick : 200;
-			this.balancer.begin(chosen, 0).end(Outcome.of(status), status);
+			this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.of(status), status);
 			this.now += TimeUnit.SECONDS.toNanos(1);
 		}
 	}

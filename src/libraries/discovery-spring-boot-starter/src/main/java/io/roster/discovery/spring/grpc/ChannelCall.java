@@ -14,6 +14,7 @@ import io.micrometer.observation.Observation;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.Routing;
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.grpc.InstancePicker.Group;
 import io.roster.discovery.spring.loadbalancer.Attempt;
@@ -86,7 +87,7 @@ final class ChannelCall {
 	private @Nullable ServiceInstance choose(Group group, List<ServiceInstance> preferred, @Nullable Place place) {
 		return preferred.isEmpty() ? null
 				: this.discovery.balancer(preferred.get(0))
-					.choose(group.instances(), preferred, route(), this.attempts, place)
+					.choose(group.instances(), preferred, this.attempts, place)
 					.orElse(null);
 	}
 
@@ -111,12 +112,8 @@ final class ChannelCall {
 			headers.put(BAGGAGE, baggage);
 		}
 		return new CallTracer(this.method.getType() != MethodDescriptor.MethodType.UNARY,
-				() -> this.discovery.balancers().begin(instance, route(), true), (count) -> Observation
+				() -> this.discovery.balancers().begin(instance, Routing.BALANCED, true), (count) -> Observation
 					.tryScoped(this.parent, () -> Attempt.begun(instance, count, this.discovery.observations())));
-	}
-
-	private int route() {
-		return this.method.getFullMethodName().hashCode();
 	}
 
 	private static List<String> baggage(Metadata headers) {

@@ -3,11 +3,13 @@ package io.roster.discovery.spring.loadbalancer;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Call;
+import io.roster.discovery.balance.Routing;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -66,10 +68,28 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 				attempt.sends(headers.containsHeader(HttpHeaders.TRANSFER_ENCODING) ? -1
 						: Math.max(0, headers.getContentLength()));
 			}
-			Call call = this.balancers.begin(instance, ServiceBalancers.route(request), false);
+			Call call = this.balancers.begin(instance, routing(attempt, data, instance), false);
 			attempt.begin(instance, call, this.observations);
 			end(this.attempts.put(new Key(request, this.abandoned), attempt));
 		}
+	}
+
+	/**
+	 * Recognizes a sticky session by the value of its cookie, whose name is configurable.
+	 */
+	private static Routing routing(Attempt attempt, @Nullable RequestData request, ServiceInstance instance) {
+		if (attempt.earlier != null) {
+			return Routing.REPEATED;
+		}
+		String id = instance.getInstanceId();
+		if (id != null && request != null && request.getCookies() != null) {
+			for (List<String> values : request.getCookies().values()) {
+				if (values.contains(id)) {
+					return Routing.STICKY;
+				}
+			}
+		}
+		return Routing.BALANCED;
 	}
 
 	@Override

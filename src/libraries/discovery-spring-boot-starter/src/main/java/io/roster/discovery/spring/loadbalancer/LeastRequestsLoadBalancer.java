@@ -94,9 +94,8 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return supplier.get(request).next().flatMap((preferred) -> {
 			Mono<List<ServiceInstance>> all = (whole == supplier) ? Mono.just(preferred) : whole.get(request).next();
 			return all.map(this::home)
-				.flatMap(
-						(known) -> choose(new Search(attempts, ServiceBalancers.route(request), lane, known, preferred),
-								attempts.places(inLane, !known.suspects()).iterator()));
+				.flatMap((known) -> choose(new Search(attempts, lane, known, preferred),
+						attempts.places(inLane, !known.suspects()).iterator()));
 		});
 	}
 
@@ -123,7 +122,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		}
 		boolean ofSupplier = place == null || place == Place.HOME;
 		return this.balancers.of(there.get(0).getServiceId())
-			.choose(there, ofSupplier ? search.preferred() : there, search.route(), search.attempts(), place)
+			.choose(there, ofSupplier ? search.preferred() : there, search.attempts(), place)
 			.map(ofSupplier ? this::selected : DefaultResponse::new);
 	}
 
@@ -183,8 +182,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/** What one attempt chooses from. */
-	private record Search(Attempts attempts, int route, List<ServiceInstance> lane, Home home,
-			List<ServiceInstance> preferred) {
+	private record Search(Attempts attempts, List<ServiceInstance> lane, Home home, List<ServiceInstance> preferred) {
 	}
 
 	/** A list of the supplier, and those of its instances that are at home. */

@@ -12,6 +12,7 @@ import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
 import io.roster.discovery.balance.LeastRequests;
+import io.roster.discovery.balance.Routing;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.discovery.spring.RosterServiceInstance;
 import io.roster.discovery.spring.calls.CalledServices;
@@ -75,14 +76,14 @@ public final class ServiceBalancers {
 	/**
 	 * Counts a request as in flight, and its service as called.
 	 * @param instance gets the request
-	 * @param route as for {@link LeastRequests#begin(Object, int)}
+	 * @param routing why the request goes to this instance
 	 * @param grpc {@code false} for HTTP
 	 * @return ends the count
 	 */
-	public Call begin(ServiceInstance instance, int route, boolean grpc) {
+	public Call begin(ServiceInstance instance, Routing routing, boolean grpc) {
 		LeastRequests<ServiceInstance> balancer = of(grpc ? instance.getServiceId() + GRPC : instance.getServiceId());
 		this.called.sent(instance, balancer, grpc);
-		return balancer.begin(instance, route);
+		return balancer.begin(instance, routing);
 	}
 
 	/**
@@ -148,13 +149,6 @@ public final class ServiceBalancers {
 	/** What the client says about its request; not every client does. */
 	static @Nullable RequestData data(Request<?> request) {
 		return (request.getContext() instanceof RequestDataContext context) ? context.getClientRequest() : null;
-	}
-
-	/** The hash of the method and the path of a request; 0 if the client does not say. */
-	static int route(Request<?> request) {
-		RequestData data = data(request);
-		return (data != null && data.getUrl() != null)
-				? 31 * Objects.hashCode(data.getUrl().getRawPath()) + Objects.hashCode(data.getHttpMethod()) : 0;
 	}
 
 }

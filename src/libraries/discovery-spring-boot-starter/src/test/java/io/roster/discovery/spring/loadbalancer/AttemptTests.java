@@ -11,6 +11,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
+import io.roster.discovery.balance.Routing;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -30,7 +31,7 @@ class AttemptTests {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
 		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
-			attempt.begin(instance, balancer.begin(instance, 0), ObservationRegistry.NOOP);
+			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1:80/"))).isTrue();
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1/"))).isTrue();
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1:8080/"))).isFalse();
@@ -70,11 +71,11 @@ class AttemptTests {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(
 				(instance) -> Candidate.of(String.valueOf(instance.getInstanceId())), null,
 				(instance, ejection) -> ejected.add(instance));
-		balancer.choose(instances, instances, 0, new Attempts(1, false), null);
+		balancer.choose(instances, instances, new Attempts(1, false), null);
 		for (int i = 0; i < 60; i++) {
 			ServiceInstance instance = instances.get(i % 3);
 			Attempt attempt = new Failover(1).first(HttpMethod.GET, null);
-			attempt.begin(instance, balancer.begin(instance, 0), ObservationRegistry.NOOP);
+			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			if (i % 3 == 0) {
 				end.accept(attempt);
 			}

@@ -21,6 +21,7 @@ import io.netty.channel.ChannelOption;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.Routing;
 import io.roster.discovery.spring.Peer;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.DefaultHttpRequestRetryStrategy;
@@ -242,7 +243,7 @@ class HttpClientReplacementTests {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
 		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
-			attempt.begin(instance, balancer.begin(instance, 0), ObservationRegistry.NOOP);
+			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			client.post(uri, balanced ? attempt : null);
 		}
 	}

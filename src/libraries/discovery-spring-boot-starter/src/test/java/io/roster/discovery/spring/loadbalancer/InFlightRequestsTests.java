@@ -90,7 +90,7 @@ class InFlightRequestsTests {
 	}
 
 	private Optional<ServiceInstance> choose(List<ServiceInstance> instances) {
-		return this.balancers.of("bikes").choose(instances, instances, 0, new Attempts(1, false), null);
+		return this.balancers.of("bikes").choose(instances, instances, new Attempts(1, false), null);
 	}
 
 }

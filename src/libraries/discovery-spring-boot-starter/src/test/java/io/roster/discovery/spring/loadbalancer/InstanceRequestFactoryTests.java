@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
+import io.roster.discovery.balance.Routing;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ class InstanceRequestFactoryTests {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
 		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
-			attempt.begin(instance, balancer.begin(instance, 0), ObservationRegistry.NOOP);
+			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			URI uri = URI.create("http://127.0.0.1:" + port + path);
 			return attempt.onThisThread(() -> client.createRequest(uri, HttpMethod.GET).execute());
 		}

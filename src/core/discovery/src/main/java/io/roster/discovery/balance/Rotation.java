@@ -1,0 +1,121 @@
+package io.roster.discovery.balance;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group of instances that take turns. The cost of a choice grows with the logarithm of
+ * the group's size.
+ *
+ * @param <T> the type of an instance
+ */
+final class Rotation<T> {
+
+	/** The number of other instances with which the load of an instance is compared. */
+	private static final int COMPARED = 8;
+
+	private final List<Entry<T>> entries;
+
+	private final PriorityQueue<Slot> queue = new PriorityQueue<>(Comparator.comparingDouble((slot) -> slot.due));
+
+	Rotation(List<Entry<T>> entries) {
+		this.entries = entries;
+		for (int index = 0; index < entries.size(); index++) {
+			enqueue(new Slot(index));
+		}
+	}
+
+	/**
+	 * Returns the eligible instance whose turn is next, or {@code null} if there is none.
+	 */
+	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
+		if (this.entries.size() == 1) {
+			// A sticky session must not disturb the turns of other requests.
+			Entry<T> only = this.entries.get(0);
+			return eligible.test(only) ? only : null;
+		}
+		List<Slot> leftOut = new ArrayList<>();
+		Entry<T> chosen = null;
+		while (chosen == null && !this.queue.isEmpty()) {
+			Slot slot = this.queue.remove();
+			Entry<T> entry = this.entries.get(slot.index);
+			entry.load().turn().catchUp();
+			if (!eligible.test(entry)) {
+				leftOut.add(slot);
+				continue;
+			}
+			// An instance can be in several groups, so its turn may have moved.
+			boolean isNext = slot.due == entry.load().turn().due();
+			if (isNext && takesTurn(slot.index, now)) {
+				chosen = entry;
+			}
+			enqueue(slot);
+		}
+		leftOut.forEach(this::enqueue);
+		return chosen;
+	}
+
+	private boolean takesTurn(int index, long now) {
+		InstanceLoad load = this.entries.get(index).load();
+		if (!load.advanceWarmUp(now)) {
+			load.turn().pass();
+			return false;
+		}
+		if (isBusy(index, now) && load.turn().trySkip()) {
+			return false;
+		}
+		load.turn().take();
+		return true;
+	}
+
+	/**
+	 * Returns whether an instance has over twice the others' requests in progress, by
+	 * weight.
+	 */
+	private boolean isBusy(int index, long now) {
+		InstanceLoad load = this.entries.get(index).load();
+		int own = load.requests().recent(now);
+		if (own == 0) {
+			return false;
+		}
+		double requests = 0;
+		double weights = 0;
+		for (int distance = 1; distance <= COMPARED && distance < this.entries.size(); distance++) {
+			InstanceLoad other = this.entries.get((index + distance) % this.entries.size()).load();
+			if (other.hasComparableLoad()) {
+				requests += other.requests().recent(now);
+				weights += other.turnsPerRound();
+			}
+		}
+		if (weights == 0) {
+			return false;
+		}
+		// Instances lighter than this one are often idle by chance.
+		double margin = Math.max(1, load.turnsPerRound() / weights);
+		return own >= 2 * requests * load.turnsPerRound() / weights + margin;
+	}
+
+	private void enqueue(Slot slot) {
+		slot.due = this.entries.get(slot.index).load().turn().due();
+		this.queue.add(slot);
+	}
+
+	/** The position of an instance in the queue. */
+	private static final class Slot {
+
+		private final int index;
+
+		private double due;
+
+		Slot(int index) {
+			this.index = index;
+		}
+
+	}
+
+}
