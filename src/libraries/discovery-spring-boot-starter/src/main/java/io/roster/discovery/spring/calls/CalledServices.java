@@ -48,13 +48,33 @@ public final class CalledServices {
 	 * @param grpc whether the balancer is for gRPC
 	 */
 	public void sent(ServiceInstance instance, LeastRequests<ServiceInstance> balancer, boolean grpc) {
-		String name = instance.getServiceId();
-		Called called = this.served.computeIfAbsent(
-				name.endsWith("@" + Lanes.RESERVE) ? name.substring(0, name.lastIndexOf('@')) : name,
-				(first) -> new Called());
+		Called called = serviceOf(instance);
 		called.count(this.ticker.getAsLong());
 		called.balancers.putIfAbsent(balancer, grpc);
 		called.foreign = !(instance instanceof RosterServiceInstance);
+	}
+
+	/**
+	 * Notes the final result of a request, after all its attempts. Do not call it for a
+	 * request that its own caller has abandoned.
+	 * @param lastInstance the instance of the last attempt
+	 * @param failed whether the request got a server error, or no answer
+	 * @param status as in HTTP; 0 without an answer
+	 */
+	public void finished(ServiceInstance lastInstance, boolean failed, int status) {
+		FailedShare share = serviceOf(lastInstance).share;
+		if (failed) {
+			share.failed((status > 0) ? String.valueOf(status) : "no answer", this.ticker.getAsLong());
+		}
+		else {
+			share.succeeded(this.ticker.getAsLong());
+		}
+	}
+
+	private Called serviceOf(ServiceInstance instance) {
+		String name = instance.getServiceId();
+		String service = name.endsWith("@" + Lanes.RESERVE) ? name.substring(0, name.lastIndexOf('@')) : name;
+		return this.served.computeIfAbsent(service, (first) -> new Called());
 	}
 
 	/**
@@ -65,6 +85,7 @@ public final class CalledServices {
 		Called called = this.served.get(service);
 		if (called != null) {
 			called.foreign = false;
+			called.share.failed("no instance", this.ticker.getAsLong());
 		}
 		if (called != null || this.missed.containsKey(service)
 				|| (this.missed.size() < MOST_UNKNOWN && service.length() <= LONGEST_NAME)) {
@@ -107,6 +128,8 @@ public final class CalledServices {
 
 		/** Each with whether it is for gRPC. */
 		final Map<LeastRequests<ServiceInstance>, Boolean> balancers = new ConcurrentHashMap<>();
+
+		final FailedShare share = new FailedShare();
 
 		/** Whether the last request went to an instance of another registry. */
 		volatile boolean foreign;

@@ -1,0 +1,114 @@
+package io.roster.discovery.spring.calls;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The final results of the requests to one service: those of the last minute, or those
+ * since the share of failures has clearly changed. Not thread-safe. All times are
+ * nanoseconds.
+ */
+final class RecentResults {
+
+	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long WINDOW = TimeUnit.MINUTES.toNanos(1);
+
+	/** These results always count, so that a pause between failures is no recovery. */
+	private static final long SHORTEST_WINDOW = TimeUnit.SECONDS.toNanos(10);
+
+	/** A log-likelihood ratio that chance exceeds in about one of 100,000 comparisons. */
+	private static final double CLEAR_CHANGE = 10;
+
+	/** The seconds in which requests have ended, oldest first. */
+	private final Deque<Second> seconds = new ArrayDeque<>();
+
+	void add(boolean failed, long now) {
+		if (this.seconds.isEmpty() || now - this.seconds.getLast().start >= SECOND) {
+			removeUntil(now - WINDOW);
+			this.seconds.add(new Second(now));
+		}
+		Second current = this.seconds.getLast();
+		current.requests++;
+		if (failed) {
+			current.failures++;
+		}
+	}
+
+	/** Removes the outdated results, and returns the sum of the others. */
+	Sum current(long now) {
+		removeUntil(now - WINDOW);
+		removeUntilChange(now);
+		return sum();
+	}
+
+	/** Finds the second that best divides the results into two different shares. */
+	private void removeUntilChange(long now) {
+		Sum all = sum();
+		if (all.failures() == 0) {
+			return;
+		}
+		double best = logLikelihood(all.failures(), all.requests()) + CLEAR_CHANGE;
+		Second lastBeforeChange = null;
+		long requests = 0;
+		long failures = 0;
+		for (Second second : this.seconds) {
+			requests += second.requests;
+			failures += second.failures;
+			double divided = logLikelihood(failures, requests)
+					+ logLikelihood(all.failures() - failures, all.requests() - requests);
+			if (divided > best) {
+				best = divided;
+				lastBeforeChange = second;
+			}
+		}
+		if (lastBeforeChange != null) {
+			removeUntil(now - Math.max(now - lastBeforeChange.start, SHORTEST_WINDOW));
+		}
+	}
+
+	private static double logLikelihood(long failures, long requests) {
+		if (failures == 0 || failures == requests) {
+			return 0;
+		}
+		double share = (double) failures / requests;
+		return failures * Math.log(share) + (requests - failures) * Math.log(1 - share);
+	}
+
+	private void removeUntil(long time) {
+		this.seconds.removeIf((second) -> second.start - time <= 0);
+	}
+
+	private Sum sum() {
+		long requests = 0;
+		long failures = 0;
+		int secondsWithFailures = 0;
+		for (Second second : this.seconds) {
+			requests += second.requests;
+			failures += second.failures;
+			if (second.failures > 0) {
+				secondsWithFailures++;
+			}
+		}
+		return new Sum(requests, failures, secondsWithFailures);
+	}
+
+	record Sum(long requests, long failures, int secondsWithFailures) {
+	}
+
+	private static final class Second {
+
+		private final long start;
+
+		private int requests;
+
+		private int failures;
+
+		Second(long start) {
+			this.start = start;
+		}
+
+	}
+
+}
