@@ -67,7 +67,7 @@ class ChoiceOfInstanceTests {
 	static void start() {
 		ensemble = LocalEnsemble.start(1);
 		Stream<String> services = CONFIGURATIONS.stream()
-			.flatMap((configuration) -> Stream.of("dead", "sick", "light")
+			.flatMap((configuration) -> Stream.of("dead", "sick", "damaged", "light")
 				.map((kind) -> "spring.cloud.loadbalancer.clients." + configuration + "-" + kind + ".")
 				.flatMap((prefix) -> Stream.of(prefix + "configurations=" + configuration, prefix + "subset.size=1")));
 		Stream<String> own = Stream.of("spring.cloud.loadbalancer.zone=north", "roster.discovery.warm-up=1h",
@@ -107,7 +107,17 @@ class ChoiceOfInstanceTests {
 		String service = configuration + "-sick";
 		Server preferred = preferred(service);
 		preferred.status = 500;
-		assertThat(failures(150, service, preferred)).isBetween(1L, 15L);
+		long withoutSession = failures(100, service, null);
+		assertThat(withoutSession + failures(50, service, preferred)).isBetween(1L, 15L);
+	}
+
+	@Test
+	void theFailuresOfAStickySessionEjectNoInstance() throws IOException {
+		String service = "request-based-sticky-session-damaged";
+		Server preferred = preferred(service);
+		preferred.status = 500;
+		assertThat(failures(30, service, preferred)).isEqualTo(30);
+		assertThat(ejected(service)).isEmpty();
 	}
 
 	@ParameterizedTest

@@ -45,8 +45,8 @@ class FailedRequestTests {
 			| connection refused                     | 1 answer | 1 answer | yes     |
 			| connection refused after a filter      | 1 answer | 1 answer | yes     |
 			| connect timeout                        | 1 answer | 1 answer | yes     |
-			| closed before the answer               | 2 answer | 1 error  | yes     |
-			| reset before the answer                | 2 answer | 1 error  | yes     |
+			| closed before the answer               | 2 answer | 1 error  | no      |
+			| reset before the answer                | 2 answer | 1 error  | no      |
 			| reset within the answer                | 1 error  | 1 error  | no      |
 			| read timeout                           | 1 error  | 1 error  | no      |
 			| status 503                             | 1 error  | 1 error  | no      |

@@ -175,7 +175,8 @@ class FailoverTests {
 				assertThat(client.ask("bikes")).isEqualTo("bikes at " + alive.port() + "/" + name + "/a%20b?c=d");
 				assertThat(callers.inFlight(name)).isZero();
 			}
-			assertThat(callers.ejected(name)).contains(node);
+			boolean hasRefused = !(dead instanceof Peer.Dropping);
+			assertThat(callers.ejected(name).contains(node)).as("ejected").isEqualTo(hasRefused);
 		}
 	}
 
