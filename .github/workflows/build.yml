@@ -24,7 +24,7 @@ jobs:
         # Without it, JDK 17 takes file names and arguments for ASCII.
         LANG: C.UTF-8
       options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined
-    timeout-minutes: 90
+    timeout-minutes: 150
     steps:
       - run: apt-get update -q && apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git unzip
       - uses: actions/checkout@v5
