@@ -35,6 +35,8 @@ public final class Attempts {
 
 	private int uploads;
 
+	private int retryableAnswers;
+
 	/**
 	 * Begins a request.
 	 * @param most to how many instances the request is sent at most
@@ -70,6 +72,27 @@ public final class Attempts {
 	 * @return whether the request goes to another instance
 	 */
 	public boolean repeatAfter(Outcome outcome, long nanos) {
+		count(outcome, nanos);
+		return this.counted < this.most && switch (outcome.repeat) {
+			case ALWAYS -> true;
+			case IF_IDEMPOTENT -> this.idempotent;
+			case ONCE_IF_IDEMPOTENT -> this.idempotent && this.uploads++ == 0;
+			case NEVER -> false;
+		};
+	}
+
+	/**
+	 * Counts an attempt whose status the application has declared retryable.
+	 * @param maxRetries how often a request may be repeated because of its status
+	 * @return whether the request goes to another instance
+	 */
+	public boolean repeatAfterRetryableStatus(int maxRetries) {
+		count(Outcome.FAILED, 0);
+		this.retryableAnswers++;
+		return this.idempotent && this.counted < this.most && this.retryableAnswers <= maxRetries;
+	}
+
+	private void count(Outcome outcome, long nanos) {
 		boolean atOnce = outcome == Outcome.REFUSED && nanos < Pause.SHORTEST;
 		boolean isLastResort = this.current == null || this.current.place() == null;
 		boolean isFree = atOnce && !isLastResort && this.most > 1 && this.refused.size() < FREE_REFUSALS;
@@ -81,12 +104,6 @@ public final class Attempts {
 			targets.add(this.current);
 		}
 		this.current = null;
-		return this.counted < this.most && switch (outcome.repeat) {
-			case ALWAYS -> true;
-			case IF_IDEMPOTENT -> this.idempotent;
-			case ONCE_IF_IDEMPOTENT -> this.idempotent && this.uploads++ == 0;
-			case NEVER -> false;
-		};
 	}
 
 	void chosen(@Nullable Place place, Candidate instance, boolean probe) {

@@ -83,14 +83,22 @@ final class CallTracer extends ClientStreamTracer {
 	public synchronized void streamClosed(Status status) {
 		this.closed = true;
 		if (this.attempt != null && (this.endedByServer || !this.quiet)) {
-			switch (status.getCode()) {
-				case OK -> answered(200);
-				case CANCELLED -> this.attempt.end(this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED);
-				case RESOURCE_EXHAUSTED -> answered(429);
-				case UNKNOWN, INTERNAL, DATA_LOSS, UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED -> answered(500);
-				default -> answered(400);
+			if (status.getCode() == Status.Code.CANCELLED) {
+				this.attempt.end(this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED);
+			}
+			else {
+				answered(httpStatus(status));
 			}
 		}
+	}
+
+	static int httpStatus(Status status) {
+		return switch (status.getCode()) {
+			case OK -> 200;
+			case RESOURCE_EXHAUSTED -> 429;
+			case UNKNOWN, INTERNAL, DATA_LOSS, UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED -> 500;
+			default -> 400;
+		};
 	}
 
 	private synchronized void answered(int status) {

@@ -16,6 +16,7 @@ import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.balance.Routing;
 import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.failover.RequestResult;
 import io.roster.discovery.spring.grpc.InstancePicker.Group;
 import io.roster.discovery.spring.loadbalancer.Attempt;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ final class ChannelCall {
 
 	/** The service config limits them. */
 	private final Attempts attempts = new Attempts(Integer.MAX_VALUE, false);
+
+	final RequestResult result = new RequestResult();
 
 	private final MethodDescriptor<?, ?> method;
 
@@ -104,6 +107,7 @@ final class ChannelCall {
 
 	private synchronized CallTracer send(ServiceInstance instance, Metadata headers) {
 		this.chosen = null;
+		this.result.sent(instance, this.discovery.balancers()::finished);
 		// With hedging, the next attempt begins before this one ends.
 		this.attempts.repeatAfter(Outcome.UNKNOWN, 0);
 		if (this.lane != null) {

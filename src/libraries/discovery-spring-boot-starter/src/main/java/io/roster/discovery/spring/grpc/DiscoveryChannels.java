@@ -55,8 +55,9 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 	/** The instance may be picked later, on another thread. */
 	@Override
 	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-		return next.newCall(method,
-				options.withOption(ChannelCall.KEY, new ChannelCall(method, this.lane.get(), this.discovery)));
+		ChannelCall call = new ChannelCall(method, this.lane.get(), this.discovery);
+		return new ReportedCall<>(next.newCall(method, options.withOption(ChannelCall.KEY, call)),
+				method.getType() != MethodDescriptor.MethodType.UNARY, call.result);
 	}
 
 }

@@ -13,9 +13,11 @@ import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Call;
 import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.failover.RequestResult;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 
 /**
@@ -46,8 +48,14 @@ public final class Attempt implements AutoCloseable {
 	/** {@code null} if the client has no adapter, which would report its exchange. */
 	private final @Nullable Attempts attempts;
 
-	/** How the attempt before this one failed; {@code null} for the first one. */
+	/** Whether the request has had an attempt before this one. */
+	final boolean repeated;
+
+	/** The exception of the attempt before this one, if it had one. */
 	final @Nullable Throwable earlier;
+
+	/** Is shared by all attempts of the request. */
+	final RequestResult result;
 
 	private long begunAt;
 
@@ -74,28 +82,63 @@ public final class Attempt implements AutoCloseable {
 
 	private volatile int status;
 
-	Attempt(@Nullable Attempts attempts, @Nullable Observation parent, @Nullable Throwable earlier) {
+	/** Differs from the first status after a redirect, or an interceptor's own retry. */
+	private int lastStatus;
+
+	Attempt(@Nullable Attempts attempts, @Nullable Observation parent) {
 		this.attempts = attempts;
 		this.parent = parent;
-		this.earlier = earlier;
+		this.repeated = false;
+		this.earlier = null;
+		this.result = new RequestResult();
+	}
+
+	private Attempt(Attempt previous, @Nullable Throwable failure) {
+		this.attempts = previous.attempts;
+		this.parent = previous.parent;
+		this.repeated = true;
+		this.earlier = failure;
+		this.result = previous.result;
+		this.result.ended(Outcome.UNKNOWN, 0);
 	}
 
 	/** The attempt that an adapter has left in its request or thread, or a new one. */
 	static Attempt of(@Nullable RequestData request) {
 		Attempt left = (request != null && request.getAttributes().get(ATTRIBUTE) instanceof Attempt own) ? own
 				: CURRENT.get();
-		return (left != null && left.instance() == null) ? left : new Attempt(null, null, null);
+		return (left != null && left.instance() == null) ? left : withoutAdapter();
+	}
+
+	private static Attempt withoutAdapter() {
+		return new Attempt((Attempts) null, null);
 	}
 
 	Attempts attempts() {
 		return (this.attempts != null) ? this.attempts : new Attempts(1, false);
 	}
 
-	/** The attempt after this failed one, if the request gets one. */
-	synchronized @Nullable Attempt next(Throwable failure) {
-		return (this.outcome != null && !this.consumed
-				&& attempts().repeatAfter(this.outcome, System.nanoTime() - this.begunAt))
-						? new Attempt(this.attempts, this.parent, failure) : null;
+	/** Returns whether {@link Failover} sends this attempt, and reports its result. */
+	boolean hasAdapter() {
+		return this.attempts != null;
+	}
+
+	/**
+	 * Returns the next attempt, or {@code null} if the request ends with this one.
+	 * @param failure the client's exception, or {@code null} if it returned an answer
+	 * @param retry the settings of the called service
+	 */
+	synchronized @Nullable Attempt next(@Nullable Throwable failure, LoadBalancerProperties.Retry retry) {
+		if (this.outcome == null || this.consumed) {
+			return null;
+		}
+		boolean repeats;
+		if (retry.isEnabled() && retry.getRetryableStatusCodes().contains(this.lastStatus)) {
+			repeats = attempts().repeatAfterRetryableStatus(retry.getMaxRetriesOnNextServiceInstance());
+		}
+		else {
+			repeats = failure != null && attempts().repeatAfter(this.outcome, System.nanoTime() - this.begunAt);
+		}
+		return repeats ? new Attempt(this, failure) : null;
 	}
 
 	/**
@@ -103,7 +146,8 @@ public final class Attempt implements AutoCloseable {
 	 * call. The end of this attempt then says nothing.
 	 */
 	synchronized Attempt takeOver() {
-		Attempt taken = new Attempt(this.attempts, this.parent, null);
+		Attempt taken = new Attempt(this.attempts, this.parent);
+		this.result.moveTo(taken.result);
 		taken.begunAt = this.begunAt;
 		taken.instance = this.instance;
 		taken.call = this.call;
@@ -146,7 +190,7 @@ public final class Attempt implements AutoCloseable {
 	 * @return the attempt
 	 */
 	public static Attempt begun(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
-		Attempt attempt = new Attempt(null, null, null);
+		Attempt attempt = withoutAdapter();
 		attempt.begin(chosen, begun, registry);
 		return attempt;
 	}
@@ -255,6 +299,8 @@ public final class Attempt implements AutoCloseable {
 	public void answered(int status) {
 		synchronized (this) {
 			this.outcome = Outcome.of(status);
+			this.lastStatus = status;
+			this.result.ended(this.outcome, status);
 			if (!this.ended && status > 0) {
 				this.status = status;
 				this.observation.lowCardinalityKeyValue("status", status / 100 + "xx");
@@ -324,6 +370,9 @@ public final class Attempt implements AutoCloseable {
 		synchronized (this) {
 			running = this.ended ? null : this.call;
 			this.ended = true;
+			if (running != null) {
+				this.result.ended(end, this.status);
+			}
 		}
 		if (running != null) {
 			running.end(end, this.status);

@@ -3,14 +3,20 @@ package io.roster.discovery.spring.loadbalancer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.roster.discovery.balance.Attempts;
+import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.spring.failover.ClientDisconnectFilter;
+import io.roster.discovery.spring.failover.RequestResult;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.Retry;
 import org.springframework.http.HttpMethod;
 
 /**
@@ -19,8 +25,9 @@ import org.springframework.http.HttpMethod;
  * the next one.
  *
  * @param maxAttempts how many instances one request is sent to at most
+ * @param properties returns Spring Cloud's settings for a service
  */
-record Failover(int maxAttempts) {
+record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperties> properties) {
 
 	/**
 	 * For an application that sets none. TCP sends a lost SYN again after 1 s, and once
@@ -36,35 +43,95 @@ record Failover(int maxAttempts) {
 	 * @param parent the client's own observation; {@code null} for that of the thread
 	 */
 	Attempt first(HttpMethod method, @Nullable Observation parent) {
-		return new Attempt(new Attempts(this.maxAttempts, IDEMPOTENT.contains(method.name())), parent, null);
+		return new Attempt(new Attempts(this.maxAttempts, IDEMPOTENT.contains(method.name())), parent);
 	}
 
-	static <T> T send(Attempt attempt, Blocking<Attempt, T> adapter) throws IOException {
+	/**
+	 * Sends a request until an attempt is final, and reports the result.
+	 * @param discard releases the connection of an answer that the caller does not get
+	 */
+	<T> T send(@Nullable String service, Attempt first, Blocking<Attempt, T> adapter, Consumer<T> discard)
+			throws IOException {
+		try {
+			return repeat(first, retry(service), adapter, discard);
+		}
+		finally {
+			first.result.report();
+		}
+	}
+
+	private static <T> T repeat(Attempt attempt, Retry retry, Blocking<Attempt, T> adapter, Consumer<T> discard)
+			throws IOException {
+		T answer;
 		try (attempt) {
-			return attempt.onThisThread(() -> adapter.apply(attempt));
+			answer = attempt.onThisThread(() -> adapter.apply(attempt));
 		}
 		catch (IOException | RuntimeException ex) {
-			Attempt next = attempt.next(ex);
+			Attempt next = attempt.next(ex, retry);
 			if (next == null) {
 				throw ex;
 			}
-			return send(next, adapter);
+			return repeat(next, retry, adapter, discard);
 		}
+		Attempt next = attempt.next(null, retry);
+		if (next == null) {
+			return answer;
+		}
+		discard.accept(answer);
+		return repeat(next, retry, adapter, discard);
 	}
 
 	/** A reactive client carries its observation in the subscriber's context. */
-	<T> Mono<T> sendAsync(HttpMethod method, Function<Attempt, Mono<T>> adapter) {
-		return Mono.deferContextual((context) -> sendAsync(
+	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, Async<T> adapter) {
+		return Mono.deferContextual((context) -> sendAsync(service,
 				first(method, context.getOrDefault(ObservationThreadLocalAccessor.KEY, null)), adapter));
 	}
 
-	static <T> Mono<T> sendAsync(Attempt attempt, Function<Attempt, Mono<T>> adapter) {
-		return Mono.using(() -> attempt, adapter)
-			.contextWrite((context) -> context.put(Attempt.class, attempt))
-			.onErrorResume((failure) -> {
-				Attempt next = attempt.next(failure);
-				return (next != null) ? sendAsync(next, adapter) : Mono.error(failure);
-			});
+	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, Async<T> adapter) {
+		return Mono.using(() -> first.result, (result) -> repeatAsync(first, retry(service), adapter),
+				RequestResult::report);
+	}
+
+	private static <T> Mono<T> repeatAsync(Attempt attempt, Retry retry, Async<T> adapter) {
+		return sendOnce(attempt, adapter).materialize().flatMap((signal) -> {
+			Throwable failure = signal.getThrowable();
+			T answer = signal.get();
+			Attempt next = attempt.next(failure, retry);
+			if (next == null) {
+				return (failure != null) ? Mono.error(failure) : Mono.justOrEmpty(answer);
+			}
+			Mono<Void> discarded = (answer != null) ? adapter.discard(answer) : Mono.empty();
+			return discarded.onErrorComplete().then(repeatAsync(next, retry, adapter));
+		});
+	}
+
+	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter) {
+		return Mono.deferContextual((context) -> Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
+			if (ClientDisconnectFilter.hasDisconnected(context)) {
+				attempt.end(Outcome.UNKNOWN);
+			}
+		})).contextWrite((context) -> context.put(Attempt.class, attempt));
+	}
+
+	private Retry retry(@Nullable String service) {
+		LoadBalancerProperties settings = (service != null) ? this.properties.apply(service) : null;
+		return (settings != null) ? settings.getRetry() : new Retry();
+	}
+
+	/**
+	 * The adapter of a reactive client.
+	 *
+	 * @param <T> the answer
+	 */
+	interface Async<T> {
+
+		Mono<T> send(Attempt attempt);
+
+		/** Releases the connection of an answer that the caller does not get. */
+		default Mono<Void> discard(T answer) {
+			return Mono.empty();
+		}
+
 	}
 
 	/**

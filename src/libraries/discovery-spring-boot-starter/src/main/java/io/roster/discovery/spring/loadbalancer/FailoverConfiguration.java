@@ -5,6 +5,8 @@ import java.util.List;
 
 import feign.Client;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
+import io.roster.discovery.spring.failover.ClientDisconnectFilter;
+import io.roster.discovery.spring.failover.IgnoredRetryProperties;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 
@@ -31,6 +33,7 @@ import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -44,8 +47,10 @@ import org.springframework.web.reactive.function.client.WebClient;
 class FailoverConfiguration {
 
 	@Bean
-	Failover rosterFailover(RosterDiscoveryProperties properties) {
-		return new Failover(properties.failover().maxAttempts());
+	Failover rosterFailover(RosterDiscoveryProperties properties, Environment environment,
+			ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers) {
+		IgnoredRetryProperties.warn(environment);
+		return new Failover(properties.failover().maxAttempts(), loadBalancers::getProperties);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -169,6 +174,11 @@ class FailoverConfiguration {
 		@Bean
 		FailoverGatewayFilter rosterFailoverGatewayFilter(Failover failover) {
 			return new FailoverGatewayFilter(failover);
+		}
+
+		@Bean
+		ClientDisconnectFilter rosterClientDisconnectFilter() {
+			return new ClientDisconnectFilter();
 		}
 
 		@Bean

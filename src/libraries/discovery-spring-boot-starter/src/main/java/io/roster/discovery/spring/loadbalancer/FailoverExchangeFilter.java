@@ -36,8 +36,20 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 
 	@Override
 	public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-		return Mono.deferContextual((context) -> this.failover.sendAsync(request.method(),
-				(attempt) -> send(inLane(request, this.lane.get(context)), next, attempt)));
+		return this.failover.sendAsync(request.url().getHost(), request.method(), new Failover.Async<>() {
+
+			@Override
+			public Mono<ClientResponse> send(Attempt attempt) {
+				return Mono.deferContextual((context) -> exchange(
+						inLane(request, FailoverExchangeFilter.this.lane.get(context)), next, attempt));
+			}
+
+			@Override
+			public Mono<Void> discard(ClientResponse answer) {
+				return answer.releaseBody();
+			}
+
+		});
 	}
 
 	/**
@@ -57,7 +69,7 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		}).build();
 	}
 
-	private Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next, Attempt attempt) {
+	private Mono<ClientResponse> exchange(ClientRequest request, ExchangeFunction next, Attempt attempt) {
 		ObservedBody body = new ObservedBody(request.body(), attempt);
 		ClientRequest own = ClientRequest.from(request).body(body).attribute(Attempt.ATTRIBUTE, attempt).build();
 		return super.filter(own,

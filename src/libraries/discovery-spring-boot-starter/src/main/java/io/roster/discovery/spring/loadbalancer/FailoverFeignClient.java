@@ -73,8 +73,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		Request.Options balanced = hasOwnConnectTimeout(options) ? options
 				: new Request.Options(Failover.CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
 						options.readTimeoutUnit(), options.isFollowRedirects());
-		return Failover.send(this.failover.first(HttpMethod.valueOf(request.httpMethod().name()), null),
-				(attempt) -> super.execute(inLane(request), balanced));
+		return this.failover.send(URI.create(request.url()).getHost(),
+				this.failover.first(HttpMethod.valueOf(request.httpMethod().name()), null),
+				(attempt) -> super.execute(inLane(request), balanced), Response::close);
 	}
 
 	private Request inLane(Request request) {

@@ -38,7 +38,8 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 			return chain.filter(exchange);
 		}
 		return this.failover
-			.sendAsync(exchange.getRequest().getMethod(), (attempt) -> send(exchange, url, chain, attempt))
+			.sendAsync(url.getHost(), exchange.getRequest().getMethod(),
+					(attempt) -> send(exchange, url, chain, attempt))
 			.contextWrite((context) -> context.put(BalancedExchange.class, new BalancedExchange(exchange, url)));
 	}
 
@@ -48,12 +49,17 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	}
 
 	private static Mono<Void> send(ServerWebExchange exchange, URI url, GatewayFilterChain chain, Attempt attempt) {
-		if (attempt.earlier != null) {
+		if (attempt.repeated) {
 			reset(exchange, url, attempt.earlier);
 		}
 		exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
 		return chain.filter(exchange.mutate().request(observed(exchange.getRequest(), attempt)).build())
-			.doOnError((failure) -> exchange.getResponse().isCommitted(), attempt::endedElsewhere);
+			.doOnError((failure) -> exchange.getResponse().isCommitted(), attempt::endedElsewhere)
+			.doOnTerminate(() -> {
+				if (exchange.getResponse().isCommitted()) {
+					attempt.consumed = true;
+				}
+			});
 	}
 
 	private static ServerHttpRequest observed(ServerHttpRequest request, Attempt attempt) {
@@ -70,10 +76,11 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		};
 	}
 
-	private static void reset(ServerWebExchange exchange, URI url, Throwable failure) {
+	/** Also closes the connection of a discarded answer, and removes its headers. */
+	private static void reset(ServerWebExchange exchange, URI url, @Nullable Throwable failure) {
 		// the gateway ends it with the exchange, and would forget the first for the next
 		Observation observation = exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_OBSERVATION_ATTR);
-		if (observation != null) {
+		if (observation != null && failure != null) {
 			observation.error(failure).stop();
 		}
 		ServerWebExchangeUtils.reset(exchange);

@@ -38,9 +38,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	@Override
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
-		return Failover.send(this.failover.first(request.getMethod(), null),
+		return this.failover.send(request.getURI().getHost(), this.failover.first(request.getMethod(), null),
 				(attempt) -> super.intercept(withOwnHeaders(request), body,
-						(one, content) -> send(attempt, execution, one, content)));
+						(one, content) -> send(attempt, execution, one, content)),
+				ClientHttpResponse::close);
 	}
 
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,

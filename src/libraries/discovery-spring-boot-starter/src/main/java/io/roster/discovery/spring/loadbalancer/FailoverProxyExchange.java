@@ -22,10 +22,12 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpRequest;
+import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -35,7 +37,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  * filter has chosen the first instance; each further one is chosen here. A body goes to
  * another instance only as long as nothing of it has been read.
  */
-record FailoverProxyExchange(ProxyExchange gateway,
+record FailoverProxyExchange(ProxyExchange gateway, ObjectProvider<Failover> failover,
 		ObjectProvider<LoadBalancerClient> loadBalancer) implements ProxyExchange {
 
 	@Override
@@ -53,12 +55,27 @@ record FailoverProxyExchange(ProxyExchange gateway,
 		}
 		String service = Lanes.serviceOf(instance.getServiceId());
 		try {
-			return Failover.send(attempt,
-					(each) -> (each.earlier == null) ? send(request, uri(request), each) : this.loadBalancer.getObject()
-						.execute(service, new NextRequest(request, (next) -> send(request, uri(request, next), each))));
+			return this.failover.getObject()
+				.send(service, attempt, (each) -> chooseAndSend(service, request, each),
+						(answer) -> closeAnswer(request));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private ServerResponse chooseAndSend(String service, Request request, Attempt attempt) throws IOException {
+		if (!attempt.repeated) {
+			return send(request, uri(request), attempt);
+		}
+		return this.loadBalancer.getObject()
+			.execute(service, new NextRequest(request, (next) -> send(request, uri(request, next), attempt)));
+	}
+
+	private static void closeAnswer(Request request) {
+		Object answer = MvcUtils.getAttribute(request.getServerRequest(), MvcUtils.CLIENT_RESPONSE_ATTR);
+		if (answer instanceof ClientHttpResponse response) {
+			response.close();
 		}
 	}
 
@@ -159,7 +176,7 @@ record FailoverProxyExchange(ProxyExchange gateway,
 			if (!(bean instanceof ProxyExchange exchange)) {
 				return bean;
 			}
-			ProxyExchange failover = new FailoverProxyExchange(exchange,
+			ProxyExchange failover = new FailoverProxyExchange(exchange, this.beans.getBeanProvider(Failover.class),
 					this.beans.getBeanProvider(LoadBalancerClient.class));
 			return SubclassProxy.create(ProxyExchange.class, exchange, failover, MethodInvocation::proceed);
 		}

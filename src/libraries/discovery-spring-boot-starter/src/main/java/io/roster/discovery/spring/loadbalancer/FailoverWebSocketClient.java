@@ -51,13 +51,14 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 			if (attempt == null || balanced == null || !attempt.isTo(url)) {
 				return this.client.execute(url, headers, handler);
 			}
-			return Failover.sendAsync(attempt.takeOver(), (each) -> {
-				Function<URI, Mono<Void>> handshake = (to) -> this.client
-					.execute(to, headers, new Opened(handler, each))
-					.doOnError((failure) -> ReactorNettyClients.report(failure, each));
-				return (each.earlier == null) ? handshake.apply(url)
-						: choose(balanced, each, (chosen) -> Mono.defer(() -> handshake.apply(url(url, chosen))));
-			});
+			return this.beans.getBean(Failover.class)
+				.sendAsync(balanced.url().getHost(), attempt.takeOver(), (each) -> {
+					Function<URI, Mono<Void>> handshake = (to) -> this.client
+						.execute(to, headers, new Opened(handler, each))
+						.doOnError((failure) -> ReactorNettyClients.report(failure, each));
+					return !each.repeated ? handshake.apply(url)
+							: choose(balanced, each, (chosen) -> Mono.defer(() -> handshake.apply(url(url, chosen))));
+				});
 		});
 	}
 
@@ -98,6 +99,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		@Override
 		public Mono<Void> handle(WebSocketSession session) {
 			this.attempt.answered(HttpStatus.SWITCHING_PROTOCOLS.value());
+			this.attempt.result.report();
 			return this.handler.handle(session);
 		}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Call;
+import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.balance.Routing;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,11 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	@Override
 	public void onStart(Request<Object> request) {
 		for (Reference<?> key = this.abandoned.poll(); key != null; key = this.abandoned.poll()) {
-			end(this.attempts.remove(key));
+			Attempt attempt = this.attempts.remove(key);
+			if (attempt != null) {
+				// Neither the time nor the cause of its end is known.
+				attempt.end(Outcome.UNKNOWN);
+			}
 		}
 	}
 
@@ -69,6 +74,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 						: Math.max(0, headers.getContentLength()));
 			}
 			Call call = this.balancers.begin(instance, routing(attempt, data, instance), false);
+			attempt.result.sent(instance, this.balancers::finished);
 			attempt.begin(instance, call, this.observations);
 			end(this.attempts.put(new Key(request, this.abandoned), attempt));
 		}
@@ -78,7 +84,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	 * Recognizes a sticky session by the value of its cookie, whose name is configurable.
 	 */
 	private static Routing routing(Attempt attempt, @Nullable RequestData request, ServiceInstance instance) {
-		if (attempt.earlier != null) {
+		if (attempt.repeated) {
 			return Routing.REPEATED;
 		}
 		String id = instance.getInstanceId();
@@ -97,6 +103,10 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 		Attempt attempt = this.attempts.remove(new Key(completion.getLoadBalancerRequest(), null));
 		if (attempt != null && completion.status() != CompletionContext.Status.DISCARD) {
 			attempt.completed(status(completion.getClientResponse()), completion.getThrowable());
+		}
+		if (attempt != null && !attempt.hasAdapter()) {
+			attempt.end(Outcome.UNKNOWN);
+			attempt.result.report();
 		}
 		end(attempt);
 	}

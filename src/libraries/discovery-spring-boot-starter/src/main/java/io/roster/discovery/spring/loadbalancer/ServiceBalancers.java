@@ -94,6 +94,16 @@ public final class ServiceBalancers {
 		this.called.missed(service);
 	}
 
+	/**
+	 * Counts the final result of a request for its service.
+	 * @param instance the instance of the last attempt
+	 * @param failed whether the request got a server error, or no answer
+	 * @param status as in HTTP; 0 without an answer
+	 */
+	public void finished(ServiceInstance instance, boolean failed, int status) {
+		this.called.finished(instance, failed, status);
+	}
+
 	private LeastRequests<ServiceInstance> create() {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>((instance) -> candidate(unwrap(instance)),
 				this.zone, this.listener);

@@ -9,6 +9,7 @@
  * <li>The adapter sends the request, and reports the status or the exception.
  * {@code ConnectionFailure} finds the {@code Outcome} of an exception, and this table
  * decides the rest.</li>
+ * <li>After the last attempt, {@code RequestResult} counts what the caller got.</li>
  * </ol>
  */
 @NullMarked

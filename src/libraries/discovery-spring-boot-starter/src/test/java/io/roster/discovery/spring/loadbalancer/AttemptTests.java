@@ -30,7 +30,7 @@ class AttemptTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", -1, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
+		try (Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1:80/"))).isTrue();
 			assertThat(attempt.isTo(URI.create("http://127.0.0.1/"))).isTrue();
@@ -74,7 +74,7 @@ class AttemptTests {
 		balancer.choose(instances, instances, new Attempts(1, false), null);
 		for (int i = 0; i < 60; i++) {
 			ServiceInstance instance = instances.get(i % 3);
-			Attempt attempt = new Failover(1).first(HttpMethod.GET, null);
+			Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null);
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			if (i % 3 == 0) {
 				end.accept(attempt);

@@ -51,7 +51,7 @@ class ConnectionFailureTests {
 	}
 
 	private static boolean repeats(Outcome outcome, HttpMethod method) {
-		return new Failover(5).first(method, null).attempts().repeatAfter(outcome, 0);
+		return new Failover(5, (service) -> null).first(method, null).attempts().repeatAfter(outcome, 0);
 	}
 
 }

@@ -242,7 +242,7 @@ class HttpClientReplacementTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", port, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Failover(1).first(HttpMethod.GET, null)) {
+		try (Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			client.post(uri, balanced ? attempt : null);
 		}

@@ -1,0 +1,8 @@
+/**
+ * The parts of the failover that depend on no client: the final result of a request, and
+ * the check of the retry properties. Begin with {@code RequestResult}.
+ */
+@NullMarked
+package io.roster.discovery.spring.failover;
+
+import org.jspecify.annotations.NullMarked;

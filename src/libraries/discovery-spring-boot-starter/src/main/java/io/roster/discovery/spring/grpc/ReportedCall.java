@@ -1,0 +1,70 @@
+package io.roster.discovery.spring.grpc;
+
+import io.grpc.ClientCall;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.spring.failover.RequestResult;
+
+/**
+ * Reports what the caller gets after gRPC's retries. A stream succeeds with its first
+ * message.
+ *
+ * @param <Q> the request
+ * @param <A> the answer
+ */
+final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
+
+	private final boolean stream;
+
+	private final RequestResult result;
+
+	private volatile boolean hasHeaders;
+
+	ReportedCall(ClientCall<Q, A> call, boolean stream, RequestResult result) {
+		super(call);
+		this.stream = stream;
+		this.result = result;
+	}
+
+	@Override
+	public void start(Listener<A> listener, Metadata requestHeaders) {
+		super.start(new SimpleForwardingClientCallListener<>(listener) {
+
+			@Override
+			public void onHeaders(Metadata headers) {
+				ReportedCall.this.hasHeaders = true;
+				super.onHeaders(headers);
+			}
+
+			@Override
+			public void onMessage(A message) {
+				if (ReportedCall.this.stream) {
+					report(Status.OK);
+				}
+				super.onMessage(message);
+			}
+
+			@Override
+			public void onClose(Status status, Metadata trailers) {
+				report(status);
+				super.onClose(status, trailers);
+			}
+
+		}, requestHeaders);
+	}
+
+	private void report(Status status) {
+		boolean isOpenStream = this.stream && this.hasHeaders;
+		int httpStatus = CallTracer.httpStatus(status);
+		switch (status.getCode()) {
+			case CANCELLED -> this.result.ended(this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED, 0);
+			case DEADLINE_EXCEEDED -> this.result.ended(isOpenStream ? Outcome.UNKNOWN : Outcome.FAILED, 0);
+			default -> this.result.ended(Outcome.of(httpStatus), httpStatus);
+		}
+		this.result.report();
+	}
+
+}
