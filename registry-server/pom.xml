@@ -127,6 +127,14 @@
       <artifactId>lombok</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Simulated faults. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-discovery</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Certificates. -->
     <dependency>
       <groupId>io.roster</groupId>

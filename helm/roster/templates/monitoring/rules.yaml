@@ -31,6 +31,10 @@ spec:
           (printf "sum by (app_kubernetes_io_name) (rate(http_server_requests_seconds_count{%s, status=~\"5..\"}[5m])) / sum by (app_kubernetes_io_name) (rate(http_server_requests_seconds_count{%s}[5m])) > 0.05" $select $select)
           "More than one in twenty requests to {{ $labels.app_kubernetes_io_name }} fails."
           "503 is what is answered while there is no quorum; look for that first.") }}
+        {{- include "roster.alert" (list $ "RosterServiceFailing" "critical" "2m"
+          (printf "max by (service, exported_service) (roster_calls_failing{%s}) > 0" $registry)
+          "Callers see about {{ $value | humanizePercentage }} of their requests to {{ or $labels.exported_service $labels.service }} fail."
+          "The command roster status names the callers and the reason.") }}
         {{- include "roster.alert" (list $ "RosterInstanceSick" "warning" "2m"
           (printf "max by (service, exported_service) (roster_calls_sick{%s}) > 0" $registry)
           "Most callers have ejected an instance of {{ or $labels.exported_service $labels.service }} that is UP."

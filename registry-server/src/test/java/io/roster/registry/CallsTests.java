@@ -57,6 +57,24 @@ class CallsTests extends ServerTest {
 		await().atMost(BOUND).until(() -> !hasMeter("bikes", 0));
 	}
 
+	@Test
+	void aFailingServiceHasAMeterEvenWithoutInstances() throws Exception {
+		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/e"));
+		String report = """
+				{"application":"shop","calls":[{"service":"bikes","instances":0,
+				"failed":{"percent":75,"reason":"no instance","forMs":1000}}]}""";
+		String meter = "roster_calls_failing{service=\"bikes\"} 0.75";
+		this.nodes.write("/roster/reports/e/shop", report);
+		assertThat(
+				awaitCalls((calls) -> !calls.path("failures").isEmpty()).path("failures").toString().replace('"', '\''))
+			.startsWith(
+					"[{'service':'bikes','failedPercent':75,'applications':['shop'],'reason':'no instance','since':");
+		assertThat(this.api.get("/actuator/prometheus").body()).contains(meter);
+		this.nodes.delete("/roster/reports/e/shop");
+		awaitCalls((calls) -> calls.path("calls").isEmpty());
+		assertThat(this.api.get("/actuator/prometheus").body()).doesNotContain(meter);
+	}
+
 	private void report(String ejected) throws Exception {
 		this.nodes.write("/roster/reports/f/rider",
 				("{'application':'rider','instance':'127.0.0.1:2','calls':[{'service':'no/such','instances':0},"

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
-import io.roster.registry.calls.CallsView.CallView;
+import io.roster.registry.calls.CallsView.State;
 
 /** The sums over the reports and the instances of one application. */
 final class Application {
@@ -16,7 +16,7 @@ final class Application {
 	final String name;
 
 	/** By the called service. */
-	final Map<String, CallView> calls = new HashMap<>();
+	final Map<String, CallSum> calls = new HashMap<>();
 
 	/** By the called service, how many instances call it and are not idle. */
 	final Map<String, Integer> callers = new HashMap<>();
@@ -40,7 +40,7 @@ final class Application {
 		reports.sorted(Comparator.comparingLong(CallReport::created))
 			.forEach((report) -> newest.put(report.caller().instance(), report));
 		newest.values().stream().flatMap((report) -> report.calls().stream()).forEach((call) -> {
-			this.calls.merge(call.service(), new CallView(name, call.service(), 1, call.state()), CallView::plus);
+			this.calls.merge(call.service(), new CallSum(1, call.state(), call.failed()), CallSum::plus);
 			this.callers.merge(call.service(), call.idle() ? 0 : 1, Integer::sum);
 		});
 		this.name = name;
@@ -54,6 +54,16 @@ final class Application {
 	private static String address(Instance instance) {
 		String host = String.valueOf(instance.address());
 		return (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port();
+	}
+
+	/** The calls of all instances to one service, with the worst of their states. */
+	record CallSum(int instances, State state, FailedRequests failed) {
+
+		CallSum plus(CallSum other) {
+			return new CallSum(this.instances + other.instances, this.state.orWorse(other.state),
+					this.failed.plus(other.failed));
+		}
+
 	}
 
 }

@@ -41,19 +41,40 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 			String service = text(call, "service");
 			Map<Target, Ejected> ejected = new HashMap<>();
 			for (JsonNode each : entries(call.path("ejected"), "address", Math.max(0, room))) {
-				long age = Math.max(0, Math.min(each.path("forMs").longValue(0), LONGEST_MILLIS));
-				ejected.put(new Target(service, text(each, "address")),
-						new Ejected(caller, text(each, "cause").equals("CONNECTION"), text(each, "reason"),
-								Instant.ofEpochMilli(data.stat().getMtime() - age)));
+				ejected.put(new Target(service, text(each, "address")), new Ejected(caller,
+						text(each, "cause").equals("CONNECTION"), text(each, "reason"), since(each, data)));
 			}
 			room -= call.path("ejected").size();
 			calls.put(service,
 					new Call(service, call.path("instances").intValue(Integer.MAX_VALUE),
 							call.path("idle").asBoolean(false) && ejected.isEmpty(), !call.path("failing").isEmpty(),
-							Map.copyOf(ejected)));
+							Map.copyOf(ejected), failed(call, data)));
 		}
 		return new CallReport(caller, data.stat().getCzxid(), List.copyOf(calls.values()),
 				room < 0 || calls.size() < json.path("calls").size() || json.path("truncated").asBoolean(false));
+	}
+
+	private static FailedRequests failed(JsonNode call, ReportData data) {
+		if (call.path("idle").asBoolean(false)) {
+			return FailedRequests.UNKNOWN;
+		}
+		JsonNode failed = call.path("failed");
+		if (failed.isObject()) {
+			return FailedRequests.of(failed.path("percent").intValue(0), text(failed, "reason"), since(failed, data));
+		}
+		// 0.1.0-preview.4 reports no share. Its ejections alone may come from one event.
+		JsonNode failing = call.path("failing");
+		int faults = failing.size() + call.path("ejected").size();
+		boolean allFail = !failing.isEmpty() && faults >= call.path("instances").intValue(Integer.MAX_VALUE);
+		if (allFail) {
+			return FailedRequests.of(100, text(failing.path(0), "reason"), since(failing.path(0), data));
+		}
+		return FailedRequests.UNKNOWN;
+	}
+
+	private static Instant since(JsonNode entry, ReportData data) {
+		long age = Math.max(0, Math.min(entry.path("forMs").longValue(0), LONGEST_MILLIS));
+		return Instant.ofEpochMilli(data.stat().getMtime() - age);
 	}
 
 	private static List<JsonNode> entries(JsonNode list, String key, int most) {
@@ -84,7 +105,8 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 	record Ejected(Caller caller, boolean unreachable, String reason, Instant since) {
 	}
 
-	record Call(String service, int instances, boolean idle, boolean failing, Map<Target, Ejected> ejected) {
+	record Call(String service, int instances, boolean idle, boolean failing, Map<Target, Ejected> ejected,
+			FailedRequests failed) {
 
 		State state() {
 			if (this.instances == 0) {

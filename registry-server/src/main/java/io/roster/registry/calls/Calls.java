@@ -5,18 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.directory.Directory;
-import io.roster.discovery.lane.Lanes;
-import io.roster.registry.calls.CallsView.EjectionView;
 import io.roster.registry.problem.Problem;
 import io.roster.registry.reports.ReportChanges;
 import io.roster.registry.reports.ReportNodes;
@@ -44,19 +38,18 @@ public class Calls {
 
 	private final Directory directory;
 
-	private final MultiGauge gauge;
+	private final CallMeters meters;
 
-	private volatile Map<String, Long> sick = Map.of();
+	private final int threshold;
 
 	private volatile @Nullable CallsView view;
 
-	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters) {
+	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
 		this.reports = nodes.follow();
 		this.mirror = nodes.mirror();
 		this.directory = directory;
-		this.gauge = MultiGauge.builder("roster.calls.sick")
-			.description("Instances that are UP, and that most callers have ejected")
-			.register(meters);
+		this.meters = new CallMeters(meters);
+		this.threshold = properties.failureThreshold();
 		this.applications = new Applications((name) -> directory.instances(name).instances());
 		directory.subscribe((event) -> this.applications.changed(event.service()));
 		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
@@ -96,26 +89,16 @@ public class Calls {
 			this.directory.services().services().forEach((service) -> this.applications.changed(service.name()));
 		}
 		Map<String, Application> all = this.applications.byName();
-		CallsView now = new Verdicts(all.values()).view((target) -> {
+		CallsView now = new Verdicts(all.values(), this.threshold).view((target) -> {
 			Application called = all.get(target.service());
 			return called != null && called.up.contains(target.address());
 		}, stale);
-		measure(now, all.values().stream().filter((each) -> !each.instances.isEmpty()).map((each) -> each.name));
+		this.meters.update(now,
+				all.values().stream().filter((each) -> !each.instances.isEmpty()).map((each) -> each.name));
 		this.view = now;
 		if (!now.equals(before)) {
 			this.listeners.forEach(Runnable::run);
 		}
-	}
-
-	/** Only registered services have a meter, so a report cannot add one. */
-	private void measure(CallsView now, Stream<String> services) {
-		this.sick = now.ejections()
-			.stream()
-			.filter(EjectionView::sick)
-			.collect(Collectors.groupingBy(EjectionView::service, Collectors.counting()));
-		this.gauge.register(services.filter((service) -> Lanes.laneOf(service) == null)
-			.map((service) -> MultiGauge.Row.of(Tags.of("service", service), () -> this.sick.getOrDefault(service, 0L)))
-			.toList());
 	}
 
 	@PreDestroy

@@ -18,7 +18,7 @@ class CallsController {
 
 	private final Calls calls;
 
-	@Operation(summary = "List who calls whom, and the ejected instances",
+	@Operation(summary = "List who calls whom, the failing services, and the ejected instances",
 			description = "Returns up to 5,000 calls and 500 ejections, as applications with the starter report them.")
 	@GetMapping("/api/v1/calls")
 	CallsView calls(@Parameter(description = "Only the calls from and to this service.",

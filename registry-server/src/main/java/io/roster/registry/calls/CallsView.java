@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 /** Who calls whom. Trouble stands first in each list, so that a cut list still has it. */
 @Schema(name = "Calls", description = "What applications report on their calls.")
 public record CallsView(@Schema(description = "Who calls whom, trouble first.") List<CallView> calls,
+		@Schema(description = "The failing services, worst first. Lanes do not count.") List<FailureView> failures,
 		@Schema(description = "The ejected instances, sick ones first.") List<EjectionView> ejections,
 		@Schema(description = "Callers that reach nobody. Their ejections do not count.") List<CutOffView> cutOff,
 		@Schema(description = "Instances of all services that do not report.", example = "4") int unknown,
@@ -18,6 +19,8 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 
 	static final int MOST_CALLS = 5_000;
 
+	static final int MOST_FAILURES = 500;
+
 	private static final int MOST_INSTANCES = 500;
 
 	CallsView about(String service) {
@@ -25,15 +28,17 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 			.filter((call) -> call.service().equals(service) || call.caller().equals(service))
 			.toList();
 		Set<String> callers = near.stream().map(CallView::caller).collect(Collectors.toSet());
-		return new CallsView(near, this.ejections.stream().filter((each) -> each.service().equals(service)).toList(),
+		return new CallsView(near, this.failures.stream().filter((each) -> each.service().equals(service)).toList(),
+				this.ejections.stream().filter((each) -> each.service().equals(service)).toList(),
 				this.cutOff.stream().filter((each) -> callers.contains(each.application())).toList(), this.unknown,
 				this.truncated, this.stale);
 	}
 
 	CallsView bounded() {
-		boolean isCut = this.calls.size() > MOST_CALLS
+		boolean isCut = this.calls.size() > MOST_CALLS || this.failures.size() > MOST_FAILURES
 				|| Math.max(this.ejections.size(), this.cutOff.size()) > MOST_INSTANCES;
 		return new CallsView(this.calls.stream().limit(MOST_CALLS).toList(),
+				this.failures.stream().limit(MOST_FAILURES).toList(),
 				this.ejections.stream().limit(MOST_INSTANCES).toList(),
 				this.cutOff.stream().limit(MOST_INSTANCES).toList(), this.unknown, this.truncated || isCut, this.stale);
 	}
@@ -41,7 +46,11 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 	/** The worst comes first. */
 	enum State {
 
-		NO_INSTANCE, FAILING, EJECTED, WELL
+		NO_INSTANCE, FAILING, EJECTED, WELL;
+
+		State orWorse(State other) {
+			return (compareTo(other) < 0) ? this : other;
+		}
 
 	}
 
@@ -49,14 +58,23 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 	record CallView(@Schema(description = "The application.", example = "consumer") String caller,
 			@Schema(description = "The called service.", example = "bikesvc") String service,
 			@Schema(description = "How many instances of the application call it.", example = "2") int instances,
-			@Schema(description = "The worst that one of them reports. FAILING: an instance fails, but may not be ejected.",
-					example = "WELL") State state) {
+			@Schema(description = "The worst that one of them reports. FAILING: failedPercent reaches the threshold, or an instance fails but may not be ejected.",
+					example = "WELL") State state,
+			@Schema(description = "The approximate percentage of requests that fail after all attempts.",
+					example = "0") int failedPercent) {
+	}
 
-		CallView plus(CallView other) {
-			return new CallView(this.caller, this.service, this.instances + other.instances,
-					(this.state.compareTo(other.state) < 0) ? this.state : other.state);
-		}
-
+	@Schema(name = "FailingService",
+			description = "A service that fails too many requests of at least one application.")
+	record FailureView(@Schema(description = "The service.", example = "bikesvc") String service, @Schema(
+			description = "The approximate percentage of these applications' requests that fail after all attempts.",
+			example = "75") int failedPercent,
+			@Schema(description = "Up to 20 applications whose failures reach the threshold.",
+					example = "[\"consumer\"]") List<String> applications,
+			@Schema(description = "How a request of the most affected caller has failed.",
+					example = "500") String reason,
+			@Schema(description = "When this caller first reported the failures.",
+					example = "2026-01-05T10:15:30Z") Instant since) {
 	}
 
 	@Schema(name = "Ejection", description = "An instance that callers have ejected.")
@@ -72,7 +90,8 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 					example = "true") boolean sick) {
 	}
 
-	@Schema(name = "CutOffCaller", description = "A caller that can connect to no instance.")
+	@Schema(name = "CutOffCaller",
+			description = "A caller that calls several services, and can connect to no instance.")
 	record CutOffView(@Schema(description = "Its application.", example = "billing") String application,
 			@Schema(description = "Its host and port.", example = "10.0.0.9:8080") String instance,
 			@Schema(description = "When it ejected the last instance.",

@@ -1,5 +1,6 @@
 package io.roster.registry.calls;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -17,9 +19,11 @@ import io.roster.registry.calls.CallReport.Target;
 import io.roster.registry.calls.CallsView.CallView;
 import io.roster.registry.calls.CallsView.CutOffView;
 import io.roster.registry.calls.CallsView.EjectionView;
+import io.roster.registry.calls.CallsView.FailureView;
+import io.roster.registry.calls.CallsView.State;
 
 /**
- * Decides who is sick: an instance, or its caller. Reads only the reports with ejections.
+ * Decides which services fail, which instances are sick, and which callers are cut off.
  */
 final class Verdicts {
 
@@ -37,11 +41,15 @@ final class Verdicts {
 	/** The same without the instances in lanes. */
 	private final Map<String, Integer> voters = new HashMap<>();
 
-	Verdicts(Collection<Application> all) {
+	/** The percentage of failed requests from which a service is failing. */
+	private final int threshold;
+
+	Verdicts(Collection<Application> all, int threshold) {
+		this.threshold = threshold;
 		this.applications = all;
 		all.forEach((each) -> each.callers.forEach((service, instances) -> count(each.name, service, instances)));
 		List<CallReport> reports = all.stream().flatMap((each) -> each.withEjections.stream()).toList();
-		reports.forEach((report) -> report.ejected().forEach((target, ejected) -> votes(target).add(ejected)));
+		reports.forEach((report) -> report.ejected().forEach((target, ejected) -> addVote(target, ejected)));
 		this.cutOff = reports.stream().filter(this::isCutOff).toList();
 		for (CallReport report : this.cutOff) {
 			report.active().forEach((call) -> count(report.caller().application(), call.service(), -1));
@@ -55,8 +63,12 @@ final class Verdicts {
 		this.voters.merge(service, isInLane(application) ? 0 : instances, Integer::sum);
 	}
 
+	private void addVote(Target target, Ejected ejected) {
+		this.ejections.computeIfAbsent(target, (key) -> new HashSet<>()).add(ejected);
+	}
+
 	private Set<Ejected> votes(Target target) {
-		return this.ejections.computeIfAbsent(target, (key) -> new HashSet<>());
+		return Objects.requireNonNull(this.ejections.get(target));
 	}
 
 	private int callers(Target target) {
@@ -64,25 +76,62 @@ final class Verdicts {
 	}
 
 	/**
-	 * A caller that connects to nobody is cut off if other callers disagree. Without
-	 * other callers, one fault of the caller is more likely than faults of several
-	 * services.
+	 * Returns whether a caller reaches none of several services, and other callers do not
+	 * confirm that. One service is no evidence: its other callers may just have gone
+	 * quiet.
 	 */
 	private boolean isCutOff(CallReport report) {
 		if (report.truncated() || !report.active().stream().allMatch(Call::reachesNobody)) {
 			return false;
 		}
 		Set<Target> targets = report.ejected().keySet();
+		if (targets.stream().map(Target::service).distinct().count() < 2) {
+			return false;
+		}
 		boolean isAlone = targets.stream().allMatch((target) -> votes(target).size() == 1);
-		return targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target))
-				|| (isAlone && targets.stream().map(Target::service).distinct().count() > 1);
+		return isAlone || targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target));
 	}
 
 	private List<CallView> calls() {
 		Comparator<CallView> troubleFirst = Comparator.comparing(CallView::state)
 			.thenComparing(CallView::caller)
 			.thenComparing(CallView::service);
-		return this.applications.stream().flatMap((each) -> each.calls.values().stream()).sorted(troubleFirst).toList();
+		List<CallView> calls = new ArrayList<>();
+		for (Application application : this.applications) {
+			application.calls.forEach((service, sum) -> {
+				State state = isFailing(sum.failed()) ? sum.state().orWorse(State.FAILING) : sum.state();
+				calls.add(new CallView(application.name, service, sum.instances(), state, sum.failed().percent()));
+			});
+		}
+		calls.sort(troubleFirst);
+		return calls;
+	}
+
+	/** Judges each application alone, so that callers of working routes hide nothing. */
+	private List<FailureView> failures() {
+		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();
+		for (Application application : this.applications) {
+			application.calls.forEach((service, sum) -> {
+				if (isFailing(sum.failed()) && !isInLane(service) && !isInLane(application.name)) {
+					byService.computeIfAbsent(service, (key) -> new HashMap<>()).put(application.name, sum.failed());
+				}
+			});
+		}
+		return byService.entrySet()
+			.stream()
+			.map((entry) -> failure(entry.getKey(), entry.getValue()))
+			.sorted(Comparator.comparingInt(FailureView::failedPercent).reversed().thenComparing(FailureView::service))
+			.toList();
+	}
+
+	private boolean isFailing(FailedRequests failed) {
+		return failed.percent() >= this.threshold;
+	}
+
+	private static FailureView failure(String service, Map<String, FailedRequests> byApplication) {
+		FailedRequests all = byApplication.values().stream().reduce(FailedRequests.UNKNOWN, FailedRequests::plus);
+		List<String> names = byApplication.keySet().stream().sorted().limit(MOST_APPLICATIONS).toList();
+		return new FailureView(service, all.percent(), names, all.worst().reason(), all.worst().since());
 	}
 
 	private static CutOffView cutOff(CallReport report) {
@@ -104,7 +153,7 @@ final class Verdicts {
 			.toList();
 		int unknown = this.applications.stream().mapToInt((each) -> each.unknown).sum();
 		boolean truncated = this.applications.stream().anyMatch((each) -> each.truncated);
-		return new CallsView(calls(), ejected, lost, unknown, truncated, stale);
+		return new CallsView(calls(), failures(), ejected, lost, unknown, truncated, stale);
 	}
 
 	private EjectionView ejection(Target target, Predicate<Target> isUp) {

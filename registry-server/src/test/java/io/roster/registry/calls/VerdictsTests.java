@@ -68,12 +68,12 @@ class VerdictsTests {
 		report("b", failing("stock"));
 		report("c", idle("bikes"), idle("stock"));
 		assertThat(verdicts()).containsExactly("bikes 1/1 sick", "stock 1/1 sick");
-		assertThat(view().calls()).contains(new CallView("c", "bikes", 1, State.WELL));
+		assertThat(view().calls()).contains(new CallView("c", "bikes", 1, State.WELL, 0));
 	}
 
 	@Test
 	void aCallOfLongAgoDoesNotShowThatTheCallerReachesSomebody() {
-		report("a", unreachable("bikes"), idle("stock"));
+		report("a", unreachable("bikes"), unreachable("docks"), idle("stock"));
 		report("b", well("bikes"));
 		assertThat(verdicts()).containsExactly("a cut off");
 	}
@@ -82,16 +82,60 @@ class VerdictsTests {
 	void theReportOfALostSessionDoesNotCount() {
 		report("a", failing("bikes"));
 		report("a", well("bikes"));
-		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.WELL));
+		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.WELL, 0));
 		this.applications.put("/1", null);
-		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.WELL));
+		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.WELL, 0));
 	}
 
 	@Test
 	void aFailingInstanceThatIsNotEjectedMarksTheCall() {
 		report("a", failing("bikes").replace("ejected", "failing"));
-		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.FAILING));
+		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.FAILING, 100));
 		assertThat(verdicts()).isEmpty();
+	}
+
+	@Test
+	void aCallerThatHasJustGoneQuietDoesNotShiftTheBlameToTheOther() {
+		report("a", unreachable("ledger"));
+		report("b", well("ledger"));
+		assertThat(verdicts()).containsExactly("ledger 1/2");
+	}
+
+	@Test
+	void aServiceFailsForTheApplicationsThatReachTheThreshold() {
+		report("a", share("bikes", 20), share("stock", 19), share("docks", 100), share("stock@canary", 100));
+		report("b", share("bikes", 80));
+		report("c", share("bikes", 0));
+		report("c@anna", share("stock", 100));
+		assertThat(failures()).containsExactly("docks 100 [a]", "bikes 50 [a, b]");
+		assertThat(view().about("docks").failures()).hasSize(1);
+		assertThat(view().calls()).contains(new CallView("a", "bikes", 1, State.FAILING, 20),
+				new CallView("a", "stock", 1, State.WELL, 19));
+	}
+
+	@Test
+	void theShareOfAnApplicationIsTheMeanOfTheInstancesThatKnowTheirs() {
+		reportOf("a", "h:1", share("bikes", 90));
+		reportOf("a", "h:2", share("bikes", 0));
+		reportOf("a", "h:3", "{'service':'bikes','idle':true,'failed':{'percent':0}}");
+		reportOf("a", "h:4", well("bikes"));
+		assertThat(failures()).containsExactly("bikes 45 [a]");
+	}
+
+	@Test
+	void aReportWithoutASharePointsToTheServiceOnlyIfAllInstancesKeepFailing() {
+		String call = "{'service':'%s','instances':%d,'idle':false,'ejected':[],"
+				+ "'failing':[{'address':'h:2','cause':'FAILURES','reason':'500','forMs':9}]}";
+		report("a", call.formatted("bikes", 1), call.formatted("stock", 2), unreachable("docks"));
+		assertThat(failures()).containsExactly("bikes 100 [a]");
+	}
+
+	@Test
+	void anyNumberOfEjectedInstancesIsListed() {
+		for (int count = 1; count <= 50; count++) {
+			report("a" + count, failing("s" + count));
+			assertThat(view().ejections()).hasSize(count);
+		}
 	}
 
 	@Test
@@ -108,7 +152,7 @@ class VerdictsTests {
 		report("z", "{'service':'invoice','instances':0}");
 		CallsView cut = view().bounded();
 		assertThat(cut.calls()).hasSize(CallsView.MOST_CALLS)
-			.startsWith(new CallView("z", "invoice", 1, State.NO_INSTANCE));
+			.startsWith(new CallView("z", "invoice", 1, State.NO_INSTANCE, 0));
 		assertThat(cut.truncated()).isTrue();
 		assertThat(cut.cutOff()).isEmpty();
 	}
@@ -131,15 +175,19 @@ class VerdictsTests {
 		assertThat(verdicts()).hasSize(1);
 		this.zxid = 0;
 		report("b", well("bikes"));
-		assertThat(view().calls()).containsExactly(new CallView("b", "bikes", 1, State.WELL));
+		assertThat(view().calls()).containsExactly(new CallView("b", "bikes", 1, State.WELL, 0));
 		this.applications.put("/1", null);
 		assertThat(this.applications.byName()).isEmpty();
 	}
 
 	private void report(String application, String... calls) {
+		reportOf(application, "h:1", calls);
+	}
+
+	private void reportOf(String application, String instance, String... calls) {
 		Stat stat = new Stat();
 		stat.setCzxid(++this.zxid);
-		String json = "{'application':'%s','instance':'h:1','calls':[%s]}".formatted(application,
+		String json = "{'application':'%s','instance':'%s','calls':[%s]}".formatted(application, instance,
 				String.join(",", calls));
 		String path = "/" + this.zxid;
 		this.applications.put(path,
@@ -148,6 +196,16 @@ class VerdictsTests {
 
 	private static String well(String service) {
 		return "{'service':'%s','instances':1}".formatted(service);
+	}
+
+	private static String share(String service, int percent) {
+		return "{'service':'%s','instances':1,'failed':{'percent':%d}}".formatted(service, percent);
+	}
+
+	private Stream<String> failures() {
+		return view().failures()
+			.stream()
+			.map((each) -> each.service() + " " + each.failedPercent() + " " + each.applications());
 	}
 
 	private static String idle(String service) {
@@ -163,7 +221,7 @@ class VerdictsTests {
 	}
 
 	private CallsView view() {
-		return new Verdicts(this.applications.byName().values()).view((target) -> true, false);
+		return new Verdicts(this.applications.byName().values(), 20).view((target) -> true, false);
 	}
 
 	private Stream<String> verdicts() {

@@ -18,6 +18,9 @@ final class FailureStreak {
 	/** So many failures in a row are a symptom without an ejection. */
 	private static final int MANY = 10;
 
+	/** Failures within a shorter time may be one event, and are no symptom. */
+	private static final long SHORTEST_SPAN = Duration.ofSeconds(1).toNanos();
+
 	private long failures;
 
 	private int status;
@@ -26,11 +29,20 @@ final class FailureStreak {
 
 	private long lapsesAt;
 
+	private long failedAt;
+
+	/** The first failure after a minute without one. Good answers do not reset it. */
+	private @Nullable Long troubledSince;
+
 	void failed(int answer, boolean ejected, long now) {
 		if (this.failures == 0 || (!ejected && !isCurrent(now))) {
 			this.failures = 0;
 			this.since = now;
 		}
+		if (this.troubledSince == null || (!ejected && now - this.failedAt >= LAPSE)) {
+			this.troubledSince = now;
+		}
+		this.failedAt = now;
 		this.failures++;
 		this.status = answer;
 		this.lapsesAt = now + LAPSE;
@@ -52,8 +64,22 @@ final class FailureStreak {
 	}
 
 	@Nullable Symptom describe(@Nullable Cause ejectedFor, long now) {
-		return (isCurrent(now) && (ejectedFor != null || this.failures >= MANY)) ? new Symptom(ejectedFor != null,
-				(ejectedFor != null) ? ejectedFor : Cause.FAILURES, this.status, this.since) : null;
+		if (!isCurrent(now) || !isLasting(ejectedFor)) {
+			return null;
+		}
+		if (ejectedFor != null) {
+			return new Symptom(true, ejectedFor, this.status, this.since);
+		}
+		return (this.failures >= MANY) ? new Symptom(false, Cause.FAILURES, this.status, this.since) : null;
+	}
+
+	private boolean isLasting(@Nullable Cause ejectedFor) {
+		// An instance that is ejected for a part of its requests has good answers in
+		// between.
+		if (ejectedFor == Cause.FAILURES && this.troubledSince != null) {
+			return this.failedAt - this.troubledSince >= SHORTEST_SPAN;
+		}
+		return this.failedAt - this.since >= SHORTEST_SPAN;
 	}
 
 }

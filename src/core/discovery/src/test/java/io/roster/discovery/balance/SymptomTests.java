@@ -3,8 +3,11 @@ package io.roster.discovery.balance;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +61,17 @@ class SymptomTests {
 		call(List.of("sick"), 503, 1);
 		assertThat(this.balancer.symptom("sick")).contains(new Symptom(false, Ejection.Cause.FAILURES, 503, 0));
 		call(List.of("sick"), 404, 1);
+		assertThat(this.balancer.symptom("sick")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void oneEventIsNoSymptomHoweverManyRequestsItEnds(Outcome outcome) {
+		call(BOTH, 200, 50);
+		List<Call> calls = Stream.generate(() -> this.balancer.begin("sick", Routing.BALANCED)).limit(30).toList();
+		this.now += TimeUnit.SECONDS.toNanos(2);
+		calls.forEach((call) -> call.end(outcome));
+		this.now += TimeUnit.SECONDS.toNanos(5);
 		assertThat(this.balancer.symptom("sick")).isEmpty();
 	}
 

@@ -64,9 +64,10 @@ class CallReportTests {
 				call(client, service, 1);
 				soon(() -> assertThat(edge(service).path("instances").asInt(-1)).as(client.name()).isZero());
 				callers.replaceInstances(service, sick, "1", List.of());
-				call(client, service, 10);
-				soon(() -> assertThat(edge(service).at("/failing/0/reason").asString("")).as(client.name())
-					.isEqualTo("503"));
+				soon(() -> {
+					call(client, service, 3);
+					assertThat(edge(service).at("/failing/0/reason").asString("")).as(client.name()).isEqualTo("503");
+				});
 				assertThat(edge(service).path("ejected")).isEmpty();
 			}
 		}
@@ -96,8 +97,14 @@ class CallReportTests {
 	void anIdleCallerDropsAnInstanceThatHasRestarted() throws Exception {
 		try (Peer dead = Peer.refusing(); Peer well = Peer.answeringAtOnce()) {
 			callers.replaceInstances("docks", dead, well);
-			call(ClientKind.REST_CLIENT, "docks", 1);
-			soon(() -> assertThat(edge("docks").path("ejected").toString()).contains("CONNECTION", "no connection"));
+			// Few requests, so that the caller stays idle.
+			await().atMost(Duration.ofMinutes(1))
+				.pollDelay(Duration.ZERO)
+				.pollInterval(Duration.ofSeconds(2))
+				.untilAsserted(() -> {
+					call(ClientKind.REST_CLIENT, "docks", 1);
+					assertThat(reports("caller").toString()).contains("CONNECTION", "no connection");
+				});
 			callers.replaceInstances("docks", dead, well);
 			soon(() -> assertThat(edge("docks").path("ejected")).isEmpty());
 			assertThat(edge("docks").path("idle").asBoolean(false)).isTrue();

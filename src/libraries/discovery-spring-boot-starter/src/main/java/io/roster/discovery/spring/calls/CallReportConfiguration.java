@@ -7,7 +7,7 @@ import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
-import io.roster.discovery.spring.calls.CallReport.Caller;
+import io.roster.discovery.spring.calls.ReportContent.Caller;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
 

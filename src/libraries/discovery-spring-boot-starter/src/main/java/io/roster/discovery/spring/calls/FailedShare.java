@@ -11,8 +11,8 @@ final class FailedShare {
 
 	private static final int LEAST_FAILURES = 5;
 
-	/** One event can fail many requests, but only at one moment. */
-	private static final int LEAST_SECONDS = 3;
+	/** A burst with a larger part of all failures counts as one event. */
+	private static final double LARGEST_BURST = 0.75;
 
 	private static final double LEAST_CHANGE = 0.02;
 
@@ -42,7 +42,7 @@ final class FailedShare {
 		}
 		double share = (double) sum.failures() / sum.requests();
 		int percent = (int) Math.round(100 * share);
-		boolean isLasting = sum.failures() >= LEAST_FAILURES && sum.secondsWithFailures() >= LEAST_SECONDS;
+		boolean isLasting = sum.failures() >= LEAST_FAILURES && sum.largestBurst() <= LARGEST_BURST * sum.failures();
 		if (differsClearly(share, sum.requests()) && (isLasting || percent < this.reported.percent())) {
 			// An outage does not date from the start of the background errors before it.
 			long since = (percent > 2 * this.reported.percent()) ? now : this.reported.since();

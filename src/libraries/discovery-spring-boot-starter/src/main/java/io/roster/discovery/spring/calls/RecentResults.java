@@ -83,18 +83,25 @@ final class RecentResults {
 	private Sum sum() {
 		long requests = 0;
 		long failures = 0;
-		int secondsWithFailures = 0;
+		long previous = 0;
+		long largestBurst = 0;
 		for (Second second : this.seconds) {
 			requests += second.requests;
 			failures += second.failures;
-			if (second.failures > 0) {
-				secondsWithFailures++;
-			}
+			largestBurst = Math.max(largestBurst, previous + second.failures);
+			previous = second.failures;
 		}
-		return new Sum(requests, failures, secondsWithFailures);
+		return new Sum(requests, failures, largestBurst);
 	}
 
-	record Sum(long requests, long failures, int secondsWithFailures) {
+	/**
+	 * The sum of the results.
+	 *
+	 * @param requests all requests
+	 * @param failures the failed requests
+	 * @param largestBurst the most failures in two successive seconds with requests
+	 */
+	record Sum(long requests, long failures, long largestBurst) {
 	}
 
 	private static final class Second {
