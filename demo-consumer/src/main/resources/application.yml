@@ -15,6 +15,10 @@ spring:
       connect-timeout: 1s
       read-timeout: 5s
   cloud:
+    loadbalancer:
+      # The lists of Roster are in memory, and Spring Cloud warns about its default cache.
+      cache:
+        enabled: false
     zookeeper:
       connect-string: 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183
       session-timeout: 10s
