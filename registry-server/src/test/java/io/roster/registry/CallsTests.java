@@ -5,10 +5,12 @@ import java.time.Instant;
 import java.util.function.Predicate;
 
 import io.roster.http.stream.EventReader;
+import io.roster.registry.reports.ReportNodes;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,6 +75,19 @@ class CallsTests extends ServerTest {
 		this.nodes.delete("/roster/reports/e/shop");
 		awaitCalls((calls) -> calls.path("calls").isEmpty());
 		assertThat(this.api.get("/actuator/prometheus").body()).doesNotContain(meter);
+	}
+
+	@Test
+	void anOversizedReportIsNotKept(@Autowired ReportNodes reports) throws Exception {
+		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/d"));
+		String path = "/roster/reports/d/large";
+		String report = "{\"application\":\"large\",\"calls\":[{\"service\":\"bikes\"}]}";
+		this.nodes.write(path, report);
+		awaitCalls((calls) -> !calls.path("calls").isEmpty());
+		this.nodes.write(path, report + " ".repeat(900_000));
+		awaitCalls((calls) -> calls.path("calls").isEmpty());
+		assertThat(reports.mirror().snapshot().node(path).orElseThrow().data()).isNull();
+		this.nodes.delete(path);
 	}
 
 	private void report(String ejected) throws Exception {

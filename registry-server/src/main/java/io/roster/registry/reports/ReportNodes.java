@@ -22,13 +22,16 @@ import org.springframework.stereotype.Component;
 @Component
 public class ReportNodes {
 
+	/** More than the starter writes. A larger report counts as absent. */
+	private static final int MAX_REPORT_BYTES = 256 * 1024;
+
 	private final Mirror buckets;
 
 	private final Mirror refusals;
 
 	ReportNodes(Coordination coordination) {
-		this.buckets = coordination.mirror(ReportNode.ROOT, MirrorOptions.withData());
-		this.refusals = coordination.mirror(ZnodeRoots.REFUSALS, MirrorOptions.withData());
+		this.buckets = coordination.mirror(ReportNode.ROOT, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
+		this.refusals = coordination.mirror(ZnodeRoots.REFUSALS, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
 		List.of(this.buckets, this.refusals).forEach((mirror) -> mirror.subscribe((event) -> {
 			if (event instanceof MirrorEvent.Synced) {
 				createParents();

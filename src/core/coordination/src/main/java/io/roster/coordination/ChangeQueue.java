@@ -160,7 +160,8 @@ final class ChangeQueue {
 					change.resolve(unreadable ? new Node(change.path, change.createdAt(), null, null) : null);
 				}
 				else {
-					change.resolve(new Node(change.path, stat.getCzxid(), stat, data));
+					change.resolve(new Node(change.path, stat.getCzxid(), stat, data)
+						.limitedTo(this.mirror.options().maxDataBytes()));
 				}
 				publishResolved();
 			}, Code.NONODE, Code.NOAUTH), null);

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * everything
  * @param watchesParts whether each part has a watch of its own, see
  * {@link #subtreesOnDemand()}
+ * @param maxDataBytes the size above which a node is kept without its data
  */
 public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable UnaryOperator<String> partOf,
-		boolean watchesParts) {
+		boolean watchesParts, int maxDataBytes) {
 
 	/**
 	 * A mirror that reads everything.
@@ -26,7 +27,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @param ownSessionOnly whether only the nodes of this process's own session are kept
 	 */
 	public MirrorOptions(boolean data, boolean ownSessionOnly) {
-		this(data, ownSessionOnly, null, false);
+		this(data, ownSessionOnly, null, false, Integer.MAX_VALUE);
 	}
 
 	/**
@@ -35,6 +36,15 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 */
 	public static MirrorOptions withData() {
 		return new MirrorOptions(true, false);
+	}
+
+	/**
+	 * Returns options like {@link #withData()} that discard large data after the read.
+	 * @param maxDataBytes the size above which a node is kept without its data
+	 * @return the options
+	 */
+	public static MirrorOptions withDataUpTo(int maxDataBytes) {
+		return new MirrorOptions(true, false, null, false, maxDataBytes);
 	}
 
 	/**
@@ -54,7 +64,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions onDemand(UnaryOperator<String> partOf) {
-		return new MirrorOptions(true, false, partOf, false);
+		return new MirrorOptions(true, false, partOf, false, Integer.MAX_VALUE);
 	}
 
 	/**
@@ -65,7 +75,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions subtreesOnDemand() {
-		return new MirrorOptions(true, false, UnaryOperator.identity(), true);
+		return new MirrorOptions(true, false, UnaryOperator.identity(), true, Integer.MAX_VALUE);
 	}
 
 	/**

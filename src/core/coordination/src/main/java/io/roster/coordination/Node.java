@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * not read it
  * @param data the node's data when it was read last, {@code null} where the mirror does
  * not read data, or where the answer would be larger than the client's
- * {@code jute.maxbuffer}; never modify the array
+ * {@code jute.maxbuffer}, or the data larger than {@link MirrorOptions#maxDataBytes()};
+ * never modify the array
  */
 @SuppressWarnings("ArrayRecordComponent") // shared by all snapshots and readers
 public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable [] data) {
@@ -29,6 +30,12 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 	 */
 	public String name() {
 		return Paths.name(this.path);
+	}
+
+	/** Returns this node, without its data if the data is larger than the limit. */
+	Node limitedTo(int maxDataBytes) {
+		boolean isTooLarge = this.data != null && this.data.length > maxDataBytes;
+		return isTooLarge ? new Node(this.path, this.czxid, this.stat, null) : this;
 	}
 
 	/** The stat of a node that may be absent. */

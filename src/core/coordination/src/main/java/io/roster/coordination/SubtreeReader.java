@@ -284,7 +284,8 @@ final class SubtreeReader {
 				this.toList.add(path);
 			}
 		}
-		this.nodes.put(path, this.watch.keepsData() ? node : new Node(path, node.czxid(), stat, null));
+		this.nodes.put(path, this.watch.keepsData() ? node.limitedTo(this.mirror.options().maxDataBytes())
+				: new Node(path, node.czxid(), stat, null));
 	}
 
 	private void saw(long zxid) {

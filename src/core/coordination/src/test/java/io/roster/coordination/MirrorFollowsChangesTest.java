@@ -119,6 +119,17 @@ class MirrorFollowsChangesTest {
 	}
 
 	@Test
+	void dataAboveTheLimitIsNotKept() throws Exception {
+		create("/early", "1234");
+		Mirror mirror = loaded(MirrorOptions.withDataUpTo(3));
+		create("/late", "1234");
+		awaitRevision(mirror, stat("/late").getCzxid());
+		assertThat(mirror.snapshot().children(this.root)).hasSize(2).allMatch((node) -> node.data() == null);
+		writer.setData().forPath(this.root + "/early", bytes("123"));
+		Expect.soon(() -> assertThat(mirror.snapshot().node(this.root + "/early").orElseThrow().data()).hasSize(3));
+	}
+
+	@Test
 	void dataFollowsTheNode() throws Exception {
 		Mirror mirror = loaded(MirrorOptions.withData());
 		create("/a", "1");

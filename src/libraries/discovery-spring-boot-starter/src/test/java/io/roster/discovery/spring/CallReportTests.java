@@ -67,6 +67,7 @@ class CallReportTests {
 				soon(() -> {
 					call(client, service, 3);
 					assertThat(edge(service).at("/failing/0/reason").asString("")).as(client.name()).isEqualTo("503");
+					assertThat(edge(service).at("/failed/percent").asInt(0)).as(client.name()).isEqualTo(100);
 				});
 				assertThat(edge(service).path("ejected")).isEmpty();
 			}
