@@ -77,7 +77,7 @@ class ChannelFaultTests extends ChannelFixture {
 		});
 		this.started.add(sick::shutdownNow);
 		register(this.service, InstanceData.at("127.0.0.1", sick.getPort()));
-		failUntilReported("127.0.0.1:" + sick.getPort(), "gRPC errors");
+		failUntilReported("127.0.0.1:" + sick.getPort(), "gRPC errors", "\"percent\":100");
 	}
 
 	private void failUntilReported(String... texts) {
