@@ -12,7 +12,7 @@ import org.springframework.core.env.PropertySource;
 /**
  * Takes back those defaults that are right only where Roster stands behind Spring Cloud,
  * in an application that has {@code roster.discovery.enabled=false}: plain Spring Cloud
- * ZooKeeper needs its cache.
+ * ZooKeeper needs its own instance suppliers and health indicator.
  */
 // A configuration file may turn discovery off, so the files come first.
 @Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
