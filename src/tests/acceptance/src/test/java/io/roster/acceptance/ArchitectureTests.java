@@ -79,6 +79,8 @@ class ArchitectureTests {
 			entry("discovery.spring.config.CopiedProperties", "copies a user's field that has no getter"),
 			entry("discovery.spring.config.Injections", "finds the placeholders in the annotations of a user's bean"),
 			entry("discovery.spring.config.Rebinder", "finds out whether a user's bean holds threads or connections"),
+			entry("discovery.spring.loadbalancer.ClientPair", "repeats a user's calls of setters on a second client"),
+			entry("discovery.spring.proxy.SubclassProxies", "checks that a class has a constructor for a subclass"),
 			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),
 			entry("ensemble.EpochMigration", "repairs the epoch files that earlier releases have changed"),
 			entry("ensemble.GuardedTransactionLog", "the server goes on with a torn log after a write error"),

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.lane;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.roster.discovery.spring.proxy.SubclassProxies;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.proxy.SubclassProxies;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.roster.discovery.spring.proxy.SubclassProxies;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ abstract class ClientPair<C> implements DisposableBean {
 	 * setters and lifecycle methods apply to both clients.
 	 */
 	C withOriginalClass(Class<C> contract) {
-		return SubclassProxy.create(contract, this.usual, contract.cast(this), this::applyToBoth);
+		return SubclassProxies.decorate(contract, this.usual, contract.cast(this), this::applyToBoth);
 	}
 
 	private synchronized @Nullable Object applyToBoth(MethodInvocation call) throws Throwable {

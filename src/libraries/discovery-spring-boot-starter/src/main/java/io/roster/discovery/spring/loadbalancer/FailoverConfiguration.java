@@ -10,6 +10,7 @@ import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -54,8 +55,8 @@ class FailoverConfiguration {
 	static class RestClientConfiguration {
 
 		@Bean
-		static FailoverPrecedence rosterInterceptorPrecedence() {
-			return new FailoverPrecedence(BlockingLoadBalancerInterceptor.class, FailoverInterceptor.class);
+		static Precedence rosterInterceptorPrecedence() {
+			return new Precedence(BlockingLoadBalancerInterceptor.class, FailoverInterceptor.class);
 		}
 
 		@Bean
@@ -134,8 +135,8 @@ class FailoverConfiguration {
 	static class WebClientConfiguration {
 
 		@Bean
-		static FailoverPrecedence rosterExchangeFilterPrecedence() {
-			return new FailoverPrecedence(LoadBalancedExchangeFilterFunction.class, FailoverExchangeFilter.class);
+		static Precedence rosterExchangeFilterPrecedence() {
+			return new Precedence(LoadBalancedExchangeFilterFunction.class, FailoverExchangeFilter.class);
 		}
 
 		@Bean
@@ -195,6 +196,27 @@ class FailoverConfiguration {
 		@Bean
 		static FailoverFeignClient.Replacement rosterFeignClientReplacement(ConfigurableListableBeanFactory beans) {
 			return new FailoverFeignClient.Replacement(beans);
+		}
+
+	}
+
+	/**
+	 * Gives an adapter of {@link Failover} precedence over the other load-balancing
+	 * interceptors or filters, by marking those as fallbacks. A {@code @Primary} adapter
+	 * would also be injected in place of the application's unrelated interceptors.
+	 *
+	 * @param contract Spring Cloud's interface for load-balancing interceptors or filters
+	 * @param adapter Roster's implementation
+	 */
+	record Precedence(Class<?> contract, Class<?> adapter) implements BeanFactoryPostProcessor {
+
+		@Override
+		public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+			for (String name : beans.getBeanNamesForType(this.contract, true, false)) {
+				if (beans.containsBeanDefinition(name) && beans.getType(name, false) != this.adapter) {
+					beans.getBeanDefinition(name).setFallback(true);
+				}
+			}
 		}
 
 	}

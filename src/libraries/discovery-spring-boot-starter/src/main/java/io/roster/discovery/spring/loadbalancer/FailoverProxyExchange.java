@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.proxy.SubclassProxies;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -161,7 +162,7 @@ record FailoverProxyExchange(ProxyExchange gateway,
 			}
 			ProxyExchange failover = new FailoverProxyExchange(exchange,
 					this.beans.getBeanProvider(LoadBalancerClient.class));
-			return SubclassProxy.create(ProxyExchange.class, exchange, failover, MethodInvocation::proceed);
+			return SubclassProxies.decorate(ProxyExchange.class, exchange, failover, MethodInvocation::proceed);
 		}
 
 	}

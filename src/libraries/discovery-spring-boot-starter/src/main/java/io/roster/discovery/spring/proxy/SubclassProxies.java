@@ -1,0 +1,66 @@
+package io.roster.discovery.spring.proxy;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.stream.Stream;
+
+import org.aopalliance.intercept.MethodInterceptor;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.NativeDetector;
+import org.springframework.util.ClassUtils;
+
+/** Creates proxies that an application can still inject by the class of the bean. */
+public final class SubclassProxies {
+
+	private SubclassProxies() {
+	}
+
+	/** Returns whether a subclass of the type can be generated. */
+	public static boolean canExtend(Class<?> type) {
+		return !NativeDetector.inNativeImage() && !Modifier.isFinal(type.getModifiers()) && !type.isSealed()
+				&& Stream.of(type.getDeclaredConstructors())
+					.anyMatch((constructor) -> !Modifier.isPrivate(constructor.getModifiers()));
+	}
+
+	/** Creates a proxy that extends the class of the bean, and applies the advice. */
+	public static Object create(Object bean, MethodInterceptor advice) {
+		ProxyFactory proxy = new ProxyFactory(bean);
+		proxy.setProxyTargetClass(true);
+		proxy.addAdvice(advice);
+		return proxy.getProxy(bean.getClass().getClassLoader());
+	}
+
+	/**
+	 * Creates a proxy that extends the class of the target.
+	 * @param contract the interface whose methods go to the decorator
+	 * @param target the decorated object
+	 * @param decorator the decorator
+	 * @param otherMethods intercepts all other calls on their way to the target
+	 * @return the proxy, or the decorator if the target's class cannot be extended
+	 */
+	public static <T> T decorate(Class<T> contract, T target, T decorator, MethodInterceptor otherMethods) {
+		Class<?> type = ClassUtils.getUserClass(target);
+		if (!canExtend(type) || hasFinalMethod(type)) {
+			return decorator;
+		}
+		Object proxy = create(target, (call) -> {
+			Method called = call.getMethod();
+			Method decorated = ClassUtils.getMethodIfAvailable(contract, called.getName(), called.getParameterTypes());
+			if (decorated == null) {
+				return otherMethods.invoke(call);
+			}
+			return AopUtils.invokeJoinpointUsingReflection(decorator, decorated, call.getArguments());
+		});
+		return contract.cast(proxy);
+	}
+
+	/** A final method would run on the proxy, whose fields are not initialized. */
+	private static boolean hasFinalMethod(Class<?> type) {
+		return Stream.of(type.getMethods())
+			.filter((method) -> method.getDeclaringClass() != Object.class)
+			.anyMatch((method) -> Modifier.isFinal(method.getModifiers()));
+	}
+
+}
