@@ -59,18 +59,21 @@ class CallReportTests {
 		List<ClientKind> clients = List.of(ClientKind.REST_CLIENT, ClientKind.WEB_CLIENT, ClientKind.FEIGN,
 				ClientKind.WEBMVC_GATEWAY, ClientKind.WEBFLUX_GATEWAY);
 		try (ScriptedPeer sick = new ScriptedPeer((request, answer) -> answer.send("503 Unavailable", ""))) {
+			clients.forEach((client) -> call(client, serviceOf(client), 1));
 			for (ClientKind client : clients) {
-				String service = "peers-" + client.ordinal();
-				call(client, service, 1);
+				String service = serviceOf(client);
 				soon(() -> assertThat(edge(service).path("instances").asInt(-1)).as(client.name()).isZero());
 				callers.replaceInstances(service, sick, "1", List.of());
-				soon(() -> {
-					call(client, service, 3);
-					assertThat(edge(service).at("/failing/0/reason").asString("")).as(client.name()).isEqualTo("503");
-					assertThat(edge(service).at("/failed/percent").asInt(0)).as(client.name()).isEqualTo(100);
-				});
-				assertThat(edge(service).path("ejected")).isEmpty();
 			}
+			soon(() -> {
+				clients.forEach((client) -> call(client, serviceOf(client), 1));
+				for (ClientKind client : clients) {
+					JsonNode edge = edge(serviceOf(client));
+					assertThat(edge.at("/failing/0/reason").asString("")).as(client.name()).isEqualTo("503");
+					assertThat(edge.at("/failed/percent").asInt(0)).as(client.name()).isEqualTo(100);
+					assertThat(edge.path("ejected")).isEmpty();
+				}
+			});
 		}
 	}
 
@@ -140,6 +143,10 @@ class CallReportTests {
 				.matches((report) -> report.stat().getCzxid() > before.getCzxid()));
 		}
 		soon(() -> assertThat(reports("shop")).isEmpty());
+	}
+
+	private static String serviceOf(ClientKind client) {
+		return "peers-" + client.ordinal();
 	}
 
 	private static void call(ClientKind client, String service, int times) {
