@@ -35,8 +35,8 @@ export const known = {
 	reserves: new Map(),
 	/** {url, service, reason} of each import that the server cannot read. */
 	failingImports: [],
-	/** What callers report: all calls; and by service the calls from and to it, its ejections, and its cut-off instances. */
-	calls: { loaded: false, all: [], from: new Map(), to: new Map(), ejections: new Map(), cutOff: new Map(), unknown: 0, truncated: false },
+	/** What callers report: all calls; and by service the calls from and to it, its failure, its ejections, and its cut-off instances. */
+	calls: { loaded: false, all: [], from: new Map(), to: new Map(), failures: new Map(), ejections: new Map(), cutOff: new Map(), unknown: 0, truncated: false },
 };
 
 /** When instances came, by id, as far as it was seen. */
@@ -69,9 +69,9 @@ const handlers = {
 	shares(all) {
 		known.shares = new Map(Object.entries(all));
 	},
-	calls({ calls, ejections, cutOff, unknown, truncated }) {
+	calls({ calls, failures = [], ejections, cutOff, unknown, truncated }) {
 		const by = (all, field) => Map.groupBy(all, (one) => one[field]);
-		known.calls = { loaded: true, all: calls, from: by(calls, 'caller'), to: by(calls, 'service'), ejections: by(ejections, 'service'), cutOff: by(cutOff, 'application'), unknown, truncated };
+		known.calls = { loaded: true, all: calls, from: by(calls, 'caller'), to: by(calls, 'service'), failures: new Map(failures.map((one) => [one.service, one])), ejections: by(ejections, 'service'), cutOff: by(cutOff, 'application'), unknown, truncated };
 	},
 	reserves({ centres, failingImports = [] }) {
 		known.failingImports = failingImports;

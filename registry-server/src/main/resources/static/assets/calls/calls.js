@@ -24,7 +24,14 @@ function node(name, href, id = name) {
 	return { id, name, href, note, tone: (trouble || missed) ? 'bad' : '' };
 }
 
-const edge = (call, from = call.caller, to = call.service) => ({ from, to, state: call.state, title: t('calls.edge', { ...call, state: t('calls.' + call.state) }) });
+/** Returns the state of a call in words. Beside the caller's name, the words must not read as the caller's own state. */
+function stateOf(call, beside) {
+	const prefix = (beside === 'caller') ? 'calls.caller.' : 'calls.';
+	const hasShare = call.state === 'FAILING' && call.failedPercent > 0;
+	return t(prefix + (hasShare ? 'share' : call.state), call);
+}
+
+const edge = (call, from = call.caller, to = call.service) => ({ from, to, state: call.state, title: t('calls.edge', { ...call, state: stateOf(call, 'service') }) });
 
 /** A service that calls itself stands at both ends of that arrow. */
 function whole(names) {
@@ -45,11 +52,12 @@ function neighbours(name, hrefOf, href) {
 	return { nodes: [{ ...node(name, href), centre: true }, ...both.map(({ box }) => box)], edges: both.map(({ arrow }) => arrow) };
 }
 
-/** The service to look at first: one in trouble, and then the one with most callers. */
+/** The service to look at first: the worst failing service, then one in other trouble, and then the one with most callers. */
 function foremost(names) {
 	const callers = (name) => known.calls.to.get(name) ?? [];
 	const normal = names.filter((name) => !inLane(name)).sort((one, other) => callers(other).length - callers(one).length);
-	return normal.find((name) => troubleOf(name, 0)) ?? normal.find((name) => callers(name).some(isTroubled)) ?? normal[0] ?? names[0];
+	const failing = [...known.calls.failures.keys()].find((name) => names.includes(name));
+	return failing ?? normal.find((name) => troubleOf(name, 0)) ?? normal.find((name) => callers(name).some(isTroubled)) ?? normal[0] ?? names[0];
 }
 
 const card = (content, tool = nothing) => html`<section class="card calls" aria-labelledby="calls"><div class="title"><h2 id="calls">${t('calls.title')}</h2>${tool}</div>
@@ -73,7 +81,7 @@ export function allCalls(query) {
 
 function list(calls, end, { title, none, count }) {
 	const items = (some) => html`<ul>${repeat(some, (one) => one[end], (one) => html`<li><a href=${pageOf(one[end])}>${one[end]}</a> <small>${t(count, { count: one.instances })}</small>
-		${isTroubled(one) ? html`<span class="pill ${one.state === 'EJECTED' ? 'warn' : 'bad'}">${t('calls.' + one.state)}</span>` : nothing}</li>`)}</ul>`;
+		${isTroubled(one) ? html`<span class="pill ${one.state === 'EJECTED' ? 'warn' : 'bad'}">${stateOf(one, end)}</span>` : nothing}</li>`)}</ul>`;
 	return html`<div role="group" aria-label=${t(title)}><h3>${t(title)}</h3>${calls.length === 0 ? html`<p class="soft">${t(none)}</p>` : items(calls.slice(0, LISTED))}
 		${calls.length > LISTED ? html`<details><summary>${t('calls.more', { count: calls.length - LISTED })}</summary>${items(calls.slice(LISTED))}</details>` : nothing}</div>`;
 }

@@ -1,13 +1,15 @@
 // Draws services as links, and calls as arrows: from left to right, or downwards on a narrow screen.
 
-import { html, nothing, repeat, svg } from '../lib.js';
+import { html, nothing, render, repeat, svg } from '../lib.js';
 import { t } from '../i18n.js';
 import { layout } from './layout.js';
 
 const MARGIN = 4;
 const HEAD = 8;
-/** What a letter takes of a box's width, in a name of two lines. */
-const LETTER = 5.5;
+/** A box grows with its name, up to this number of letters. */
+const LONGEST_NAME = 64;
+/** The borders of a box, and the space above and below its text. */
+const INSET = 12;
 /** A troubled arrow has dashes and a sign besides its colour. */
 const SIGNS = { EJECTED: 'M0 -4.5V.5M0 4V4.2', FAILING: 'M-3 -3L3 3M3 -3L-3 3', NO_INSTANCE: 'M-4 0H4' };
 
@@ -21,11 +23,32 @@ const room = () => Math.min(1216, document.documentElement.clientWidth) - (isNar
  * fits says whether the drawing is readable there.
  */
 export function plan({ nodes, edges }) {
-	const down = isNarrow();
-	const placed = down ? [180, 136, 88].map((size) => layout(nodes, edges, size)).find(({ breadth }, i) => breadth <= room() || i === 2) : layout(nodes, edges, 60);
-	const box = down ? 72 : Math.min(230, room() / (1.55 * placed.depth - .55));
-	const gap = down ? 60 : Math.min(200, (room() - placed.depth * box) / Math.max(1, placed.depth - 1));
-	return { ...placed, down, box, gap, fits: down ? placed.breadth <= room() : box >= 125 && placed.breadth <= 600 };
+	return isNarrow() ? downwards(nodes, edges) : sideways(nodes, edges);
+}
+
+function downwards(nodes, edges) {
+	const width = [180, 136].find((size) => layout(nodes, edges, size).breadth <= room()) ?? 88;
+	const placed = layout(nodes, edges, width);
+	return { ...placed, down: true, box: Math.max(72, neededHeight(nodes, width)), gap: 60, fits: placed.breadth <= room() };
+}
+
+function sideways(nodes, edges) {
+	const { depth } = layout(nodes, edges, 60);
+	const box = Math.min(230, room() / (1.55 * depth - .55));
+	const gap = Math.min(200, (room() - depth * box) / Math.max(1, depth - 1));
+	const placed = layout(nodes, edges, Math.max(60, neededHeight(nodes, box)));
+	return { ...placed, down: false, box, gap, fits: box >= 125 && placed.breadth <= 600 };
+}
+
+/** Measures the height at which boxes of this width show all their text. The line breaks depend on the browser's font. */
+function neededHeight(nodes, width) {
+	const sample = document.createElement('div');
+	sample.className = isNarrow() ? 'graph sample down' : 'graph sample';
+	render(nodes.map((node) => html`<div class="service" style="width: ${width}px">${label(node)}</div>`), sample);
+	document.body.append(sample);
+	const height = Math.max(...[...sample.children].map((one) => one.clientHeight));
+	sample.remove();
+	return height + INSET;
 }
 
 /** A place or an extent as [x, y]. */
@@ -52,11 +75,13 @@ function shortened(name, most) {
 	return (letters.length <= most) ? name : [...letters.slice(0, half), '…', ...letters.slice(-half)].join('');
 }
 
+const label = (node) => html`<strong>${shortened(node.name, LONGEST_NAME)}</strong> <small>${node.note}</small>`;
+
 function box(shape, { node, layer, across, size }) {
 	const [left, top] = point(shape, layer * (shape.box + shape.gap), across - size / 2);
 	const [width, height] = turned(shape, shape.box, size);
 	return html`<a class="service ${node.tone ?? ''}" href=${node.href ?? nothing} title=${node.name} aria-current=${node.centre ? 'true' : nothing}
-		style="left: ${left}px; top: ${top}px; width: ${width}px; height: ${height}px"><strong>${shortened(node.name, (width - 12) / LETTER)}</strong> <small>${node.note}</small></a>`;
+		style="left: ${left}px; top: ${top}px; width: ${width}px; height: ${height}px">${label(node)}</a>`;
 }
 
 const legend = () => html`<p class="legend soft">${['WELL', ...Object.keys(SIGNS)].map((state) => html`<span>

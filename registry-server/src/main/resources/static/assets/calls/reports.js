@@ -7,16 +7,29 @@ import { inLane, known } from '../model.js';
 import './messages.js';
 
 const STATES = ['NO_INSTANCE', 'FAILING', 'EJECTED', 'WELL'];
-/** Any other reason, such as an HTTP status, is shown as it is. */
-const REASONS = new Map([['no answer', 'calls.silent'], ['no connection', 'calls.unreachable'], ['gRPC errors', 'calls.grpc']]);
+/** The reasons that have a translation. */
+const REASONS = new Map([['no answer', 'calls.silent'], ['no connection', 'calls.unreachable'], ['gRPC errors', 'calls.grpc'], ['no instance', 'calls.NO_INSTANCE'], ['', 'calls.errors']]);
+/** The server lists at most so many applications for a failure or an ejection. */
+const MOST_APPLICATIONS = 20;
 
 const worstFirst = (calls = []) => calls.toSorted((one, other) => STATES.indexOf(one.state) - STATES.indexOf(other.state) || other.instances - one.instances);
 /** A report has an IPv6 address in brackets. */
 const isAt = (address, place) => address.replace(/[[\]]/g, '') === place;
 const lasted = (since) => span(Date.now() - Date.parse(since));
-const named = (names, most = 3) => names.slice(0, most).join(t('list.and')) + (names.length > most ? ' ' + t('attention.more', { count: names.length - most }) : '');
-const why = ({ reason }) => REASONS.has(reason) ? t(REASONS.get(reason)) : reason;
-const inWords = (ejection) => ({ ...ejection, reason: why(ejection), applications: named(ejection.applications), span: lasted(ejection.since) });
+const named = (names, most = 3, more = 'attention.more') => names.slice(0, most).join(t('list.and')) + (names.length > most ? ' ' + t(more, { count: names.length - most }) : '');
+
+function why({ reason }) {
+	if (/^\d+$/.test(reason)) {
+		return t('calls.status', { status: reason });
+	}
+	return REASONS.has(reason) ? t(REASONS.get(reason)) : reason;
+}
+
+/** Returns the values for the text of a failure or an ejection. */
+function inWords(trouble) {
+	const more = (trouble.applications.length < MOST_APPLICATIONS) ? 'attention.more' : 'calls.atleast';
+	return { ...trouble, reason: why(trouble), applications: named(trouble.applications, 2, more), span: lasted(trouble.since) };
+}
 
 export const callsTo = (service) => worstFirst(known.calls.to.get(service));
 export const callsFrom = (service) => worstFirst(known.calls.from.get(service));
@@ -25,23 +38,38 @@ export const isSick = (service, place) => known.calls.ejections.get(service)?.so
 
 /** The trouble that only callers see in a service of so many instances, in a few words; null if there is none. */
 export function troubleOf(service, all) {
+	if (known.calls.failures.has(service)) {
+		return t('calls.share', known.calls.failures.get(service));
+	}
 	const sick = (known.calls.ejections.get(service) ?? []).filter((one) => one.sick).length;
-	const cut = known.calls.cutOff.get(service)?.length;
+	if (sick > 0) {
+		return t('calls.sick', { count: sick, all: Math.max(sick, all) });
+	}
+	if (known.calls.cutOff.has(service)) {
+		return t('calls.cut', { count: known.calls.cutOff.get(service).length });
+	}
 	const isFailing = known.calls.to.get(service)?.some(({ caller, state }) => state === 'FAILING' && !inLane(caller));
-	return sick ? t('calls.sick', { count: sick, all: Math.max(sick, all) }) : cut ? t('calls.cut', { count: cut }) : isFailing ? t('calls.FAILING') : null;
+	return isFailing ? t('calls.FAILING') : null;
 }
 
-/** What needs attention: {sick, cutOff, failing, missing}, each with the values of its text. A lane never does. */
+/** Returns the note for the page of a failing service. */
+export function failureNote(service) {
+	const failure = known.calls.failures.get(service);
+	return failure ? html`<p class="note bad failure">${t('attention.failure', inWords(failure))}</p>` : nothing;
+}
+
+/** What needs attention: {failures, sick, cutOff, failing, missing}, each with the values of its text. A lane never does. */
 export function findings() {
 	const outsideLanes = (byService) => [...byService].filter(([name]) => !inLane(name)).flatMap(([, all]) => all);
 	const called = (wanted) => [...Map.groupBy(outsideLanes(known.calls.to).filter(({ caller, state }) => state === wanted && !inLane(caller)), ({ service }) => service)].map(([name, all]) => {
 		const callers = named(all.map(({ caller }) => caller));
-		return { name, callers, number: all.length, note: callers, href: link('services', [name]) };
+		return { name, callers, note: callers, href: link('services', [name]) };
 	});
 	return {
+		failures: [...known.calls.failures.values()].map((one) => ({ ...inWords(one), name: one.service, note: t('calls.share', one), href: link('services', [one.service]) })),
 		sick: outsideLanes(known.calls.ejections).filter(({ sick }) => sick).map((one) => ({ ...inWords(one), name: one.service + ' ' + one.address, note: why(one), href: link('services', [one.service]) })),
 		cutOff: outsideLanes(known.calls.cutOff).map(({ application, instance, since }) => ({ name: application + ' ' + instance, span: lasted(since), href: link('services', [application]) })),
-		failing: called('FAILING'),
+		failing: called('FAILING').filter(({ name }) => !known.calls.failures.has(name)),
 		missing: called('NO_INSTANCE'),
 	};
 }

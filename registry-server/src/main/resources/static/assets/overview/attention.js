@@ -53,6 +53,8 @@ const HOUR = 3_600_000;
 const LONG_WAIT = 60_000;
 /** So many holders of locks have a line of their own. */
 const HOLDERS = 3;
+/** So many failing services have a line of their own. */
+const FAILURES = 3;
 
 /** What the server warns of, in English. Only operators may read it. */
 let open = [];
@@ -89,9 +91,10 @@ function ofConfiguration() {
 }
 
 function ofCalls() {
-	const { sick, cutOff, failing, missing } = findings();
+	const { failures, sick, cutOff, failing, missing } = findings();
 	const all = link('services');
-	return [...line('bad', 'sick', sick, all), ...line('bad', 'cutoff', cutOff, all), ...line('bad', 'failing', failing, all), ...line('bad', 'missing', missing, all)];
+	return [...failures.slice(0, FAILURES).flatMap((one) => line('bad', 'failure', [one])), ...line('bad', 'failure', failures.slice(FAILURES), all),
+		...line('bad', 'sick', sick, all), ...line('bad', 'cutoff', cutOff, all), ...line('bad', 'failing', failing, all), ...line('bad', 'missing', missing, all)];
 }
 
 function ofImports() {

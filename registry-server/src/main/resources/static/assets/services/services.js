@@ -13,7 +13,7 @@ import { curve } from './curve.js';
 import { laneCard, lanePills, shareLines } from './lanes.js';
 import { reserveNotes, reservePills } from './reserve.js';
 import { callsOf } from '../calls/calls.js';
-import { findings, isSick, seenByCallers, troubleOf, whoCalls } from '../calls/reports.js';
+import { failureNote, findings, isSick, seenByCallers, troubleOf, whoCalls } from '../calls/reports.js';
 import { activityList } from '../shared/activity.js';
 import { statusAuthor, takenOutBy } from '../shared/author.js';
 import '../shared/service-messages.js';
@@ -143,6 +143,7 @@ function service(name, place) {
 	const lines = [...known.byService.get(name) ?? [], ...shareLines(inLane(name)?.service ?? name)].sort((one, other) => other.at - one.at);
 	return html`<p><a href=${link('services', place ? [name] : [])}>← ${place ? name : t('services.back')}</a></p>
 		<h1>${name} ${place} ${all.length > 0 ? html`<span class="pill ${tone}">${t(text)}</span>` : last ? html`<span class="pill ${last.cause === 'CLOSED' ? '' : 'bad'}">${t('services.since', { at: time(last.at, 'short') })}</span>` : nothing}${troublePill(!place && troubleOf(name, all.length))}${reservePills(name)}</h1>
+		${place ? nothing : failureNote(name)}
 		${reserveNotes(name)}
 		${flapping(name).filter(isHere).map((one) => html`<p class="note bad">${t('attention.flapping', { name: one.place, times: one.count, at: time(one.since), why: t('cause.LEFT.' + one.cause) })}</p>`)}
 		<section class="card" aria-label=${t('services.hour')}><h2>${t('services.hour')}</h2>${chart(name, new Map(all.filter(({ registered }) => registered).map(({ instance }) => [instance.id, instance])), hour)}</section>

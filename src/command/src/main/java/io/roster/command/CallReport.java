@@ -1,20 +1,22 @@
 package io.roster.command;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.config.ValueUsage;
 import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Names;
 import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands say of who calls whom, and of the instances that callers have
- * ejected.
+ * What the commands say of who calls whom, of failing services, and of the instances that
+ * callers have ejected.
  *
  * @param json the answer of the server; empty if there is none
  * @param failure why there is no answer
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 record CallReport(JsonObject json, @Nullable String failure) {
 
 	static final String OLD_SERVER = "the server has an older version";
+
+	/** The server lists at most so many applications for a failure or an ejection. */
+	private static final int MOST_APPLICATIONS = 20;
 
 	/** Reads the calls from and to a service, or all calls. Does not fail. */
 	static CallReport read(Api api, @Nullable String service) {
@@ -44,89 +49,181 @@ record CallReport(JsonObject json, @Nullable String failure) {
 	}
 
 	private String withGaps(String known) {
+		if (this.failure != null) {
+			return "unknown (" + this.failure + ")";
+		}
+		List<String> gaps = gaps();
+		return gaps.isEmpty() ? known : known + "; " + String.join("; ", gaps);
+	}
+
+	private List<String> gaps() {
+		List<String> gaps = new ArrayList<>();
 		int unknown = this.json.getInt("unknown");
-		String silent = "; the calls of %s are unknown (older version, or no starter)"
-			.formatted(Terminal.counted(unknown, "instance"));
-		return (this.failure != null) ? "unknown (" + this.failure + ")" : known + ((unknown > 0) ? silent : "")
-				+ (this.json.getBoolean("truncated") ? "; the list is incomplete" : "");
+		if (unknown > 0) {
+			gaps.add("the calls of %s are unknown (older version, or no starter)"
+				.formatted(Terminal.counted(unknown, "instance")));
+		}
+		if (this.json.getBoolean("truncated")) {
+			gaps.add("the list is incomplete");
+		}
+		return gaps;
 	}
 
-	/** The instances that are up, and that most callers have ejected. */
-	List<String> sick() {
-		return all("ejections").filter((one) -> one.getBoolean("sick"))
-			.map((one) -> "%s %s is UP, but %s.".formatted(one.getString("service"), one.getString("address"),
-					ejection(one)))
-			.toList();
+	/** Returns the failing services, the worst first. An older server reports none. */
+	List<Trouble> failingServices() {
+		return all("failures").map(CallReport::failingService).toList();
 	}
 
-	/** The other trouble outside of lanes. */
-	List<String> notices() {
-		List<String> notices = new ArrayList<>(cutOff());
-		notices.addAll(inState("FAILING", "The calls of %s to %s fail, at instances that it may not eject."));
-		notices.addAll(inState("NO_INSTANCE", "%s calls \"%s\", which has no instance."));
+	private static Trouble failingService(JsonObject failure) {
+		return new Trouble(
+				"About %d%% of the requests to %s fail: %s.".formatted(failure.getInt("failedPercent"),
+						failure.getString("service"), reasonSince(failure)),
+				"Affected callers: %s.".formatted(applications(failure)));
+	}
+
+	/** Returns the instances that are up, and that most callers have ejected. */
+	List<Trouble> sick() {
+		return all("ejections").filter((one) -> one.getBoolean("sick")).map(CallReport::ejectedInstance).toList();
+	}
+
+	private static Trouble ejectedInstance(JsonObject ejection) {
+		String verdict = ejection.getBoolean("sick") ? "is UP, but fails" : "has failed";
+		return new Trouble(
+				"%s %s %s: %s.".formatted(ejection.getString("service"), ejection.getString("address"), verdict,
+						reasonSince(ejection)),
+				"Ejected by %s: %s.".formatted(votes(ejection), applications(ejection)));
+	}
+
+	/** Returns the other trouble outside of lanes. */
+	List<Trouble> notices() {
+		List<Trouble> notices = new ArrayList<>(cutOff());
+		notices.addAll(inState("FAILING", "Requests to %s fail at an instance that cannot be ejected."));
+		notices.addAll(inState("NO_INSTANCE", "\"%s\" is called, but has no instance."));
 		all("ejections").filter((one) -> !one.getBoolean("sick") && !isInLane(one, "service"))
-			.forEach((one) -> notices
-				.add("%s %s: %s.".formatted(one.getString("service"), one.getString("address"), ejection(one))));
+			.map(CallReport::ejectedInstance)
+			.forEach(notices::add);
 		if (this.failure != null && !this.failure.equals(OLD_SERVER)) {
-			notices.add("Whether callers have ejected an instance is unknown.");
+			notices.add(new Trouble("Whether requests fail or callers have ejected an instance is unknown.", null));
 		}
 		return notices;
 	}
 
-	private List<String> inState(String state, String text) {
-		return where("calls", "state", state).filter((call) -> !isInLane(call, "caller") && !isInLane(call, "service"))
-			.map((call) -> text.formatted(call.getString("caller"), call.getString("service")))
+	/**
+	 * Returns one notice for each called service that is not already listed as failing.
+	 */
+	private List<Trouble> inState(String state, String text) {
+		Map<String, List<String>> callers = new LinkedHashMap<>();
+		for (JsonObject call : where("calls", "state", state).toList()) {
+			if (!isInLane(call, "caller") && !isInLane(call, "service")) {
+				callers.computeIfAbsent(call.getString("service"), (service) -> new ArrayList<>())
+					.add(call.getString("caller"));
+			}
+		}
+		all("failures").forEach((failure) -> callers.remove(failure.getString("service")));
+		return callers.entrySet()
+			.stream()
+			.map((entry) -> new Trouble(text.formatted(entry.getKey()),
+					"Affected callers: %s.".formatted(Names.abbreviated(entry.getValue()))))
 			.toList();
 	}
 
-	List<String> cutOff() {
+	List<Trouble> cutOff() {
 		return all("cutOff").filter((one) -> !isInLane(one, "application"))
-			.map((one) -> "%s %s is cut off since %s: it reaches none of the instances that it calls.".formatted(
-					one.getString("application"), one.getString("instance", "(no address)"),
-					Terminal.time(one.getString("since"))))
+			.map((one) -> new Trouble(
+					"%s %s is cut off since %s.".formatted(one.getString("application"),
+							one.getString("instance", "(no address)"), Terminal.time(one.getString("since"))),
+					"It reaches none of the instances that it calls."))
 			.toList();
 	}
 
-	/** What the callers see of one instance. */
+	/** Returns what the callers see of one instance. */
 	String of(String service, String address) {
 		return where("ejections", "service", service).filter((one) -> address.equals(one.getString("address")))
-			.map(CallReport::ejection)
+			.map((one) -> "%s, ejected by %s".formatted(reasonSince(one), votes(one)))
 			.findFirst()
 			.orElse(this.json.getBoolean("truncated") ? "unknown" : "not ejected");
 	}
 
-	private static String ejection(JsonObject one) {
-		return "%d of %d callers have ejected it (%s): %s since %s".formatted(one.getInt("ejectedBy"),
-				one.getInt("callers"), joined(one.getArray("applications").stream().map(String::valueOf)),
-				one.getString("reason", "failures"), Terminal.time(one.getString("since")));
+	private static String votes(JsonObject ejection) {
+		return ejection.getInt("ejectedBy") + " of " + Terminal.counted(ejection.getInt("callers"), "caller");
+	}
+
+	private static String reasonSince(JsonObject entry) {
+		String reason = entry.getString("reason", "");
+		if (reason.isEmpty()) {
+			reason = "errors";
+		}
+		else if (reason.matches("\\d+")) {
+			reason = "status " + reason;
+		}
+		return reason + " since " + Terminal.time(entry.getString("since"));
+	}
+
+	private static String applications(JsonObject entry) {
+		List<String> names = entry.getArray("applications").stream().map(String::valueOf).toList();
+		if (names.size() < MOST_APPLICATIONS) {
+			return Names.abbreviated(names);
+		}
+		List<String> shown = Names.fitting(names.subList(0, MOST_APPLICATIONS - 1));
+		return "%s and at least %d more".formatted(String.join(", ", shown), names.size() - shown.size());
 	}
 
 	boolean isCalled(String service) {
 		return where("calls", "service", service).findAny().isPresent();
 	}
 
+	/** Returns one line with the first callers of a service. */
 	String calledBy(String service) {
-		return "Called by: " + withGaps(
-				joined(where("calls", "service", service).map((call) -> "%s (%s%s)".formatted(call.getString("caller"),
-						Terminal.counted(call.getInt("instances"), "instance"),
-						call.getString("state").equals("FAILING") ? ", calls fail" : ""))));
+		List<String> callers = where("calls", "service", service).map((call) -> caller(call, "")).toList();
+		return "Called by: " + withGaps(callers.isEmpty() ? "none reported" : Names.abbreviated(callers));
 	}
 
-	/** The services that an application calls. */
-	List<String> targets(String caller) {
-		return where("calls", "caller", caller)
-			.map((call) -> call.getString("service") + switch (call.getString("state")) {
-				case "NO_INSTANCE" -> " (no instance)";
-				case "FAILING" -> " (calls fail)";
-				case "EJECTED" -> " (with ejections)";
-				default -> "";
-			})
-			.toList();
+	/**
+	 * Returns the lines with all callers of a service, and all services that it calls.
+	 */
+	List<String> neighbours(String service) {
+		List<String> lines = new ArrayList<>();
+		if (isCalled(service)) {
+			List<String> callers = where("calls", "service", service).map(CallReport::callerWithState).toList();
+			lines.addAll(Names.lines("Called by:", callers));
+			gaps().forEach((gap) -> lines.add("Note: " + gap));
+		}
+		else {
+			lines.add(calledBy(service));
+		}
+		List<String> targets = where("calls", "caller", service).map(CallReport::target).toList();
+		if (!targets.isEmpty()) {
+			lines.addAll(Names.lines("Calls:", targets));
+		}
+		return lines;
 	}
 
-	private static String joined(Stream<String> names) {
-		String text = names.collect(Collectors.joining(", "));
-		return text.isEmpty() ? "none reported" : text;
+	private static String callerWithState(JsonObject call) {
+		String trouble = switch (call.getString("state")) {
+			case "FAILING" -> ", " + failedCalls(call);
+			case "EJECTED" -> ", ejects an instance of this service";
+			default -> "";
+		};
+		return caller(call, trouble);
+	}
+
+	private static String caller(JsonObject call, String trouble) {
+		return "%s (%s%s)".formatted(call.getString("caller"), Terminal.counted(call.getInt("instances"), "instance"),
+				trouble);
+	}
+
+	private static String target(JsonObject call) {
+		return call.getString("service") + switch (call.getString("state")) {
+			case "NO_INSTANCE" -> " (no instance)";
+			case "FAILING" -> " (" + failedCalls(call) + ")";
+			case "EJECTED" -> " (with ejections)";
+			default -> "";
+		};
+	}
+
+	private static String failedCalls(JsonObject call) {
+		int percent = call.getInt("failedPercent");
+		return (percent > 0) ? "about " + percent + "% of calls fail" : "calls fail";
 	}
 
 	private static boolean isInLane(JsonObject entry, String field) {

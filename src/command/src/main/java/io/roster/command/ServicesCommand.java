@@ -90,11 +90,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 			rows.add(List.of(Instances.address(one), status(one), Terminal.time(one.getString("registeredAt")),
 					one.getString("id"), isCalled ? calls.of(service, Instances.address(one)) : ""));
 		}
-		List<String> notes = new ArrayList<>(List.of("", calls.calledBy(service)));
-		if (!calls.targets(service).isEmpty()) {
-			notes.add("Calls: " + String.join(", ", calls.targets(service)));
-		}
-		notes.addAll(calls.cutOff());
+		List<String> notes = new ArrayList<>(List.of(""));
+		calls.failingServices().forEach((trouble) -> notes.addAll(trouble.lines()));
+		notes.addAll(calls.neighbours(service));
+		calls.cutOff().forEach((trouble) -> notes.addAll(trouble.lines()));
 		lanes.forEach((lane) -> notes.add(ofLane(lane)));
 		return new Listing(list, rows, notes);
 	}

@@ -30,7 +30,9 @@ import picocli.CommandLine.Command;
 				+ "With --json, quorum is true, false, or null if it is unknown.",
 		"A service that has lost its last instance gives the exit code 2 for an hour. A normal stop does not. "
 				+ "Drain a program without Roster's starter before you stop it, or its stop counts as a loss.",
-		"An instance that most of its callers have ejected gives 1. Other trouble of callers is only named." },
+		"A service gives 2 while a caller sees too many of its requests fail, by default 20 percent or more. "
+				+ "The percentage shown covers only the affected callers. "
+				+ "An instance that most of its callers have ejected gives 1. Other trouble of callers is only named." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",
 				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand extends Subcommand implements Callable<Integer> {
@@ -118,8 +120,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		foundSome(WARNING, reserves.warnings(troubled), "warnings of imports");
 		CallReport calls = CallReport.read(api, null);
 		this.summary.put("Calls", calls.summary());
-		foundSome(WARNING, calls.sick(), "instances are ejected by most callers. See the console");
-		foundSome(NOTICE, calls.notices(), "notices of callers. See the console");
+		foundTroubles(CRITICAL, calls.failingServices(), "services fail. See the console");
+		foundTroubles(WARNING, calls.sick(), "instances are ejected by most callers. See the console");
+		foundTroubles(NOTICE, calls.notices(), "notices of callers. See the console");
 		this.summary.put("Locks", ofLocks(api));
 		if (this.tasks.count() > 0) {
 			this.summary.put(TASKS, Terminal.counted(this.tasks.count(), "scheduled task"));
@@ -144,8 +147,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void print(Finding finding) {
-		String text = "! " + Terminal.shown(finding.text());
-		terminal().print((finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text));
+		for (String line : finding.trouble().lines()) {
+			String text = Terminal.shown(line);
+			terminal().print((finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text));
+		}
 	}
 
 	private void printJson() {
@@ -159,7 +164,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void found(int level, String text) {
-		this.findings.add(new Finding(level, text));
+		this.findings.add(new Finding(level, new Trouble(text, null)));
 	}
 
 	private void readEnsemble(EnsembleReport report) {
@@ -283,9 +288,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void foundSome(int level, List<String> texts, String more) {
-		texts.stream().limit(MOST).forEach((text) -> found(level, text));
-		if (texts.size() > MOST) {
-			found(level, (texts.size() - MOST) + " more " + more);
+		foundTroubles(level, texts.stream().map((text) -> new Trouble(text, null)).toList(), more);
+	}
+
+	private void foundTroubles(int level, List<Trouble> troubles, String more) {
+		troubles.stream().limit(MOST).forEach((trouble) -> this.findings.add(new Finding(level, trouble)));
+		if (troubles.size() > MOST) {
+			found(level, (troubles.size() - MOST) + " more " + more);
 		}
 	}
 
@@ -340,11 +349,15 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 						longest);
 	}
 
-	private record Finding(int level, String text) {
+	private record Finding(int level, Trouble trouble) {
+
+		String text() {
+			return this.trouble.text();
+		}
 
 		JsonObject json() {
 			String name = (this.level == CRITICAL) ? "CRITICAL" : "WARNING";
-			return JsonObject.builder().value("level", name).value("text", this.text).done();
+			return JsonObject.builder().value("level", name).value("text", text()).done();
 		}
 	}
 

@@ -56,14 +56,26 @@ class ServiceCommandsTest {
 						{'lanes':[{'name':'bob','percent':0,'instances':[{'name':'bikesvc2@bob'}]},{'name':'canary','percent':20,
 						'instances':[{'name':'maps@canary'},{'name':'bikesvc@canary','address':'d','port':80,'status':'UP'}]}]}""");
 		List<String> lines = this.server.run("services", "bikesvc").lines();
-		assertThat(lines.get(1)).contains("2 of 2 callers have ejected it (shop\\u001b): 500 since");
+		assertThat(lines.get(1)).contains("status 500 since", "ejected by 2 of 2 callers");
 		assertThat(lines.get(2)).endsWith("not ejected");
-		assertThat(lines).endsWith("Called by: shop\\u001b (2 instances)", "Calls: maps (no instance)",
-				"Lane canary, with a share of 20%: d:80 UP");
+		assertThat(lines).endsWith("Called by: shop\\u001b (2 instances, ejects an instance of this service)",
+				"Calls: maps (no instance)", "Lane canary, with a share of 20%: d:80 UP");
 		JsonObject json = this.server.run("services", "bikesvc", "--json").json();
 		assertThat(json.getArray("instances")).hasSize(3);
 		assertThat(json.getArray("lanes")).hasSize(1);
 		assertThat(json.getObject("reports").getArray("ejections")).hasSize(1);
+	}
+
+	@Test
+	void aFailingServiceHasItsShareAndALineForEachCaller() {
+		this.server.answer("GET /calls?service=bikesvc", """
+				{'calls':[{'caller':'shop','service':'bikesvc','instances':2,'state':'FAILING','failedPercent':75},
+				{'caller':'recommendations','service':'bikesvc','instances':1,'state':'FAILING'}],'truncated':true,
+				'failures':[{'service':'bikesvc','failedPercent':75,'applications':['shop'],'reason':''}]}""");
+		assertThat(this.server.run("services", "bikesvc").lines())
+			.anyMatch((line) -> line.startsWith("! About 75% of the requests to bikesvc fail: errors since"))
+			.endsWith("Called by:", "  shop (2 instances, about 75% of calls fail)",
+					"  recommendations (1 instance, calls fail)", "Note: the list is incomplete");
 	}
 
 	@Test

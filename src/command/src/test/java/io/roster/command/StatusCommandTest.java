@@ -1,6 +1,8 @@
 package io.roster.command;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
 
 import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
@@ -63,7 +65,7 @@ class StatusCommandTest {
 					1 | lane canary has a share of 5%, and no instance | /lanes | {'lanes':[{'name':'canary','percent':5,'instances':[]}]}
 					1 | The reserve in west is stale since | /reserves | {'centres':[{'name':'west','staleSince':'2026-01-01T12:00:00Z','services':[]}]}
 					1 | import of invoices from http://b fails: it answers 401 | /reserves | {'centres':[],'failingImports':[{'url':'http://b','service':'invoices','reason':'it answers 401'}]}
-					1 | bikesvc a:80 is UP, but 2 of 3 callers have ejected it (shop, gateway): 500 since | /calls | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':2,'callers':3,'applications':['shop','gateway'],'reason':'500','since':'2026-01-01T12:00:00Z','sick':true}]}
+					1 | bikesvc a:80 is UP, but fails: status 500 since | /calls | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':2,'callers':3,'applications':['shop','gateway'],'reason':'500','since':'2026-01-01T12:00:00Z','sick':true}]}
 					2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
 					""")
 	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
@@ -91,18 +93,40 @@ class StatusCommandTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """
-					billing calls "invoice", which has no instance | 200 | {'calls':[{'caller':'billing','service':'invoice','state':'NO_INSTANCE'}]}
-					calls of shop to maps fail | 200 | {'calls':[{'caller':'shop','service':'maps','state':'FAILING'}]}
+					"invoice" is called, but has no instance | 200 | {'calls':[{'caller':'billing','service':'invoice','state':'NO_INSTANCE'}]}
+					Requests to maps fail | 200 | {'calls':[{'caller':'shop','service':'maps','state':'FAILING'}]}
 					billing b:80 is cut off | 200 | {'cutOff':[{'application':'billing','instance':'b:80'}]}
-					bikesvc a:80: 1 of 3 callers | 200 | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':1,'callers':3,'applications':['shop']}]}
+					Ejected by 1 of 3 callers: shop | 200 | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':1,'callers':3,'applications':['shop']}]}
 					ejected an instance is unknown | 503 | {'detail':'not loaded'}
 					""")
 	void otherTroubleOfCallersIsNamedAndExitsWith0(String notice, int status, String answer) throws Exception {
 		this.server.answer("GET /calls", status, answer);
-		assertThat(this.server.run("status").lines()).last().asString().contains(notice);
+		assertThat(this.server.run("status").lines()).anyMatch((line) -> line.contains(notice))
+			.doesNotContain("All is well.");
 		JsonObject json = this.server.run("status", "--json").json();
 		assertThat(json.getArray("findings")).isEmpty();
 		assertThat(json.getArray("notices")).singleElement().asString().contains(notice);
+	}
+
+	@Test
+	void aFailingServiceIsCriticalAndComesFirstInShortLines() throws Exception {
+		String service = "s".repeat(40);
+		List<String> callers = IntStream.range(10, 30).mapToObj((i) -> "'" + "c".repeat(38) + i + "'").toList();
+		this.server.answer("GET /calls", """
+				{'calls':[{'caller':'shop','service':'%1$s','state':'FAILING'}],
+				'ejections':[{'service':'%1$s','address':'10.100.100.100:8080','ejectedBy':40,'callers':40,
+				'applications':%2$s,'reason':'no answer','since':'2026-01-01T12:00:00Z','sick':true}],
+				'failures':[{'service':'%1$s','failedPercent':75,'applications':%2$s,'reason':'500',
+				'since':'2026-01-01T12:00:00Z'}]}""".formatted(service, callers));
+		Run run = this.server.run("status");
+		assertThat(run.code()).isEqualTo(2);
+		assertThat(run.out()).containsSubsequence("! About 75% of the requests to " + service + " fail: status 500",
+				"  Affected callers: ccc", "10 and at least 19 more.", "is UP, but fails: no answer",
+				"  Ejected by 40");
+		assertThat(run.out().lines()).allMatch((line) -> line.length() <= 120);
+		JsonObject json = JsonParser.object().from(this.server.run("status", "--json").out());
+		assertThat(json.getArray("findings").getObject(0).getString("text")).contains("75%", "Affected callers");
+		assertThat(json.getArray("notices")).isEmpty();
 	}
 
 	@Test

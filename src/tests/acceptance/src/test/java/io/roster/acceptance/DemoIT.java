@@ -159,12 +159,12 @@ class DemoIT {
 		ConditionFactory soon = Awaitility.await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofSeconds(1));
 		assertThat(Http.put(load, "{\"perSecond\":20}").status()).isEqualTo(200);
 		assertThat(Http.put(sickness, "{\"sick\":true}").status()).isEqualTo(200);
-		String ejected = "1 of 1 callers have ejected it (demo-consumer): 500";
-		assertThat(soon
-			.until(() -> roster.run("status"),
-					(status) -> status.output().contains(sickness.getPort() + " is UP, but " + ejected))
-			.code()).isOne();
-		assertThat(roster.output("services", "bikesvc")).contains(ejected, "Called by: demo-consumer (1 instance)");
+		String sick = sickness.getPort() + " is UP, but fails: status 500 since";
+		var status = soon.until(() -> roster.run("status"), (run) -> run.output().contains(sick));
+		assertThat(status.output()).contains("Ejected by 1 of 1 caller: demo-consumer.");
+		assertThat(status.code()).as(status.output()).isOne();
+		assertThat(roster.output("services", "bikesvc")).contains("status 500 since", "ejected by 1 of 1 caller",
+				"Called by: demo-consumer (1 instance, ejects an instance of this service)");
 		assertThat(Http.put(sickness, "{\"sick\":false}").status()).isEqualTo(200);
 		soon.untilAsserted(() -> assertThat(roster.output("status")).contains("All is well."));
 		assertThat(Http.put(load, "{\"perSecond\":0}").status()).isEqualTo(200);

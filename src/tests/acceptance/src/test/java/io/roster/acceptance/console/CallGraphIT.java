@@ -38,19 +38,20 @@ class CallGraphIT {
 			aShareHasItsLaneAndBothPercentages(scene, console);
 			ofManyServicesTheNeighboursAreDrawn(scene, console);
 			aPhoneShowsItInChinese(phone);
+			aFailingServiceComesFirstWithItsWholeName(scene, console, phone);
 		}
 	}
 
 	private void theFirstPageLeadsToTheSickInstance(ConsolePage console) {
 		assertThat(boxes(console)).hasCount(7);
-		assertThat(console.main().locator(".graph .call:has(.sign) title")).hasText(
-				new String[] { "consumer calls bikesvc: instance ejected", "gateway calls bikesvc: instance ejected" });
-		console.text("bikesvc 127.0.0.1:8082 is up, but 3 of 3 callers have ejected it (consumer, gateway): 500 for")
-			.press("Enter");
+		assertThat(console.main().locator(".graph .call:has(.sign) title")).hasText(new String[] {
+				"consumer calls bikesvc: called instance ejected", "gateway calls bikesvc: called instance ejected" });
+		console.text("bikesvc 127.0.0.1:8082 is up, but fails: status 500 for").press("Enter");
 		assertThat(console.row(":8082")).containsText("ejected by 3 of 3");
 		assertThat(console.row(":8081")).containsText("no ejection reported");
 		assertThat(console.main().locator(".calls li"))
-			.containsText(new String[] { "consumer 2 instances", "gateway 1 instance", "stock from 3 instances" });
+			.containsText(new String[] { "consumer 2 instances ejects an instance of this service",
+					"gateway 1 instance", "stock from 3 instances" });
 		assertThat(console.findings()).isEmpty();
 	}
 
@@ -66,7 +67,7 @@ class CallGraphIT {
 			scene.report("consumer", port, call("maps", 2, "FAILURES", MARKUP, 8030), call("bikesvc"));
 		}
 		console.show("services/maps");
-		assertThat(console.row(":8030")).containsText("consumer: " + MARKUP);
+		assertThat(console.row(":8030")).containsText(MARKUP + " for");
 		console.press(console.row(":8031"), "Drain");
 		assertThat(console.dialog()).containsText("requests to maps may fail. Called by: consumer");
 		console.agree("Change nothing");
@@ -74,15 +75,17 @@ class CallGraphIT {
 
 	private void theCureAndOtherTroubleAppear(CallScene scene, ConsolePage console) throws Exception {
 		console.show("overview");
-		scene.report("bikesvc", 8081, call("stock", 2, "CONNECTION", "refused", 8050, 8051));
+		scene.report("bikesvc", 8081, call("stock", 2, "CONNECTION", "refused", 8050, 8051),
+				call("accounts", 1, "CONNECTION", "refused", 8040));
 		scene.report("billing", 8020, call("invoice", 0, "", ""),
-				"{\"service\":\"accounts\",\"instances\":1,\"failing\":[{\"address\":\"127.0.0.1:8040\"}]}");
+				"{\"service\":\"accounts\",\"instances\":2,\"failing\":[{\"address\":\"127.0.0.1:8040\"}]}");
 		scene.report("stock", 8050, call("bikesvc"), call("stock"));
 		assertThat(attention(console)).containsText("bikesvc 127.0.0.1:8081 is cut off");
-		assertThat(attention(console)).containsText("billing calls invoice, which has no instance.");
-		assertThat(attention(console)).containsText("Requests from billing to accounts fail");
+		assertThat(attention(console))
+			.containsText("invoice is called, but has no instance. Affected callers: billing.");
+		assertThat(attention(console)).containsText("Requests to accounts fail");
 		assertThat(attention(console)).not().containsText(":8082");
-		assertThat(console.main().locator(".graph .call")).hasCount(10);
+		assertThat(console.main().locator(".graph .call")).hasCount(11);
 		console.show("services");
 		assertThat(console.row("invoice")).containsText("called, but no instance");
 	}
@@ -102,7 +105,7 @@ class CallGraphIT {
 		}
 		Locator centre = console.main().locator(".graph [aria-current]");
 		assertThat(console.main().locator(".graph .rest")).hasText("147 more");
-		assertThat(boxes(console)).hasCount(9);
+		assertThat(boxes(console)).hasCount(10);
 		assertThat(console.main().locator("img")).hasCount(0);
 		console.main().getByLabel("Neighbours of").selectOption("billing");
 		assertThat(centre).containsText("billing");
@@ -121,8 +124,31 @@ class CallGraphIT {
 			assertThat(phone.main().locator(".graph .rest")).hasText("另有 151 个");
 			assertThat(phone.width()).isEqualTo(360);
 		}
-		assertThat(attention(phone)).containsText("billing 调用的 invoice 没有实例。");
+		assertThat(attention(phone)).containsText("被调用的 invoice 没有实例。受影响的调用方：billing。");
 		assertThat(phone.findings()).isEmpty();
+	}
+
+	private void aFailingServiceComesFirstWithItsWholeName(CallScene scene, ConsolePage console, ConsolePage phone)
+			throws Exception {
+		String service = "payment-authorization-gateway-europe-001";
+		scene.register(service, 8070);
+		for (int i = 100; i < 140; i++) {
+			scene.report("customer-recommendation-engine-world-" + i, 9100 + i, CallScene.failingCall(service, 75));
+		}
+		console.show("overview");
+		Locator first = attention(console).locator("li").first();
+		assertThat(first).containsText("About 75% of the requests to " + service + " fail: status 500 for");
+		assertThat(first).containsText("world-101 and at least 18 more.");
+		assertThat(attention(phone).locator("li").first()).containsText("的请求约 75% 失败：状态码 500");
+		for (ConsolePage page : new ConsolePage[] { console, phone }) {
+			assertThat(page.main().locator(".graph [aria-current] strong")).hasText(service);
+			assertThat(boxes(page).evaluateAll("all => all.every(box => box.scrollHeight <= box.clientHeight)"))
+				.isEqualTo(true);
+			page.show("services/" + service);
+			assertThat(page.main().locator(".failure")).containsText("75%");
+		}
+		assertThat(console.main().locator(".calls li").first()).containsText("about 75% of its calls fail");
+		assertThat(phone.width()).isEqualTo(360);
 	}
 
 	private static Locator attention(ConsolePage console) {

@@ -91,6 +91,12 @@ final class CallScene implements AutoCloseable {
 		return "{\"service\":\"%s\",\"instances\":%d,\"ejected\":[%s]}".formatted(service, instances, ejected);
 	}
 
+	static String failingCall(String service, int percent) {
+		return """
+				{"service":"%s","instances":3,"failed":{"percent":%d,"reason":"500","forMs":240000}}"""
+			.formatted(service, percent);
+	}
+
 	URI uri(String path) {
 		return this.server.uri(path);
 	}

@@ -1,0 +1,44 @@
+package io.roster.command.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats lists of names, so that many or long names do not make a long line. */
+public final class Names {
+
+	/** The columns that a list may take within a line. */
+	private static final int WIDTH = 70;
+
+	private Names() {
+	}
+
+	/** Returns the names that fit into a line, and the number of the others. */
+	public static String abbreviated(List<String> names) {
+		List<String> shown = fitting(names);
+		String text = String.join(", ", shown);
+		int omitted = names.size() - shown.size();
+		return (omitted > 0) ? text + " and " + omitted + " more" : text;
+	}
+
+	/** Returns the first names that fit into a line. The first name always fits. */
+	public static List<String> fitting(List<String> names) {
+		for (int count = 2; count <= names.size(); count++) {
+			if (Terminal.width(String.join(", ", names.subList(0, count))) > WIDTH) {
+				return names.subList(0, count - 1);
+			}
+		}
+		return names;
+	}
+
+	/** Returns all names: in the heading's line if they fit, otherwise one per line. */
+	public static List<String> lines(String heading, List<String> names) {
+		if (fitting(names).size() == names.size()) {
+			return List.of(heading + " " + String.join(", ", names));
+		}
+		List<String> lines = new ArrayList<>();
+		lines.add(heading);
+		names.forEach((name) -> lines.add("  " + name));
+		return lines;
+	}
+
+}
