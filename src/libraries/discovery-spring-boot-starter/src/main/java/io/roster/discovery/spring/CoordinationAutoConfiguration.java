@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -22,8 +23,11 @@ import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the ZooKeeper connection. A process
@@ -32,23 +36,14 @@ import org.springframework.core.annotation.Order;
  */
 @AutoConfiguration(after = ZookeeperAutoConfiguration.class)
 @ConditionalOnBean({ CuratorFramework.class, ZookeeperProperties.class })
+@Import(CoordinationAutoConfiguration.ReleasedBeanName.class)
 public final class CoordinationAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
 
 	private static final String BEAN_NAME = "rosterCoordination";
 
-	private static final String ALIAS = "coordination";
-
-	/** Keeps the bean name of earlier releases, unless the application uses it. */
-	@Bean
-	static BeanFactoryPostProcessor rosterCoordinationAlias() {
-		return (beans) -> {
-			if (beans.containsBeanDefinition(BEAN_NAME) && !beans.containsBean(ALIAS)) {
-				beans.registerAlias(BEAN_NAME, ALIAS);
-			}
-		};
-	}
+	private static final String RELEASED_NAME = "coordination";
 
 	/**
 	 * The members' own idea of their addresses need not be reachable from here. The first
@@ -93,6 +88,21 @@ public final class CoordinationAutoConfiguration {
 							+ "spring.cloud.zookeeper.connect-string={}. Give both the address of Roster's ensemble",
 					actual, configured);
 		}
+	}
+
+	/** Keeps the bean name of earlier releases, unless the application uses it. */
+	static final class ReleasedBeanName implements ImportBeanDefinitionRegistrar {
+
+		@Override
+		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+			if (registry.containsBeanDefinition(BEAN_NAME) && !registry.isBeanNameInUse(RELEASED_NAME)) {
+				BeanDefinition definition = registry.getBeanDefinition(BEAN_NAME);
+				registry.removeBeanDefinition(BEAN_NAME);
+				registry.registerBeanDefinition(RELEASED_NAME, definition);
+				registry.registerAlias(RELEASED_NAME, BEAN_NAME);
+			}
+		}
+
 	}
 
 }

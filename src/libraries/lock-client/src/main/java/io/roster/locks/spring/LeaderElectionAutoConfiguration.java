@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for {@link LeaderElections}: one election
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Configuration;
 @AutoConfiguration(after = LockClientAutoConfiguration.class)
 @ConditionalOnBean(LockClient.class)
 @EnableConfigurationProperties(LeaderElectionProperties.class)
+@Import(ReleasedBeanNames.class)
 public final class LeaderElectionAutoConfiguration {
 
 	@Bean

@@ -2,6 +2,7 @@ package io.roster.locks.spring;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
@@ -39,7 +40,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "roster.locks.client.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(LockClientProperties.class)
-@Import(BeanAliases.class)
+@Import(ReleasedBeanNames.class)
 public final class LockClientAutoConfiguration {
 
 	@Bean(destroyMethod = "close")

@@ -27,11 +27,8 @@ import org.springframework.context.event.ContextClosedEvent;
  */
 final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 
-	/** The bean that depends on the client, and waits for locked methods. */
-	private static final String CALLS = "rosterWithLockCalls";
-
 	/** These beans have the client also in an application that takes no lock. */
-	private static final Set<String> PASSIVE_BEANS = Set.of("lockClientHealthIndicator", "rosterLeaderElections",
+	private static final List<String> PASSIVE_BEANS = List.of("lockClientHealthIndicator", "rosterLeaderElections",
 			"rosterLockRegistry");
 
 	private final ConfigurableApplicationContext context;
@@ -52,12 +49,13 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 			return;
 		}
 		// A queued task may make the first call, when Spring creates no more beans.
-		this.beans.getBean(CALLS);
+		String calls = definitionName("rosterWithLockCalls");
+		this.beans.getBean(calls);
 		Set<String> neededByClient = new HashSet<>();
-		addWithDependencies(CALLS, neededByClient);
+		addWithDependencies(calls, neededByClient);
 		for (String name : singletonsBackToFirstExecutor()) {
 			if (!neededByClient.contains(name)) {
-				this.beans.registerDependentBean(CALLS, name);
+				this.beans.registerDependentBean(calls, name);
 			}
 		}
 	}
@@ -77,7 +75,15 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 	}
 
 	private boolean isInjected(String name) {
-		return !PASSIVE_BEANS.containsAll(List.of(this.beans.getDependentBeans(name)));
+		List<String> passive = PASSIVE_BEANS.stream().map(this::definitionName).toList();
+		return !passive.containsAll(List.of(this.beans.getDependentBeans(definitionName(name))));
+	}
+
+	/** Resolves an alias. Spring lists the original name first among its aliases. */
+	private String definitionName(String name) {
+		String[] aliases = this.beans.getAliases(name);
+		boolean isAlias = aliases.length > 0 && !this.beans.containsBeanDefinition(name);
+		return isAlias ? aliases[0] : name;
 	}
 
 	private void addWithDependencies(String name, Set<String> names) {

@@ -34,7 +34,7 @@ import org.springframework.core.type.AnnotationMetadata;
  * without a {@link LockClient}, such a method fails, and never runs without its lock.
  */
 @AutoConfiguration
-@Import({ WithLockAutoConfiguration.Proxies.class, BeanAliases.class })
+@Import({ WithLockAutoConfiguration.Proxies.class, ReleasedBeanNames.class })
 public final class WithLockAutoConfiguration {
 
 	@Bean

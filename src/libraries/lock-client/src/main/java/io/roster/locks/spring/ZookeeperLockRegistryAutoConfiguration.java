@@ -31,7 +31,7 @@ import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
 @ConditionalOnBean(CuratorFramework.class)
 @ConditionalOnProperty(name = "roster.locks.registry", havingValue = "zookeeper", matchIfMissing = true)
 @EnableConfigurationProperties(LockRegistryProperties.class)
-@Import(BeanAliases.class)
+@Import(ReleasedBeanNames.class)
 public final class ZookeeperLockRegistryAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(ZookeeperLockRegistryAutoConfiguration.class);

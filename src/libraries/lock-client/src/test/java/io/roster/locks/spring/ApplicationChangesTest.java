@@ -45,13 +45,14 @@ class ApplicationChangesTest {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lockClient", "lockRegistry", "lockProvider", "leaderElections", "withLockCalls" })
-	void aReleasedNameIsAnAliasUnlessTheApplicationUsesIt(String name) {
+	void aReleasedNameNamesTheDefinitionUnlessTheApplicationUsesIt(String name) {
 		ApplicationContextRunner all = this.runner
 			.withConfiguration(AutoConfigurations.of(ShedLockAutoConfiguration.class));
 		String prefixed = "roster" + StringUtils.capitalize(name);
 		all.withBean(name, String.class, () -> "own")
 			.run((context) -> assertThat(context).hasBean(prefixed).getBean(name).isEqualTo("own"));
 		all.run((context) -> assertThat(context.getBean(name)).isSameAs(context.getBean(prefixed)));
+		all.run((context) -> assertThat(context.getBeanDefinitionNames()).contains(name));
 	}
 
 	@Test

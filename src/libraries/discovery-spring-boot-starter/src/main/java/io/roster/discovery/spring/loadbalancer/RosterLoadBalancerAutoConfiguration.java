@@ -27,7 +27,7 @@ import org.springframework.http.HttpRequest;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for Spring Cloud LoadBalancer. It sends
- * each request to the instance with the fewest requests. A service with a load balancer
+ * each request to an instance that is well and not busy. A service with a load balancer
  * configuration of its own keeps this configuration.
  * <p>
  * Roster's failover replaces the retries of Spring Cloud, even with
