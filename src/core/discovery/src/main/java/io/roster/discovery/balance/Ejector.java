@@ -161,28 +161,26 @@ final class Ejector<T> {
 		if (failures.isOutlier(load.pause().isOnProbation(now))) {
 			ejectForFailures(exchange, failures.describeComparison(), now);
 		}
-		else if (failures.failsHalf() && hasUnusedAlternative(exchange, now)) {
+		else if (failures.failsMost() && hasCleanAlternatives(load, now)) {
 			ejectForFailures(exchange, failures.describeLastRequests(), now);
 		}
 	}
 
 	/**
-	 * Returns whether an instance without failures gets no requests to compare with, for
-	 * example because it is in another zone.
+	 * Returns whether a fifth of the instances have no recent failure. The comparison
+	 * with all others misses that if most of them fail too, or get no requests. Much
+	 * lighter instances do not count, because their few requests prove little.
 	 */
-	private boolean hasUnusedAlternative(Exchange<T> exchange, long now) {
-		boolean isInOwnZone = this.listed.stream()
-			.anyMatch((entry) -> entry.load() == exchange.load() && entry.inOwnZone());
-		boolean getsAllRequests = exchange.load().failures().hasNoComparison();
+	private boolean hasCleanAlternatives(InstanceLoad failing, long now) {
+		int clean = 0;
 		for (Entry<T> entry : this.listed) {
-			// A light instance gets few requests by design, and could not take the load.
-			boolean isLight = entry.load().weight() < exchange.load().weight() / 2.0;
-			boolean isUnused = (getsAllRequests && !isLight) || (isInOwnZone && !entry.inOwnZone());
-			if (isUnused && !entry.load().isEjected() && entry.load().failures().isClean(now)) {
-				return true;
+			InstanceLoad other = entry.load();
+			boolean isLight = other.weight() < failing.weight() / 2.0;
+			if (!isLight && !other.isEjected() && other.failures().isCleanBeside(failing.failures(), now)) {
+				clean++;
 			}
 		}
-		return false;
+		return 5 * clean >= this.listed.size();
 	}
 
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {

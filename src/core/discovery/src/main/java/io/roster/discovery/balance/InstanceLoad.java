@@ -15,6 +15,8 @@ final class InstanceLoad {
 
 	private static final Duration LONGEST_WARM_UP = Duration.ofDays(1);
 
+	private static final long STALLED_AFTER = Duration.ofSeconds(3).toNanos();
+
 	private final Turns.Turn turn;
 
 	private final RecentFailures failures;
@@ -40,6 +42,11 @@ final class InstanceLoad {
 	 * The start of the newest attempt that the instance has answered, with any status.
 	 */
 	private long reachedAt;
+
+	private boolean awaitsAnswer;
+
+	/** The start of the first attempt since the last answer. */
+	private long awaitsAnswerSince;
 
 	private int dropsInARow;
 
@@ -90,6 +97,10 @@ final class InstanceLoad {
 	}
 
 	void begun(long now) {
+		if (!this.awaitsAnswer) {
+			this.awaitsAnswer = true;
+			this.awaitsAnswerSince = now;
+		}
 		this.requests.begun(now);
 		this.pause.requestBegun(now);
 		this.streak.requestBegun(now);
@@ -103,15 +114,15 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Returns {@code false} after an error, which is quick and makes an instance look
-	 * idle.
+	 * Returns whether the instance answers well. Quick errors make an instance look idle.
 	 */
-	boolean hasComparableLoad() {
-		return !isEjected() && this.lastOutcome == Outcome.ANSWERED;
+	boolean hasComparableLoad(long now) {
+		return !isEjected() && this.lastOutcome == Outcome.ANSWERED && !isStalled(now);
 	}
 
 	/** Records that an attempt got an answer, with any status. */
 	void reached(long begunAt) {
+		this.awaitsAnswer = false;
 		this.dropsInARow = 0;
 		if (begunAt - this.reachedAt > 0) {
 			this.reachedAt = begunAt;
@@ -121,6 +132,13 @@ final class InstanceLoad {
 	/** Returns whether the instance has answered an attempt that began after the time. */
 	boolean wasReachedAfter(long time) {
 		return this.reachedAt - time > 0;
+	}
+
+	/**
+	 * Returns whether the instance has got requests for some seconds, and answered none.
+	 */
+	boolean isStalled(long now) {
+		return this.awaitsAnswer && now - this.awaitsAnswerSince >= STALLED_AFTER;
 	}
 
 	/** Counts a dropped connection, and returns their number since the last answer. */

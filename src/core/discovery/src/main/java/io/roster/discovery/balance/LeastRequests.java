@@ -151,7 +151,7 @@ public final class LeastRequests<T> {
 			if (times.merge(known.identity(), 1, Integer::sum) == 1) {
 				InstanceLoad load = this.loads.computeIfAbsent(known.identity(),
 						(identity) -> new InstanceLoad(known.age(), this.turns.new Turn(),
-								new RecentFailures(this.totals, now), now));
+								new RecentFailures(this.totals), now));
 				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
 			}
 		}

@@ -1,6 +1,8 @@
 package io.roster.discovery.balance;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * Compares the failures of one instance with those of the other instances in the same
@@ -26,6 +28,8 @@ final class RecentFailures {
 
 	private static final int LAST_REQUESTS = 20;
 
+	private static final int MANY_FAILURES = 12;
+
 	private static final long CLEAN_AFTER = Duration.ofMinutes(1).toNanos();
 
 	private final Totals service;
@@ -49,14 +53,11 @@ final class RecentFailures {
 	 */
 	private long history;
 
-	/** The requests of this instance since the last request of another instance. */
-	private long requestsAlone;
+	/** The times of the last twelve failures, the oldest first. */
+	private final Deque<Long> failureTimes = new ArrayDeque<>();
 
-	private long cleanAt;
-
-	RecentFailures(Totals service, long now) {
+	RecentFailures(Totals service) {
 		this.service = service;
-		this.cleanAt = now;
 	}
 
 	/** Counts a request of this instance. */
@@ -65,7 +66,6 @@ final class RecentFailures {
 			this.otherRequests += this.service.requests - this.seenRequests;
 			this.otherFailures += this.service.failures - this.seenFailures;
 		}
-		this.requestsAlone = (this.service.requests == this.seenRequests) ? this.requestsAlone + 1 : 1;
 		this.service.requests++;
 		this.requests++;
 		this.history <<= 1;
@@ -73,7 +73,10 @@ final class RecentFailures {
 			this.service.failures++;
 			this.failures++;
 			this.history |= 1;
-			this.cleanAt = now + CLEAN_AFTER;
+			this.failureTimes.addLast(now);
+			if (this.failureTimes.size() > MANY_FAILURES) {
+				this.failureTimes.removeFirst();
+			}
 		}
 		this.seenRequests = this.service.requests;
 		this.seenFailures = this.service.failures;
@@ -102,21 +105,18 @@ final class RecentFailures {
 				&& evidence() >= needed;
 	}
 
-	/** Returns whether the instance has failed at least 10 of its last 20 requests. */
-	boolean failsHalf() {
-		return 2 * lastFailures() >= LAST_REQUESTS;
+	/** Returns whether the instance has failed at least 12 of its last 20 requests. */
+	boolean failsMost() {
+		return lastFailures() >= MANY_FAILURES;
 	}
 
 	/**
-	 * Returns whether the other instances have had no request during its last failures.
+	 * Returns whether this instance has failed no request for a minute, and none during
+	 * the last twelve failures of another instance.
 	 */
-	boolean hasNoComparison() {
-		return 2 * this.requestsAlone >= LAST_REQUESTS;
-	}
-
-	/** Returns whether the instance has failed no request for a minute. */
-	boolean isClean(long now) {
-		return now - this.cleanAt >= 0;
+	boolean isCleanBeside(RecentFailures failing, long now) {
+		Long last = this.failureTimes.peekLast();
+		return last == null || (now - last >= CLEAN_AFTER && last - failing.failureTimes.getFirst() < 0);
 	}
 
 	String describeComparison() {

@@ -51,7 +51,7 @@ final class Rotation<T> {
 			}
 			// An instance can be in several groups, so its turn may have moved.
 			boolean isNext = slot.due == entry.load().turn().due();
-			if (isNext && takesTurn(slot.index, now)) {
+			if (isNext && takesTurn(slot.index, eligible, now)) {
 				chosen = entry;
 			}
 			enqueue(slot);
@@ -60,13 +60,14 @@ final class Rotation<T> {
 		return chosen;
 	}
 
-	private boolean takesTurn(int index, long now) {
+	private boolean takesTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
-		if (!load.advanceWarmUp(now)) {
+		boolean isBusy = isBusy(index, eligible, now);
+		if ((isBusy && load.isStalled(now)) || !load.advanceWarmUp(now)) {
 			load.turn().pass();
 			return false;
 		}
-		if (isBusy(index, now) && load.turn().trySkip()) {
+		if (isBusy && load.turn().trySkip()) {
 			return false;
 		}
 		load.turn().take();
@@ -74,10 +75,10 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Returns whether an instance has over twice the others' requests in progress, by
-	 * weight.
+	 * Returns whether an instance is stalled, or has over twice the load of others that
+	 * answer well.
 	 */
-	private boolean isBusy(int index, long now) {
+	private boolean isBusy(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
 		int own = load.requests().recent(now);
 		if (own == 0) {
@@ -86,8 +87,9 @@ final class Rotation<T> {
 		double requests = 0;
 		double weights = 0;
 		for (int distance = 1; distance <= COMPARED && distance < this.entries.size(); distance++) {
-			InstanceLoad other = this.entries.get((index + distance) % this.entries.size()).load();
-			if (other.hasComparableLoad()) {
+			Entry<T> entry = this.entries.get((index + distance) % this.entries.size());
+			InstanceLoad other = entry.load();
+			if (other.hasComparableLoad(now) && eligible.test(entry)) {
 				requests += other.requests().recent(now);
 				weights += other.turnsPerRound();
 			}
@@ -97,7 +99,7 @@ final class Rotation<T> {
 		}
 		// Instances lighter than this one are often idle by chance.
 		double margin = Math.max(1, load.turnsPerRound() / weights);
-		return own >= 2 * requests * load.turnsPerRound() / weights + margin;
+		return load.isStalled(now) || own >= 2 * requests * load.turnsPerRound() / weights + margin;
 	}
 
 	private void enqueue(Slot slot) {

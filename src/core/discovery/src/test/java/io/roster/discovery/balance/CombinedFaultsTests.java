@@ -10,6 +10,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -114,6 +115,16 @@ class CombinedFaultsTests {
 	void aFastInstanceGetsLittleMoreThanItsShareAndASlowOneLess(double rate) {
 		assertThat(shareOfFour(Fault.FAST_AND_WRONG, rate)).isBetween(0.24, 0.30);
 		assertThat(shareOfFour(Fault.SLOW, rate)).isLessThan(0.2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SICK, 3, 4, 0.6", "SICK, 2, 3, 0.56", "FROZEN, 2, 3, 0.15", "FROZEN, 1, 2, 0.1" })
+	void badInstancesDoNotHideEachOther(Fault fault, int bad, int instances, double mostFailed) {
+		History history = new History(1, instances);
+		history.home.subList(0, bad).forEach((server) -> server.fault = fault);
+		history.addRequests(8, 0, 0);
+		assertThat(failedPart(Playback.withRoster(history).playAll(), new History.Interval(7, 20)))
+			.isLessThan(mostFailed);
 	}
 
 	private static double shareOfFour(Fault fault, double rate) {

@@ -58,7 +58,7 @@ class LeastRequestsTests {
 		counts(2, instances);
 		Call hung = this.balancer.begin("a", Routing.BALANCED);
 		pass(Duration.ofSeconds(14));
-		assertThat(counts(100, instances).get("a")).isBetween(32, 34);
+		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
 		pass(Duration.ofSeconds(16));
 		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
 		hung.end(Outcome.UNKNOWN);
