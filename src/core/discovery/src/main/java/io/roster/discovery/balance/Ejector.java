@@ -172,11 +172,15 @@ final class Ejector<T> {
 	 * lighter instances do not count, because their few requests prove little.
 	 */
 	private boolean hasCleanAlternatives(InstanceLoad failing, long now) {
+		long since = failing.failures().failingSince();
 		int clean = 0;
 		for (Entry<T> entry : this.listed) {
 			InstanceLoad other = entry.load();
 			boolean isLight = other.weight() < failing.weight() / 2.0;
-			if (!isLight && !other.isEjected() && other.failures().isCleanBeside(failing.failures(), now)) {
+			// Errors often arrive sooner than answers, so open requests prove nothing
+			// yet.
+			boolean isUndecided = other.requests().all() > 0 && !other.wasReachedAfter(since);
+			if (!isLight && !isUndecided && !other.isEjected() && other.failures().isCleanSince(since, now)) {
 				clean++;
 			}
 		}

@@ -110,13 +110,15 @@ final class RecentFailures {
 		return lastFailures() >= MANY_FAILURES;
 	}
 
-	/**
-	 * Returns whether this instance has failed no request for a minute, and none during
-	 * the last twelve failures of another instance.
-	 */
-	boolean isCleanBeside(RecentFailures failing, long now) {
+	/** Returns the time of the oldest of the last twelve failures. There must be one. */
+	long failingSince() {
+		return this.failureTimes.getFirst();
+	}
+
+	/** Returns whether the instance has had no failure since a time, and for a minute. */
+	boolean isCleanSince(long time, long now) {
 		Long last = this.failureTimes.peekLast();
-		return last == null || (now - last >= CLEAN_AFTER && last - failing.failureTimes.getFirst() < 0);
+		return last == null || (now - last >= CLEAN_AFTER && last - time < 0);
 	}
 
 	String describeComparison() {
