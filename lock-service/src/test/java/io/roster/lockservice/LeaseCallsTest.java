@@ -148,7 +148,7 @@ class LeaseCallsTest {
 		assertThat(replica.get("/api/v1/locks?search=LIST-").json().path("locks")).hasSize(3);
 		assertThat(replica.get("/api/v1/locks?limit=1&search=" + name).text())
 			.contains("\"locks\":[{\"name\":\"long-list-1\"")
-			.endsWith("\"all\":{\"locks\":3,\"held\":3,\"waiting\":1}}");
+			.endsWith("\"all\":{\"locks\":3,\"held\":3,\"waiting\":1,\"tasks\":0}}");
 	}
 
 	@Test
