@@ -47,6 +47,18 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-test</artifactId>
     </dependency>
+    <!-- No sample uses it. OldProgramsIT compiles the demos of the releases against the same repository. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-http</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
