@@ -27,7 +27,13 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @param ownSessionOnly whether only the nodes of this process's own session are kept
 	 */
 	public MirrorOptions(boolean data, boolean ownSessionOnly) {
-		this(data, ownSessionOnly, null, false, Integer.MAX_VALUE);
+		this(data, ownSessionOnly, null, false);
+	}
+
+	/** Creates options without a limit for the size of the data. */
+	public MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable UnaryOperator<String> partOf,
+			boolean watchesParts) {
+		this(data, ownSessionOnly, partOf, watchesParts, Integer.MAX_VALUE);
 	}
 
 	/**
@@ -64,7 +70,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions onDemand(UnaryOperator<String> partOf) {
-		return new MirrorOptions(true, false, partOf, false, Integer.MAX_VALUE);
+		return new MirrorOptions(true, false, partOf, false);
 	}
 
 	/**
@@ -75,7 +81,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions subtreesOnDemand() {
-		return new MirrorOptions(true, false, UnaryOperator.identity(), true, Integer.MAX_VALUE);
+		return new MirrorOptions(true, false, UnaryOperator.identity(), true);
 	}
 
 	/**
