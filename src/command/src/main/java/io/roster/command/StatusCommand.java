@@ -292,9 +292,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void foundTroubles(int level, List<Trouble> troubles, String more) {
-		troubles.stream().limit(MOST).forEach((trouble) -> this.findings.add(new Finding(level, trouble)));
-		if (troubles.size() > MOST) {
-			found(level, (troubles.size() - MOST) + " more " + more);
+		// A line that counts one further finding would be no shorter than the finding.
+		int shown = (troubles.size() == MOST + 1) ? MOST + 1 : MOST;
+		troubles.stream().limit(shown).forEach((trouble) -> this.findings.add(new Finding(level, trouble)));
+		if (troubles.size() > shown) {
+			found(level, (troubles.size() - shown) + " more " + more);
 		}
 	}
 
