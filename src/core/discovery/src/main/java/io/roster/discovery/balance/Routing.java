@@ -3,7 +3,7 @@ package io.roster.discovery.balance;
 /** Why an attempt goes to its instance. This decides what its failure proves. */
 public enum Routing {
 
-	/** It is the first attempt of a request that any instance could have got. */
+	/** The first attempt of a request that any instance could have got. */
 	BALANCED,
 
 	/** A sticky session has bound the request to the instance. */
