@@ -5,6 +5,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -19,6 +20,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.http.access.TestKey;
 import io.roster.http.access.TokenIssuer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,11 +67,19 @@ class ConnectionTest {
 
 	private final UUID lease = UUID.randomUUID();
 
+	private final List<Line> opened = new ArrayList<>();
+
 	@BeforeAll
 	static void start(SharedReplicas shared) {
 		connectString = shared.connectString();
 		issuer = shared.issuer();
 		replica = shared.withCredentials();
+	}
+
+	/** A principal has few connections, and other test classes use the same key. */
+	@AfterEach
+	void closeConnections() {
+		this.opened.forEach((line) -> line.socket.abort());
 	}
 
 	@Test
@@ -215,7 +225,6 @@ class ConnectionTest {
 			.untilAsserted(() -> assertThat(lines).filteredOn((line) -> line.closed.isDone())
 				.extracting((line) -> line.closed.join())
 				.containsExactly(1013));
-		lines.forEach((line) -> line.socket.abort());
 	}
 
 	private void awaitWaiters(int count) {
@@ -282,8 +291,10 @@ class ConnectionTest {
 			.join();
 	}
 
-	private static Line open(String key) {
-		return new Line(replica, authorized(key));
+	private Line open(String key) {
+		Line line = new Line(replica, authorized(key));
+		this.opened.add(line);
+		return line;
 	}
 
 	private String lease(UUID id) {
