@@ -241,7 +241,8 @@ class RegistrationsTests {
 		assertThat(one.registrations.deregister(key, Replica.ANYBODY).get(30, TimeUnit.SECONDS)).isTrue();
 		one.coordination.client().create().forPath(path, instance);
 		one.coordination.client().create().forPath(record(key), record);
-		assertGone(other, key);
+		// The other replica may still have the first registration in its mirror.
+		await().atMost(BOUND).untilAsserted(() -> assertGone(other, key));
 		register(other, key, said);
 		heartbeat(one, key);
 		assertThat(only("copied").path()).isNotEqualTo(path);
