@@ -46,6 +46,33 @@ class ConfigUsageTests extends ServerTest {
 	}
 
 	@Test
+	void theCredentialsInTheSourceNamesOfEarlierStartersAreHidden() throws Exception {
+		long version = put("sources", "price");
+		String notes = "'notes':[" + entry("sources", "price", "overridden") + "]";
+		report("sources", "url", version, notes.replace("because", "URL [http://a:s3cret@files/a.yml] has priority"));
+		report("sources", "file", version + 1, notes.replace("because", "file [/etc/a.yml] has priority"));
+		awaitStates("sources", "/properties/price/usage", "OVERRIDDEN 2 [url, file]");
+		assertThat(this.api.get("/api/v1/config/sources").body()).doesNotContain("s3cret")
+			.contains("a source at http://… has priority", "file [/etc/a.yml] has priority");
+	}
+
+	@Test
+	void theValuesOfAListThatHidesAnotherHaveOneWarning() throws Exception {
+		put("hiding", "routes-limit");
+		long version = put("hiding", "routes%5B0%5D.id");
+		for (String instance : List.of("a", "b")) {
+			report("hiding", instance, version++,
+					"'hiddenLists':[{'context':'/config/hiding','list':'routes','elements':4},7,{'list':[]}]");
+		}
+		awaitStates("hiding", "/properties/routes[0].id/usage", "IN_USE 2 [a, b]");
+		JsonNode properties = this.api.json("/api/v1/config/hiding").path("properties");
+		assertThat(properties.at("/routes[0].id/usage/warnings")).extracting(JsonNode::asString)
+			.containsExactly("The stored list routes hides 4 elements of the application's own list. "
+					+ "Spring does not merge lists.");
+		assertThat(properties.at("/routes-limit/usage").has("warnings")).isFalse();
+	}
+
+	@Test
 	void theExceptionsThatEarlierStartersReportAreHidden() throws Exception {
 		String revision = "'revision':'" + put("earlier", "host") + "',";
 		String report = "{%s'refused':[{'context':'/config/earlier','property':'host','reason':'%s'}]}";

@@ -1,7 +1,9 @@
 package io.roster.registry.appconfig.usage;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,11 +15,13 @@ import java.util.TreeMap;
  * use, by revision
  * @param incomplete the other instances that import the context, by revision
  * @param mentions by property, the instances that list it
+ * @param hiddenElements by stored list, the most elements that it hides in one instance
  */
-record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<String, List<Mention>> mentions) {
+record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<String, List<Mention>> mentions,
+		Map<String, Integer> hiddenElements) {
 
 	ContextReports() {
-		this(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+		this(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new HashMap<>());
 	}
 
 	int importers() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.roster.discovery.report.HiddenList;
 import io.roster.registry.appconfig.usage.ContextReports.Mention;
 import io.roster.registry.appconfig.usage.UsageView.Example;
 import lombok.AccessLevel;
@@ -100,7 +101,17 @@ public final class ContextUsage {
 		if (this.isForAll) {
 			tally.ignoreUnreadIfAnyReads();
 		}
-		return tally.view();
+		return tally.view(warnings(key));
+	}
+
+	private List<String> warnings(String key) {
+		String list = HiddenList.listOf(key);
+		Integer elements = (list != null) ? this.reports.hiddenElements().get(list) : null;
+		if (elements == null) {
+			return List.of();
+		}
+		return List.of("The stored list %s hides %d %s of the application's own list. Spring does not merge lists."
+			.formatted(list, elements, (elements == 1) ? "element" : "elements"));
 	}
 
 	private List<Mention> mentions(String key) {
@@ -157,9 +168,9 @@ public final class ContextUsage {
 			}
 		}
 
-		UsageView view() {
+		UsageView view(List<String> warnings) {
 			return new UsageView(this.groups.values().stream().mapToInt(UsageView.Group::count).sum(),
-					List.copyOf(this.groups.values()));
+					List.copyOf(this.groups.values()), warnings);
 		}
 
 	}

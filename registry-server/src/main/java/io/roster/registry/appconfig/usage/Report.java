@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
+import io.roster.discovery.report.HiddenList;
+import io.roster.discovery.report.OverridingSource;
 import io.roster.registry.reports.ReportData;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -24,9 +26,10 @@ import tools.jackson.databind.JsonNode;
  * @param contexts the paths of the configuration that the instance imports
  * @param entries the values that the instance does not simply use, each one once
  * @param complete whether the instance uses all other values that it has read
+ * @param hiddenLists the application's own lists that stored lists hide
  */
 record Report(@Nullable String application, @Nullable String instance, long revision, Set<String> contexts,
-		List<Entry> entries, boolean complete) {
+		List<Entry> entries, boolean complete, List<HiddenList> hiddenLists) {
 
 	static final int MOST_ENTRIES = 100;
 
@@ -67,7 +70,20 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 		boolean complete = json.path("evidence").asBoolean(false) && read >= 0 && hasAllRefusals && hasAllNotes
 				&& !json.path("truncated").asBoolean(false);
 		return new Report(text(json.path("application")), text(json.path("instance")), (read >= 0) ? read : written,
-				contexts, new ArrayList<>(entries.values()), complete);
+				contexts, new ArrayList<>(entries.values()), complete, hiddenLists(json.path("hiddenLists")));
+	}
+
+	private static List<HiddenList> hiddenLists(JsonNode json) {
+		List<HiddenList> lists = new ArrayList<>();
+		for (JsonNode each : json.valueStream().limit(MOST_ENTRIES).toList()) {
+			String context = text(each.path("context"));
+			String list = text(each.path("list"));
+			int elements = each.path("elements").intValue(0);
+			if (context != null && list != null && elements > 0) {
+				lists.add(new HiddenList(context, list, elements));
+			}
+		}
+		return lists;
 	}
 
 	/** Returns whether the whole list was understood. */
@@ -83,8 +99,11 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 				isWhole = false;
 				continue;
 			}
-			entries.merge(List.of(context, property),
-					new Entry(context, property, state.apply(each), text(each.path("reason"))),
+			String reason = text(each.path("reason"));
+			if (reason != null && state.apply(each) == UseState.OVERRIDDEN) {
+				reason = OverridingSource.withoutCredentials(reason);
+			}
+			entries.merge(List.of(context, property), new Entry(context, property, state.apply(each), reason),
 					(one, other) -> (one.state().compareTo(other.state()) <= 0) ? one : other);
 		}
 		return isWhole;

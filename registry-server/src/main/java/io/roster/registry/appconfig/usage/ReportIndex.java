@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import io.roster.discovery.report.HiddenList;
 import io.roster.registry.appconfig.usage.ContextReports.Mention;
 
 /**
@@ -39,6 +40,9 @@ final class ReportIndex {
 		for (String path : report.contexts()) {
 			ContextReports context = at(path);
 			(report.complete() ? context.complete() : context.incomplete()).add(report);
+		}
+		for (HiddenList hidden : report.hiddenLists()) {
+			at(hidden.context()).hiddenElements().merge(hidden.list(), hidden.elements(), Math::max);
 		}
 		for (Report.Entry entry : report.entries()) {
 			at(entry.context()).mentions()

@@ -1,7 +1,9 @@
 package io.roster.command.config;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 import com.grack.nanojson.JsonObject;
@@ -34,7 +36,7 @@ public final class ConfigTables {
 	/** Below the table stands who does not use a value, and why. */
 	public static void printProperties(JsonObject application, Terminal terminal) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("PROPERTY", "VALUE", "SINCE", "BY", "USE")));
-		List<String> details = new ArrayList<>();
+		Set<String> details = new LinkedHashSet<>();
 		new TreeMap<>(application.getObject("properties")).forEach((key, value) -> {
 			JsonObject property = (JsonObject) value;
 			String use = property.has("usage") ? use(key, property.getObject("usage"), details)
@@ -50,8 +52,9 @@ public final class ConfigTables {
 		details.forEach((line) -> terminal.print(terminal.warn(Terminal.shown(line))));
 	}
 
-	private static String use(String key, JsonObject json, List<String> details) {
+	private static String use(String key, JsonObject json, Set<String> details) {
 		ValueUsage usage = new ValueUsage(json);
+		usage.warnings().forEach((warning) -> details.add("! " + warning));
 		// Instances that do not report would be named for each property.
 		usage.details(false)
 			.stream()

@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -141,6 +143,9 @@ public final class UsageWait {
 	 */
 	public int report(List<ConfigEdit> edits) {
 		print();
+		Set<String> warnings = new LinkedHashSet<>();
+		this.usages.values().forEach((usage) -> warnings.addAll(usage.warnings()));
+		warnings.forEach((warning) -> this.terminal.printError("warning: " + warning));
 		this.applications.values().forEach((application) -> ValueUsage.hintAtName(application, this.terminal));
 		this.unknown.stream().limit(MOST_NAMED).forEach(this.terminal::printError);
 		boolean isUsed = !edits.isEmpty() && this.usages.size() == edits.size()

@@ -50,6 +50,11 @@ public record ValueUsage(JsonObject json) {
 				: groups().stream().map(this::counted).collect(Collectors.joining(", "));
 	}
 
+	/** Returns the side effects of the value, such as a list that it hides. */
+	List<String> warnings() {
+		return this.json.getArray("warnings", new JsonArray()).stream().map(String::valueOf).toList();
+	}
+
 	/** A line for each state and reason, with the names of the instances. */
 	public List<String> details(boolean withUsers) {
 		List<String> lines = new ArrayList<>();

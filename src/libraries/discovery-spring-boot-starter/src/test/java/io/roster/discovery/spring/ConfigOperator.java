@@ -100,7 +100,7 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 			.orElse(report.isMissingNode() ? "no report" : "in use");
 	}
 
-	private JsonNode report() throws Exception {
+	JsonNode report() throws Exception {
 		for (String name : this.client.getChildren().forPath(REPORTS)) {
 			try {
 				JsonNode report = JsonMapper.shared().readTree(this.client.getData().forPath(REPORTS + "/" + name));

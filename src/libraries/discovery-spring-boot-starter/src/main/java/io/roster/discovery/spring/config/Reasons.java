@@ -110,8 +110,24 @@ final class Reasons {
 		FieldError field = (error instanceof FieldError known) ? known : null;
 		boolean plain = field != null && isStored(field.getRejectedValue())
 				&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
-		return ((field != null) ? field.getField() + ": " + quoted(field.getRejectedValue()) + " " : "")
+		return ((field != null) ? fieldName(field) + ": " + quoted(field.getRejectedValue()) + " " : "")
 				+ ((this.forLog || plain) ? error.getDefaultMessage() : "fails a validation" + SEE_LOG);
+	}
+
+	/**
+	 * Returns the path of a field. The key of a map can be a token or a URL from the
+	 * application's environment, so a report has the key only if a stored name has it.
+	 */
+	private String fieldName(FieldError error) {
+		String path = error.getField();
+		int start = path.indexOf('[');
+		int end = path.lastIndexOf(']');
+		if (this.forLog || start < 0 || end < start) {
+			return path;
+		}
+		String key = path.substring(start + 1, end);
+		boolean stored = this.suspects.stream().anyMatch((change) -> change.key().property().contains(key));
+		return stored ? path : path.substring(0, start + 1) + "…" + path.substring(end);
 	}
 
 	/** The properties that a failed binding names. */

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.NearestName;
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.report.HiddenList;
+import io.roster.discovery.report.OverridingSource;
 import io.roster.discovery.spring.config.ImportedConfig.Refusal;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -66,10 +68,23 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 					.map((each) -> entry(each.change().key(), each.reason().reported()))
 					.toList());
 		report.put("notes", notes);
+		report.put("hiddenLists", hiddenLists());
 		report.put("evidence", true);
 		report.put("publicReasons", true);
 		report.put("truncated", truncated);
 		return JsonWriter.standard().writeToString(report);
+	}
+
+	private List<Map<String, Object>> hiddenLists() {
+		return new HiddenLists(this.config.environment, this.config.values).find()
+			.stream()
+			.limit(MOST_HINTS)
+			.map(UsageReport::entry)
+			.toList();
+	}
+
+	private static Map<String, Object> entry(HiddenList hidden) {
+		return new TreeMap<>(Map.of("context", hidden.context(), "list", hidden.list(), "elements", hidden.elements()));
 	}
 
 	private static Map<String, String> entry(ValueAddress key, String reason) {
@@ -91,7 +106,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>();
 		for (Change value : this.config.inUse()) {
 			ValueAddress key = value.key();
-			verdicts.put(key, overriding(key).map((source) -> new Verdict(State.OVERRIDDEN, source + " has priority"))
+			verdicts.put(key, overriding(key)
+				.map((source) -> new Verdict(State.OVERRIDDEN, OverridingSource.reason(source)))
 				.or(() -> ofReaders(key, value.names(), lookedUp))
 				.orElseGet(() -> new Verdict(State.UNREAD,
 						"nothing has asked for it" + ((verdicts.size() < MOST_HINTS) ? nearest(key, lookedUp) : ""))));

@@ -1,0 +1,50 @@
+package io.roster.discovery.report;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Describes the property source that overrides a stored value.
+ * <p>
+ * Every viewer can read a report, and Spring names a source after its location. A
+ * location can have credentials in its user information, its path or its parameters, so
+ * no part of it but the scheme is reported. The names of local files are reported whole.
+ */
+public final class OverridingSource {
+
+	private static final String HAS_PRIORITY = " has priority";
+
+	private static final Pattern URL_SCHEME = Pattern.compile("\\b[A-Za-z][A-Za-z0-9+.-]{0,30}://");
+
+	private static final Pattern USER_OR_PARAMETER = Pattern.compile("[@?=;]|://");
+
+	private OverridingSource() {
+	}
+
+	/**
+	 * Returns the reason to report for an overridden value.
+	 * @param sourceName the name of the property source that has priority
+	 * @return a reason without credentials
+	 */
+	public static String reason(String sourceName) {
+		return withoutCredentials(sourceName + HAS_PRIORITY);
+	}
+
+	/**
+	 * Removes possible credentials from a reason. Starters up to 0.1.0-preview.4 report
+	 * the whole name of the source.
+	 * @param reason the reason that an instance reports for an overridden value
+	 * @return a reason without credentials
+	 */
+	public static String withoutCredentials(String reason) {
+		Matcher scheme = URL_SCHEME.matcher(reason);
+		if (scheme.find()) {
+			return "a source at " + scheme.group() + "…" + HAS_PRIORITY;
+		}
+		if (USER_OR_PARAMETER.matcher(reason).find()) {
+			return "a source whose name may contain credentials" + HAS_PRIORITY;
+		}
+		return reason;
+	}
+
+}
