@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.config.ConfigDataResource;
+import org.springframework.boot.context.properties.bind.Binder;
 
 /**
  * One znode whose children are properties, as {@code spring.config.import} names it.
@@ -32,6 +33,12 @@ final class ConfigImport extends ConfigDataResource {
 		this.profile = profile;
 		this.address = address;
 		this.optional = optional;
+	}
+
+	/** Returns whether the switches of Spring Cloud ZooKeeper allow imports. */
+	static boolean isEnabled(Binder binder) {
+		return binder.bind("spring.cloud.zookeeper.enabled", Boolean.class).orElseGet(() -> true)
+				&& binder.bind("spring.cloud.zookeeper.config.enabled", Boolean.class).orElseGet(() -> true);
 	}
 
 	@Override

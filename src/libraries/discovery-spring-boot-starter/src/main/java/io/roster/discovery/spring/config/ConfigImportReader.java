@@ -47,6 +47,9 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
  * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then an
  * application with {@code optional:zookeeper:} starts without the imported values, and
  * reads them as soon as ZooKeeper answers. Without {@code optional:}, the start fails.
+ * <p>
+ * In a test, an optional import does not wait if the connection is refused. A test slice
+ * skips an optional import, unless the test has its own address or import.
  */
 @Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
 public final class ConfigImportReader implements EnvironmentPostProcessor {
@@ -77,16 +80,29 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		if (imports.isEmpty()) {
 			return;
 		}
-		if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
-			leaveForTheStart(imports, sources);
-		}
-		else if (this.bootstrap.isRegistered(ImportedConfig.class)) {
+		if (this.bootstrap.isRegistered(ImportedConfig.class)) {
 			Objects.requireNonNull(this.bootstrap.get(ConfigUpdates.class)).onForeignRefresh();
 			fill(imports, sources, Objects.requireNonNull(this.bootstrap.get(ImportedConfig.class)));
+		}
+		else if (!ConfigImport.isEnabled(Binder.get(environment))) {
+			remove(imports, sources);
+		}
+		else if (isSkippedBySlice(new TestEnvironment(environment), imports)) {
+			this.log.info("This test slice skips the optional configuration in ZooKeeper. To read it, set "
+					+ CONNECT_STRING + " in the properties of the test");
+			remove(imports, sources);
+		}
+		else if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
+			leaveForTheStart(imports, sources);
 		}
 		else {
 			start(environment, imports);
 		}
+	}
+
+	private static boolean isSkippedBySlice(TestEnvironment test, List<Unread> imports) {
+		return test.isSlice() && imports.stream().allMatch((unread) -> unread.resource.optional)
+				&& !test.overrides(CONNECT_STRING) && !test.overrides("spring.config.import");
 	}
 
 	/**
@@ -95,6 +111,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 */
 	private void leaveForTheStart(List<Unread> imports, MutablePropertySources sources) {
 		keep(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
+		remove(imports, sources);
+	}
+
+	private static void remove(List<Unread> imports, MutablePropertySources sources) {
 		imports.forEach((unread) -> sources.remove(unread.getName()));
 	}
 
@@ -119,7 +139,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			.withAccess(
 					Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null), ZnodeAccess::open))
 			.withTls(this.bootstrap.getOrElse(ClientTls.class, null))), config.values.contexts());
-		config.start(read(mirrors, imports, properties));
+		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
 		StartCheck check = new StartCheck(config, new ValueHistory(client));
 		config.withoutBeans().forEach(check::check);
 		keep(client, imports);
@@ -136,14 +156,17 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
 	}
 
-	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, ZookeeperProperties properties) {
+	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, ZookeeperProperties properties,
+			boolean inTest) {
 		CuratorFramework client = mirrors.coordination().client();
 		List<String> needed = imports.stream()
 			.filter((unread) -> !unread.resource.optional)
 			.map((unread) -> ImportedValues.context(unread.getName()))
 			.toList();
 		try {
-			if (isConnected(client, properties)) {
+			boolean skipsWait = inTest && needed.isEmpty()
+					&& ConnectString.isRefused(client.getZookeeperClient().getCurrentConnectionString());
+			if (!skipsWait && isConnected(client, properties)) {
 				return mirrors.read(StoredValues.NONE, (context, denial) -> {
 					if (needed.contains(context)) {
 						throw new IllegalStateException(denial);

@@ -21,7 +21,8 @@ import org.springframework.web.util.UriComponents;
 
 /**
  * Finds out which znodes {@code spring.config.import=zookeeper:} means, by the rules of
- * Spring Cloud ZooKeeper, whose own resolver it precedes.
+ * Spring Cloud ZooKeeper, whose own resolver it precedes. The files of profiles are not
+ * loaded yet, so {@link ConfigImportReader} decides whether the import is switched on.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImport> {
@@ -38,7 +39,7 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 
 	@Override
 	public boolean isResolvable(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-		return AVAILABLE && new Rules(this.logs).isResolvable(context, location);
+		return AVAILABLE && location.hasPrefix("zookeeper:");
 	}
 
 	@Override
@@ -49,7 +50,16 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 	@Override
 	public List<ConfigImport> resolveProfileSpecific(ConfigDataLocationResolverContext context,
 			ConfigDataLocation location, Profiles profiles) {
-		return new Rules(this.logs).imports(context, location, profiles);
+		try {
+			return new Rules(this.logs).imports(context, location, profiles);
+		}
+		catch (IllegalArgumentException ex) {
+			if (ConfigImport.isEnabled(context.getBinder())) {
+				throw ex;
+			}
+			// The address of an unused import may be an unresolved placeholder.
+			return List.of();
+		}
 	}
 
 	/** Apart, for applications without spring-cloud-zookeeper-config. */

@@ -1,5 +1,13 @@
 package io.roster.discovery.spring.config;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.stream.Stream;
+
 import org.apache.zookeeper.client.ConnectStringParser;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -14,6 +22,9 @@ public final class ConnectString {
 
 	private static final String FORM = "It must be host:port pairs separated by commas, such as "
 			+ "zk-1:2181,zk-2:2181,zk-3:2181, with an optional path (/some/root) behind the last one";
+
+	/** Windows reports a refused connection only after about two seconds. */
+	private static final int PROBE_TIMEOUT_MILLIS = 3_000;
 
 	private ConnectString() {
 	}
@@ -35,6 +46,34 @@ public final class ConnectString {
 		}
 		catch (IllegalArgumentException ex) {
 			throw invalid(text, FORM + ": " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Returns whether each server refuses a connection, or has an unknown host. A silent
+	 * server may only be slow, and does not count. Blocks while it connects.
+	 */
+	static boolean isRefused(String text) {
+		return new ConnectStringParser(text).getServerAddresses().stream().allMatch(ConnectString::refuses);
+	}
+
+	private static boolean refuses(InetSocketAddress server) {
+		try {
+			return Stream.of(InetAddress.getAllByName(server.getHostString()))
+				.allMatch((address) -> refuses(address, server.getPort()));
+		}
+		catch (UnknownHostException ex) {
+			return true;
+		}
+	}
+
+	private static boolean refuses(InetAddress address, int port) {
+		try (Socket socket = new Socket()) {
+			socket.connect(new InetSocketAddress(address, port), PROBE_TIMEOUT_MILLIS);
+			return false;
+		}
+		catch (IOException ex) {
+			return !(ex instanceof SocketTimeoutException);
 		}
 	}
 
