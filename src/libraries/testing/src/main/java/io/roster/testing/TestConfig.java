@@ -79,8 +79,7 @@ public final class TestConfig {
 			objection = Stream.concat(report.path("refused").valueStream(), report.path("notes").valueStream())
 				.filter((entry) -> path
 					.equals(entry.path("context").asString() + "/" + entry.path("property").asString()))
-				.filter((entry) -> !entry.has("bound")
-						&& !entry.path("kind").asString("").matches("unread|unknown|used"))
+				.filter((entry) -> !entry.path("kind").asString("").matches("unread|unknown|used"))
 				.map((entry) -> entry.path("reason").asString())
 				.findFirst();
 		}

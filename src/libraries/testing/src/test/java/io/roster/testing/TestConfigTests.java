@@ -32,12 +32,12 @@ class TestConfigTests {
 	void aValueReachesThePropertiesOfASharedModule(@Autowired CompanyProperties company) throws Exception {
 		this.config.set("company.seats", "2");
 		assertThat(company.getSeats()).isEqualTo(2);
-		assertThat(report()).contains("\"kind\":\"restart\",\"property\":\"company.seats\"");
+		assertThat(report()).contains("\"kind\":\"unknown\",\"property\":\"company.seats\"");
 	}
 
 	@Test
 	void aValueThatNeedsARestartFails() {
-		assertThatIllegalStateException().isThrownBy(() -> this.config.set("spring.task.execution.pool.core-size", "3"))
+		assertThatIllegalStateException().isThrownBy(() -> this.config.set("frame.size", "3"))
 			.withMessageContaining("only at the start");
 	}
 
@@ -68,7 +68,7 @@ class TestConfigTests {
 	}
 
 	@TestConfiguration(proxyBeanMethods = false)
-	@EnableConfigurationProperties({ CompanyProperties.class, Bell.class })
+	@EnableConfigurationProperties({ CompanyProperties.class, Bell.class, Frame.class })
 	static class Beans {
 
 		@Bean
@@ -77,6 +77,10 @@ class TestConfigTests {
 			return "ring";
 		}
 
+	}
+
+	@ConfigurationProperties("frame")
+	record Frame(int size) {
 	}
 
 	@ConfigurationProperties("bell")

@@ -97,7 +97,7 @@ class ConfigOrdinaryBeansTests {
 						() -> shop.getBean("orders", HikariDataSource.class).getMaximumPoolSize()),
 				row("archive.maximum-pool-size", "restart",
 						() -> shop.getBean("archive", HikariDataSource.class).getMaximumPoolSize()),
-				row("spring.cloud.openfeign.client.config.stock.read-timeout", "restart",
+				row("spring.cloud.openfeign.client.config.stock.read-timeout", "unknown",
 						() -> Integer.parseInt(shop.getBean(Stock.class).timeout())),
 				row("constructed.number", "restart", () -> shop.getBean(ConfigBeans.Constructed.class).number()),
 				row("constructed.numbr", "unread", () -> shop.getBean(ConfigBeans.Constructed.class).number()),

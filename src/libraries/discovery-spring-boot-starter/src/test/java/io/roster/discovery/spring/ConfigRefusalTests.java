@@ -99,7 +99,7 @@ class ConfigRefusalTests {
 			assertThat(state(context)).isEqualTo("new 2.50 4 PT5M RED [Zoo, Park] {} 1.10 [A] 300 300 7");
 			assertThat(output.toString().lines().filter((line) -> line.contains("refuses " + property))).singleElement()
 				.asString()
-				.contains("/config/" + name, reason);
+				.contains("ERROR", "/config/" + name, reason);
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.roster.discovery.spring;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
@@ -17,7 +18,10 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.validation.BindingResult;
 import org.springframework.validation.Errors;
+import org.springframework.validation.FieldError;
 import org.springframework.validation.Validator;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,10 +42,31 @@ class ConfigSecretsTests {
 			ConfigOperator operator = new ConfigOperator(ensemble, client, "shop");
 			try (ConfigurableApplicationContext context = operator.run(Beans.class, "broker.host=mq",
 					"broker.password=s3cret")) {
-				for (String host : List.of("mq 2", "invalid", "field", "object")) {
+				for (String host : List.of("mq 2", "invalid", "field", "object", "key")) {
 					operator.push("broker.host=" + host);
 					assertThat(operator.shown("broker.host")).startsWith("refused").doesNotContain("s3cret");
 					assertThat(output).contains("amqp://shop:s3cret@" + host);
+				}
+			}
+		}
+	}
+
+	@Test
+	void theNameOfAnOverridingSourceIsReportedWithoutCredentials() throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				CuratorFramework client = CuratorFrameworkFactory.newClient(ensemble.connectString(),
+						new RetryOneTime(100))) {
+			client.start();
+			ConfigOperator operator = new ConfigOperator(ensemble, client, "shop");
+			try (ConfigurableApplicationContext context = operator.run(Beans.class, "broker.host=mq")) {
+				for (String name : List.of("Config resource 'URL [http://shop:s3cret@files/shop.yml]'",
+						"https://files/shop.yml?token=s3cret", "configserver:https://git/s3cret/shop.yml",
+						"http://shop:a/b s3cret#@files", "jdbc:oracle:thin:shop/s3cret@db", "vault:shop;key=s3cret")) {
+					context.getEnvironment()
+						.getPropertySources()
+						.addFirst(new MapPropertySource(name, Map.of("limit", "1")));
+					operator.push("limit=" + name.length());
+					assertThat(operator.shown("limit")).startsWith("overridden").doesNotContain("s3cret");
 				}
 			}
 		}
@@ -68,6 +93,8 @@ class ConfigSecretsTests {
 				case "invalid" -> throw new InvalidConfigurationPropertyValueException("broker.host", broker.host, url);
 				case "field" -> errors.rejectValue("host", "unknown", url);
 				case "object" -> errors.reject("unknown", url);
+				case "key" ->
+					((BindingResult) errors).addError(new FieldError("broker", "peers[" + url + "]", "is unknown"));
 				default -> {
 				}
 			}

@@ -141,7 +141,8 @@ class ConfigTableTests {
 		after.put(way.key(), way.live() ? way.good() : way.own());
 		operator.push(way.key() + "=" + way.good());
 		assertThat(all(running)).isEqualTo(after);
-		assertThat(operator.shown(way.key())).startsWith(way.live() ? "in use" : "restart");
+		String withoutEffect = way.key().startsWith("spring.") ? "unknown" : "restart";
+		assertThat(operator.shown(way.key())).startsWith(way.live() ? "in use" : withoutEffect);
 		for (String change : List.of(way.key() + "=" + way.bad(), "banner.text=" + way.key())) {
 			operator.push(change);
 			assertThat(all(running)).isEqualTo(after);
@@ -172,10 +173,10 @@ class ConfigTableTests {
 	}
 
 	@Test
-	void theBeanOfALibraryGetsAValueButTheReportAsksForARestart() throws Exception {
+	void theBeanOfALibraryGetsAValueWhoseEffectIsUnknown() throws Exception {
 		String key = "spring.cloud.loadbalancer.retry.max-retries-on-same-service-instance";
 		operator.push(key + "=9");
-		assertThat(operator.shown(key)).startsWith("restart");
+		assertThat(operator.shown(key)).startsWith("unknown");
 		operator.push(key + "=x");
 		assertThat(operator.shown(key)).startsWith("refused");
 		assertThat(running.getBean(LoadBalancerClientsProperties.class).getRetry().getMaxRetriesOnSameServiceInstance())

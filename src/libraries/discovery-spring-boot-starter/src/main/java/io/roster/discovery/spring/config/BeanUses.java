@@ -14,28 +14,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import io.roster.discovery.spring.config.UsageReport.State;
 import io.roster.discovery.spring.config.UsageReport.Verdict;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
-import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StringUtils;
 
 /** Learns how each bean takes properties, before it takes them for the first time. */
 final class BeanUses implements InstantiationAwareBeanPostProcessor {
@@ -43,6 +38,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private final DefaultListableBeanFactory beans;
 
 	private final ImportedConfig config;
+
+	private final Rebinder rebinder;
 
 	private final Consumer<List<PropertyReader>> onFirst;
 
@@ -60,9 +57,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private volatile Map<ValueAddress, String> conditionValues = Map.of();
 
-	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Consumer<List<PropertyReader>> onFirst) {
+	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Rebinder rebinder,
+			Consumer<List<PropertyReader>> onFirst) {
 		this.beans = beans;
 		this.config = config;
+		this.rebinder = rebinder;
 		this.onFirst = onFirst;
 	}
 
@@ -90,7 +89,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			BeanDefinition definition = this.beans.getMergedBeanDefinition(name);
 			if (which.test(definition) && !definition.isAbstract()) {
-				Optional.ofNullable(this.beans.getType(name, false)).ifPresent((type) -> learn(name, type));
+				// Spring binds a factory, and not its product, such as a scoped proxy.
+				String bound = this.beans.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name;
+				Optional.ofNullable(this.beans.getType(bound, false)).ifPresent((type) -> learn(name, type));
 			}
 		}
 	}
@@ -126,38 +127,26 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		String user = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
 		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
 		List<PropertyReader> uses = new ArrayList<>(injections.uses(user, kind).toList());
-		Method factory = definition.getResolvedFactoryMethod();
-		ConfigurationPropertyName prefix = Stream.of(factory, type)
-			.filter(Objects::nonNull)
-			.map((place) -> AnnotatedElementUtils.findMergedAnnotation(place, ConfigurationProperties.class))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.map((annotation) -> ConfigurationPropertyName.adapt(annotation.prefix(), '.'))
-			.orElse(null);
+		ConfigurationPropertyName prefix = prefix(type, definition);
 		Predicate<ConfigurationPropertyName> below = name.equals(GatewayRoutes.WEBMVC_BEAN) ? this::isRoute
 				: (property) -> prefix != null && prefix.isAncestorOf(property);
 		if (isRefreshed(definition)) {
 			uses.add(new PropertyReader(user, uses.stream().map(PropertyReader::reads).reduce(below, Predicate::or),
 					definition.isLazyInit() ? PropertyReader.Kind.LIVE : PropertyReader.Kind.REFRESHED,
-					(changes) -> BeanCopies.make(this.beans, name, madeAnewOrChanged(changes))));
+					(changes) -> BeanCopies.make(this.beans, name, changeableBeans())));
 		}
 		else if (prefix != null) {
-			boolean mutable = factory != null
-					|| BindConstructorProvider.DEFAULT.getBindConstructor(type, false) == null;
-			// The class that a method returns may decide otherwise than the declared one.
-			this.rebound.remove(name);
-			if (mutable && !isBoundAgain((factory != null) ? factory.getReturnType() : type, prefix)) {
+			if (this.rebinder.canRebind(name, type, definition, prefix)) {
+				this.rebound.put(name, prefix);
+				kind = isOfApplication(type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
+			}
+			else {
+				// The class that a method returns may differ from the declared one.
+				this.rebound.remove(name);
+				kind = isDefinedByApplication(type, definition) ? kind : PropertyReader.Kind.LIBRARY;
 				Stream.of(BeanUtils.getPropertyDescriptors(type))
 					.forEach((property) -> this.config.asked
 						.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.')));
-			}
-			else if (mutable && definition.isSingleton() && isRefreshable(name, type)
-					&& !Rebinder.holdsResources(type, definition)) {
-				this.rebound.put(name, prefix);
-				// A library has usually built its servers and clients from such a bean.
-				if (!type.getName().startsWith("org.springframework.boot.")) {
-					kind = isOfApplication(name, type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.BOUND;
-				}
 			}
 			uses.add(new PropertyReader(user, below, kind,
 					(changes) -> GatewayRoutes.check(BeanCopies.make(this.beans, name, List.of()), this.beans)));
@@ -165,15 +154,29 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return uses;
 	}
 
+	private static @Nullable ConfigurationPropertyName prefix(Class<?> type, RootBeanDefinition definition) {
+		return Stream.of(definition.getResolvedFactoryMethod(), type)
+			.filter(Objects::nonNull)
+			.map((place) -> AnnotatedElementUtils.findMergedAnnotation(place, ConfigurationProperties.class))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.map((annotation) -> ConfigurationPropertyName.adapt(annotation.prefix(), '.'))
+			.orElse(null);
+	}
+
+	private boolean isDefinedByApplication(Class<?> type, RootBeanDefinition definition) {
+		Method factory = definition.getResolvedFactoryMethod();
+		return isOfApplication((factory != null) ? factory.getDeclaringClass() : type);
+	}
+
 	private boolean isRoute(ConfigurationPropertyName property) {
 		return GatewayRoutes.areBuiltFrom(property, this.beans);
 	}
 
-	private boolean isOfApplication(String name, Class<?> type) {
-		return this.beans.getBeanDefinition(name) instanceof ScannedGenericBeanDefinition
-				|| (AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
-					.stream()
-					.anyMatch((own) -> type.getName().startsWith(own + ".")));
+	private boolean isOfApplication(Class<?> type) {
+		return AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
+			.stream()
+			.anyMatch((own) -> type.getName().startsWith(own + "."));
 	}
 
 	private static boolean isRefreshed(BeanDefinition definition) {
@@ -181,28 +184,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Spring Boot remembers that it has found no property for a class that it cannot
-	 * make.
+	 * Returns the beans that are copied when a copy needs them. The result does not
+	 * depend on the tried values, so that a trial and its control differ only in these
+	 * values.
 	 */
-	private boolean isBoundAgain(Class<?> type, ConfigurationPropertyName prefix) {
-		return Stream.of(type.getDeclaredConstructors()).anyMatch((constructor) -> constructor.getParameterCount() == 0)
-				|| StreamSupport.stream(ConfigurationPropertySources.get(this.config.environment).spliterator(), false)
-					.anyMatch((source) -> source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT);
-	}
-
-	/** Spring Cloud's setting. */
-	private boolean isRefreshable(String name, Class<?> type) {
-		Set<String> never = StringUtils
-			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
-		return !never.contains(name) && !never.contains(type.getName());
-	}
-
-	private List<String> madeAnewOrChanged(List<Change> changes) {
+	private List<String> changeableBeans() {
 		List<String> names = new ArrayList<>();
 		this.known.forEach((name, bean) -> {
 			ConfigurationPropertyName prefix = this.rebound.get(name);
 			if (bean.uses().stream().anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED)
-					|| (prefix != null && !below(prefix, changes).isEmpty())) {
+					|| (prefix != null && this.config.hasValuesBelow(prefix))) {
 				names.add(name);
 			}
 		});
@@ -217,12 +208,12 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/** Lets the mutable beans take changes that have passed their check. */
-	void rebind(List<Change> changes, Rebinder rebinder) {
+	void rebind(List<Change> changes) {
 		this.rebound.forEach((name, prefix) -> {
 			List<ValueAddress> keys = below(prefix, changes);
 			Set<ValueAddress> open = this.missed.computeIfAbsent(name, (first) -> new HashSet<>());
 			open.addAll(keys);
-			if (!keys.isEmpty() && rebinder.rebind(name, prefix, changes)) {
+			if (!keys.isEmpty() && this.rebinder.rebind(name, prefix, changes)) {
 				keys.forEach(open::remove);
 			}
 		});
@@ -243,28 +234,37 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	/** The worst that a bean does with a value; empty if no bean reads these names. */
 	Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
 		List<Verdict> verdicts = new ArrayList<>();
-		this.known.forEach((name, bean) -> bean.uses().stream().filter((use) -> use.reads(names)).forEach((use) -> {
-			if (this.missed.getOrDefault(name, Set.of()).contains(key)) {
-				verdicts.add(new Verdict(State.RESTART, use.user() + " failed to take it" + Reasons.SEE_LOG));
-			}
-			else if (Objects.equals(this.config.values.used().get(key), bean.values().get(key))
-					|| (this.rebound.containsKey(name) && names.stream().filter(use.reads()).allMatch(this::isRoute))) {
-				verdicts.add(Verdict.USED);
-			}
-			else if (use.kind() == PropertyReader.Kind.RESTART || use.kind() == PropertyReader.Kind.BOUND) {
-				verdicts.add(new Verdict((use.kind() == PropertyReader.Kind.BOUND) ? State.BOUND : State.RESTART,
-						use.user() + " is known to read it only at the start"));
-			}
-			else {
-				verdicts.add(isReadAgain(name, bean.type()) ? Verdict.USED
-						: new Verdict(State.UNKNOWN, "other beans were built from " + use.user() + " at the start"));
-			}
-		}));
+		this.known.forEach((name, bean) -> bean.uses()
+			.stream()
+			.filter((use) -> use.reads(names))
+			.forEach((use) -> verdicts.add(verdict(key, name, bean, use))));
 		if (names.stream().anyMatch((name) -> this.conditionNames.contains(name) && !isRoute(name))
 				&& !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
 			verdicts.add(new Verdict(State.UNKNOWN, "a condition has read another value at the start"));
 		}
 		return verdicts.stream().min(Comparator.comparing(Verdict::state));
+	}
+
+	private Verdict verdict(ValueAddress key, String name, Known bean, PropertyReader use) {
+		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
+		if (this.missed.getOrDefault(name, Set.of()).contains(key)) {
+			return new Verdict(State.RESTART, use.user() + " failed to take it" + Reasons.SEE_LOG);
+		}
+		if (changed && use.kind() == PropertyReader.Kind.RESTART) {
+			return new Verdict(State.RESTART, use.user() + " is known to read it only at the start");
+		}
+		if (this.config.inconclusive.contains(use)) {
+			return new Verdict(State.UNKNOWN, "it could not be checked with " + use.user() + Reasons.SEE_LOG);
+		}
+		if (!changed || (this.rebound.containsKey(name) && isRoute(key.name()))) {
+			return Verdict.USED;
+		}
+		if (use.kind() == PropertyReader.Kind.LIBRARY) {
+			return new Verdict(State.UNKNOWN,
+					"it may act at once or need a restart: " + use.user() + " belongs to a library");
+		}
+		return isReadAgain(name, bean.type()) ? Verdict.USED
+				: new Verdict(State.UNKNOWN, "other beans were built from " + use.user() + " at the start");
 	}
 
 	/**

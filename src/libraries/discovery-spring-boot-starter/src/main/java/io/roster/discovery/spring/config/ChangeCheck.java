@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * Decides which changes an application refuses. The changes of one step are taken whole,
  * or not at all. If a use fails, it refuses the step whose value Spring names. Otherwise
  * it refuses one step without which it works, or else all steps that it reads.
+ * <p>
+ * Each refusal has a control: the use must work without the refused steps. If it does
+ * not, it refuses nothing.
  */
 final class ChangeCheck {
 
@@ -44,34 +48,54 @@ final class ChangeCheck {
 		this.changes = changes;
 	}
 
-	Choice run(List<PropertyReader> uses) {
+	/**
+	 * Tries the changes with each use that may read them.
+	 * @param outcomes gets each tried use, and its failure if no change explains it
+	 */
+	Choice run(List<PropertyReader> uses, BiConsumer<PropertyReader, @Nullable Reason> outcomes) {
 		int before;
 		do {
 			// What one use refuses, an earlier one may have needed.
 			before = this.refused.size();
-			uses.forEach(this::check);
+			for (PropertyReader use : uses) {
+				if (!suspects(use).isEmpty()) {
+					outcomes.accept(use, check(use));
+				}
+			}
 		}
 		while (this.refused.size() > before && uses.size() > 1);
 		return new Choice(ImportedValues.with(this.base.values(), without(Set.of())), this.refused);
 	}
 
-	private void check(PropertyReader use) {
+	/** Refuses changes until the use works. Returns its failure if that does not help. */
+	private @Nullable Reason check(PropertyReader use) {
+		Set<ValueAddress> refusedByOthers = Set.copyOf(this.refused.keySet());
 		while (true) {
-			List<Change> taken = without(Set.of());
-			List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
-			List<Change> suspects = (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) ? taken : read;
-			RuntimeException failure = suspects.isEmpty() ? null : attempt(use, taken);
+			RuntimeException failure = attempt(use, without(Set.of()));
 			if (failure == null) {
-				return;
+				return null;
 			}
+			List<Change> suspects = suspects(use);
 			Set<ConfigurationPropertyName> named = Reasons.namedBy(failure);
 			List<Change> culprits = suspects.stream().filter((change) -> isNamed(change, named)).toList();
-			if (culprits.isEmpty()) {
-				blame(use, suspects, failure);
-				return;
+			if (!culprits.isEmpty()) {
+				refuse(List.of(culprits.get(0)), Reasons.of("", suspects, failure));
 			}
-			refuse(List.of(culprits.get(0)), Reasons.of("", suspects, failure));
+			else if (blame(use, suspects, failure)) {
+				return null;
+			}
+			else {
+				this.refused.keySet().retainAll(refusedByOthers);
+				return Reasons.of("", suspects(use), failure);
+			}
 		}
+	}
+
+	/** Returns the changes that are not refused yet, and that the use may read. */
+	private List<Change> suspects(PropertyReader use) {
+		List<Change> taken = without(Set.of());
+		List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
+		return (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) ? taken : read;
 	}
 
 	private static boolean isNamed(Change change, Set<ConfigurationPropertyName> named) {
@@ -91,9 +115,10 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * A use that also fails without all suspects refuses none: they are not the cause.
+	 * Refuses the steps without which a use works. Tries the earlier refusals first.
+	 * @return whether there are such steps
 	 */
-	private void blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
+	private boolean blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
 		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.base::refuses).toList()));
 		suspects.stream()
 			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()))
@@ -102,12 +127,18 @@ final class ChangeCheck {
 			.limit(MOST_TRIES)
 			.forEach(guesses::add);
 		guesses.add(suspects);
-		guesses.stream()
-			.distinct()
-			.filter((guess) -> !guess.isEmpty() && attempt(use, without(steps(guess))) == null)
-			.findFirst()
-			.ifPresent((guess) -> refuse(guess,
-					Reasons.of((guess.size() == 1) ? "" : use.user() + " fails: ", guess, failure)));
+		if (use.kind() == PropertyReader.Kind.REFRESHED) {
+			// The bean's code may read more than its annotations name.
+			guesses.add(without(Set.of()).stream().filter(this.base::refuses).toList());
+			guesses.add(without(Set.of()));
+		}
+		for (List<Change> guess : guesses.stream().distinct().toList()) {
+			if (!guess.isEmpty() && attempt(use, without(steps(guess))) == null) {
+				refuse(guess, Reasons.of((guess.size() == 1) ? "" : use.user() + " fails: ", guess, failure));
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private void refuse(List<Change> culprits, Reason reason) {

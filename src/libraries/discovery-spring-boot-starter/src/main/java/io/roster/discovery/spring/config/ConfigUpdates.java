@@ -26,6 +26,7 @@ import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.cloud.endpoint.event.RefreshEvent;
 import org.springframework.cloud.endpoint.event.RefreshEventListener;
+import org.springframework.cloud.logging.LoggingRebinder;
 import org.springframework.cloud.zookeeper.config.ConfigWatcher;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -45,8 +46,6 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	private final StartCheck check;
 
 	private final BeanUses uses;
-
-	private final Rebinder rebinder;
 
 	private final ReportNode node;
 
@@ -69,17 +68,18 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, ConfigMirrors mirrors,
 			StartCheck check) {
 		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
+		config.environment = context.getEnvironment();
 		this.context = context;
 		this.config = config;
 		this.mirrors = mirrors;
 		this.check = check;
-		this.uses = new BeanUses(beans, config, this::checkFirst);
-		this.rebinder = new Rebinder(beans, config);
+		Rebinder rebinder = new Rebinder(beans, config);
+		this.uses = new BeanUses(beans, config, rebinder, this::checkFirst);
 		// An older registry-server has no buckets, and reads only this parent.
 		this.node = new ReportNode(mirrors.coordination().client(), "/roster/refusals");
 		config.beginToLog();
 		this.thread.allowCoreThreadTimeOut(true);
-		beans.registerSingleton("rosterRebinder", this.rebinder);
+		beans.registerSingleton("rosterRebinder", rebinder);
 		beans.addBeanPostProcessors(List.of(this.uses, this));
 		context.addApplicationListener(this);
 		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups);
@@ -131,6 +131,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 					}
 				}
 			};
+		}
+		else if (bean.getClass() == LoggingRebinder.class) {
+			return LogLevels.rebinderThatIgnoresPushes(this.config.environment);
 		}
 		return bean;
 	}
@@ -215,7 +218,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private void apply(List<Change> taken) {
-		this.uses.rebind(taken, this.rebinder);
+		this.uses.rebind(taken);
 		attempt(() -> LogLevels.apply(taken, this.context));
 	}
 

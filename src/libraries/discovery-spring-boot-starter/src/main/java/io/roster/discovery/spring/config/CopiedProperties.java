@@ -99,7 +99,8 @@ final class CopiedProperties {
 				: CollectionFactory.createApproximateMap(map, map.size());
 	}
 
-	private static String uniform(Object name) {
+	/** Returns the letters and digits of a name, which all its spellings share. */
+	static String uniform(Object name) {
 		return name.toString().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
 	}
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.discovery.spring.config.Reasons.Reason;
@@ -18,6 +19,7 @@ import io.roster.discovery.spring.config.ValueHistory.Version;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -34,12 +36,18 @@ public final class ImportedConfig {
 
 	final ImportedValues values;
 
-	final ConfigurableEnvironment environment;
+	/** Spring Boot may replace the environment before it creates the context. */
+	volatile ConfigurableEnvironment environment;
 
 	/** The properties that a binding or an annotation has asked for. */
 	final Set<ConfigurationPropertyName> asked = ConcurrentHashMap.newKeySet();
 
+	final InconclusiveTrials inconclusive = new InconclusiveTrials();
+
 	private final UnaryOperator<String> decryptor;
+
+	/** The properties that depend on a value that is stored, or still in use. */
+	private volatile Set<ConfigurationPropertyName> pushedNames = Set.of();
 
 	private volatile Choice last = Choice.NONE;
 
@@ -122,26 +130,43 @@ public final class ImportedConfig {
 			versions.putIfAbsent(key, new Version(null, (earlier != null && earlier.change().after() == null)
 					? earlier.change().step() : deletion.applyAsLong(key)));
 		}
-		Choice choice = choose(new Choice(this.values.used(), refusals()), versions, readers);
+		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), texts(versions));
+		this.pushedNames = versions.keySet()
+			.stream()
+			.flatMap((key) -> placeholders.leadingTo(key).stream())
+			.collect(Collectors.toSet());
+		Map<PropertyReader, @Nullable Reason> outcomes = new HashMap<>();
+		Choice choice = check(new Choice(this.values.used(), refusals()), versions).run(readers, outcomes::put);
 		// While the application stops, any bean may fail, whatever the values are.
-		return stops.getAsBoolean() ? List.of() : use(choice);
+		if (stops.getAsBoolean()) {
+			return List.of();
+		}
+		outcomes.forEach(this.inconclusive::record);
+		return use(choice, Level.WARN);
 	}
 
-	/** What an instance makes of stored values. Changes nothing. */
-	Choice choose(Choice before, Map<ValueAddress, Version> versions, List<PropertyReader> readers) {
-		List<Change> changes = changes(before.values(), texts(versions), versions);
-		return new ChangeCheck(this.values, before, changes).run(readers);
+	/** Returns whether a pushed value concerns a property below this prefix. */
+	boolean hasValuesBelow(ConfigurationPropertyName prefix) {
+		return this.pushedNames.stream().anyMatch(prefix::isAncestorOf);
 	}
 
-	/** Returns how the values in use have changed. */
-	List<Change> use(Choice choice) {
+	/** Prepares the check of all versions that differ from an earlier choice. */
+	ChangeCheck check(Choice before, Map<ValueAddress, Version> versions) {
+		return new ChangeCheck(this.values, before, changes(before.values(), texts(versions), versions));
+	}
+
+	/**
+	 * Uses the chosen values, and logs the new refusals at the given level.
+	 * @return how the values in use have changed
+	 */
+	List<Change> use(Choice choice, Level level) {
 		List<Change> taken = changes(this.values.used(), choice.values(), Map.of());
 		this.values.use(taken);
 		choice.refusals()
 			.values()
 			.stream()
 			.filter((refusal) -> this.logs && !this.last.refuses(refusal.change()))
-			.forEach(Refusal::log);
+			.forEach((refusal) -> refusal.log(level));
 		this.last = choice;
 		return taken;
 	}
@@ -171,7 +196,7 @@ public final class ImportedConfig {
 	/** Spring Boot drops what is logged before its logging is set up. */
 	void beginToLog() {
 		this.logs = true;
-		refusals().values().forEach(Refusal::log);
+		refusals().values().forEach((refusal) -> refusal.log(Level.ERROR));
 	}
 
 	/** What is stored and not in use. */
@@ -204,10 +229,12 @@ public final class ImportedConfig {
 
 	record Refusal(Change change, Reason reason) {
 
-		void log() {
-			log.warn("The application refuses {}{}: {}. It uses {}.",
-					(this.change.after() != null) ? "" : "the deletion of ", this.change.key(), this.reason.logged(),
-					(this.change.before() != null) ? "the last good value" : "its other configuration");
+		void log(Level level) {
+			log.atLevel(level)
+				.log("The application refuses {}{}: {}. It uses {}.",
+						(this.change.after() != null) ? "" : "the deletion of ", this.change.key(),
+						this.reason.logged(),
+						(this.change.before() != null) ? "the last good value" : "its other configuration");
 		}
 
 	}

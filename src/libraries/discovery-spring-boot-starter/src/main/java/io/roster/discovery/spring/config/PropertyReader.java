@@ -29,8 +29,8 @@ record PropertyReader(String user, Predicate<ConfigurationPropertyName> reads, K
 		/** A change reaches it while the application runs. */
 		LIVE,
 
-		/** A change reaches a library's bean, which is usually read only once. */
-		BOUND,
+		/** It belongs to a library, which may read a property once or each time. */
+		LIBRARY,
 
 		/** A change reaches it at the next start. */
 		RESTART,

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.config;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,13 +22,17 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.context.Lifecycle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Changes the properties of a living {@code @ConfigurationProperties} bean that a change
@@ -49,11 +55,37 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		this.config = config;
 	}
 
+	/** Returns whether changes may be bound into a bean while it is in use. */
+	boolean canRebind(String name, Class<?> type, RootBeanDefinition definition, ConfigurationPropertyName prefix) {
+		Method factory = definition.getResolvedFactoryMethod();
+		boolean mutable = factory != null || BindConstructorProvider.DEFAULT.getBindConstructor(type, false) == null;
+		Class<?> declared = (factory != null) ? factory.getReturnType() : type;
+		return mutable && definition.isSingleton() && isBoundAgain(declared, prefix) && isRefreshable(name, type)
+				&& !holdsResources(type, definition);
+	}
+
+	/**
+	 * Spring Boot remembers that it has found no property for a class that it cannot
+	 * make.
+	 */
+	private boolean isBoundAgain(Class<?> type, ConfigurationPropertyName prefix) {
+		return Stream.of(type.getDeclaredConstructors()).anyMatch((constructor) -> constructor.getParameterCount() == 0)
+				|| StreamSupport.stream(ConfigurationPropertySources.get(this.config.environment).spliterator(), false)
+					.anyMatch((source) -> source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT);
+	}
+
+	/** Spring Cloud's setting. */
+	private boolean isRefreshable(String name, Class<?> type) {
+		Set<String> never = StringUtils
+			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
+		return !never.contains(name) && !never.contains(type.getName());
+	}
+
 	/**
 	 * Whether a bean may hold threads or connections. Such a bean is left alone: its
 	 * setters need not reach them, and a second start would replace them.
 	 */
-	static boolean holdsResources(Class<?> type, RootBeanDefinition definition) {
+	private static boolean holdsResources(Class<?> type, RootBeanDefinition definition) {
 		List<Class<?>> parts = new ArrayList<>(List.of(type));
 		ReflectionUtils.doWithFields(type, (field) -> parts.add(field.getType()));
 		return Stream.of(AutoCloseable.class, DisposableBean.class, Lifecycle.class, Executor.class, Thread.class)
@@ -76,9 +108,13 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		Map<String, @Nullable Object> before = Map.of();
 		try {
 			before = CopiedProperties.simpleOnes(bean);
-			Object copy = BeanCopies.make(this.beans, name, List.of());
+			Object copy = copyIfPossible(name);
 			Set<ConfigurationPropertyName> toBind = new HashSet<>();
 			changes.forEach((change) -> change.names().stream().filter(prefix::isAncestorOf).forEach((property) -> {
+				if (copy == null) {
+					toBind.add(ChangeCheck.listOf(property));
+					return;
+				}
 				boolean gone = change.after() == null && !this.config.environment.containsProperty(property.toString());
 				Optional.ofNullable(CopiedProperties.take(bean, copy, property, prefix.getNumberOfElements(), gone))
 					.ifPresent(toBind::add);
@@ -89,7 +125,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			if (bean instanceof InitializingBean initializing) {
 				initializing.afterPropertiesSet();
 			}
-			CopiedProperties.correct(bean, copy, before);
+			if (copy != null) {
+				CopiedProperties.correct(bean, copy, before);
+			}
 			return true;
 		}
 		catch (Exception ex) {
@@ -99,6 +137,16 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		}
 		finally {
 			ONLY.remove();
+		}
+	}
+
+	private @Nullable Object copyIfPossible(String name) {
+		try {
+			return BeanCopies.make(this.beans, name, List.of());
+		}
+		catch (RuntimeException ex) {
+			// The trial has failed in the same way, and has logged the reason.
+			return null;
 		}
 	}
 

@@ -20,6 +20,7 @@ import io.roster.discovery.spring.config.ImportedConfig.Choice;
 import io.roster.discovery.spring.config.ValueHistory.Version;
 import org.apache.curator.utils.ZKPaths;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * Gives an instance that starts the values of those that run. If a new reader fails, the
@@ -70,7 +71,8 @@ final class StartCheck {
 			.noneMatch((key) -> !used.containsKey(key) && reader.reads().test(key.name()))) {
 			return List.of();
 		}
-		if (passes(reader)) {
+		RuntimeException failure = this.config.values.attempt(Map.of(), this.config.inUse(), reader);
+		if (failure == null) {
 			this.passed.add(reader);
 			return List.of();
 		}
@@ -78,11 +80,11 @@ final class StartCheck {
 			.toList();
 		Choice choice = replay(readers);
 		if (choice == null) {
-			// The reader fails with all values: they are not the cause.
+			this.config.inconclusive.record(reader, Reasons.of("", this.config.inUse(), failure));
 			return List.of();
 		}
 		this.passed.add(reader);
-		return this.config.use(choice);
+		return this.config.use(choice, Level.ERROR);
 	}
 
 	/** Also adds the transactions that have a history to the moments. */
@@ -122,7 +124,9 @@ final class StartCheck {
 		List<PropertyReader> inOrder = new ArrayList<>(readers);
 		Collections.rotate(inOrder, -1);
 		for (long moment : later) {
-			Choice next = this.config.choose((good != null) ? good : Choice.NONE, at(moment, versions), inOrder);
+			Choice next = this.config.check((good != null) ? good : Choice.NONE, at(moment, versions))
+				.run(inOrder, (reader, pastFailure) -> {
+				});
 			good = (good != null) ? next : ifGood(next, readers);
 		}
 		return good;

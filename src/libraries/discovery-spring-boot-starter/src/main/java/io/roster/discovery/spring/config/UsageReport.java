@@ -94,9 +94,6 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	private static Map<String, String> note(ValueAddress key, Verdict verdict) {
 		Map<String, String> note = entry(key, verdict.reason());
 		note.put("kind", verdict.state().name().toLowerCase(Locale.ROOT));
-		if (verdict.state() == State.BOUND) {
-			note.putAll(Map.of("kind", "restart", "bound", "true"));
-		}
 		return note;
 	}
 
@@ -176,7 +173,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	/** The kinds of notes, the worst first. */
 	enum State {
 
-		RESTART, BOUND, OVERRIDDEN, UNKNOWN, UNREAD, USED
+		RESTART, OVERRIDDEN, UNKNOWN, UNREAD, USED
 
 	}
 

@@ -13,7 +13,8 @@
  * is not in use.</li>
  * <li>A {@code ChangeCheck} checks the changes with each use that reads them: with
  * {@code BeanCopies}, or with the texts of {@code Injections}. Only its thread sees the
- * new values. What one transaction wrote is taken whole, or refused.</li>
+ * new values. What one transaction wrote is taken whole, or refused. A use that also
+ * fails without the changes refuses nothing: see {@code InconclusiveTrials}.</li>
  * <li>The environment gets the rest. {@code Rebinder} sets the changed properties of
  * mutable beans, and Spring Cloud's refresh scope makes its beans anew.</li>
  * <li>{@code ReportNode} writes the {@code UsageReport} for registry-server.</li>
