@@ -64,7 +64,8 @@ class ConfigController {
 	}
 
 	@Operation(summary = "Get the configuration of an application",
-			description = "The field usage says which instances use a value, and why others do not.")
+			description = "The field usage says which instances use a value, and why others do not. "
+					+ "Its warnings name side effects, such as a stored list that hides the application's own list.")
 	@GetMapping("/{application}")
 	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
 		String valid = PropertyKey.validApplication(application);

@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "ConfigurationDiff", description = "What a file would change.")
 record DiffView(@Schema(description = "What differs") List<Line> changes,
-		@Schema(description = "What is stored as it is in the file") List<Line> unchanged) {
+		@Schema(description = "What is stored as it is in the file") List<Line> unchanged,
+		@Schema(description = "What acts differently than in Spring Cloud Config Server",
+				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings) {
 
 	/**
 	 * A stored property that the file does not name stays, unless the file replaces it.
 	 */
 	static DiffView of(String application, ConfigFile file, ConfigTree tree) {
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>());
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
 		file.profiles().forEach((name, values) -> {
 			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
 			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
@@ -32,6 +34,37 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
 		});
 		return diff;
+	}
+
+	/** Deletes each stored property that the file does not name, in all profiles. */
+	static DiffView pruning(String application, ConfigFile file, ConfigTree tree) {
+		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
+		profiles.add(ConfigFile.NO_PROFILE);
+		profiles.addAll(storedProfiles(application, tree));
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
+		for (String name : profiles) {
+			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
+			Map<String, String> values = file.profiles().getOrDefault(name, Map.of());
+			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
+			Set<String> keys = new TreeSet<>(values.keySet());
+			keys.addAll(stored.keySet());
+			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
+		}
+		return diff;
+	}
+
+	private static List<String> storedProfiles(String application, ConfigTree tree) {
+		return tree.loaded()
+			.children(tree.root())
+			.stream()
+			.map((node) -> node.name().split(",", -1))
+			.filter((parts) -> parts.length == 2 && parts[0].equals(application))
+			.map((parts) -> parts[1])
+			.toList();
+	}
+
+	DiffView withWarnings(List<String> messages) {
+		return new DiffView(this.changes, this.unchanged, messages);
 	}
 
 	private void add(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {

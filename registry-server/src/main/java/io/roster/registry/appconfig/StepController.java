@@ -2,10 +2,12 @@ package io.roster.registry.appconfig;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.roster.coordination.znode.Tasks;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.appconfig.file.ConfigFile;
+import io.roster.registry.appconfig.file.RepositoryFiles;
 import io.roster.registry.changes.Author;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -51,10 +53,32 @@ class StepController {
 			HttpServletRequest request) {
 		String valid = PropertyKey.validApplication(application);
 		ConfigFile file = body.read();
+		return checked(valid, () -> DiffView.of(valid, file, this.tree), request);
+	}
+
+	@Operation(summary = "List what the files of an application would change",
+			description = "The files have the names and priorities of Spring Cloud Config Server. "
+					+ "Shared files such as application.yml may be added, to get warnings about their priority.")
+	@PostMapping("/files/diff")
+	CompletableFuture<DiffView> compareFiles(@PathVariable String application, @RequestBody FilesBody body,
+			HttpServletRequest request) {
+		String valid = PropertyKey.validApplication(application);
+		RepositoryFiles files = body.read(valid);
+		ConfigFile values = files.values();
+		List<String> warnings = files.warnings();
+		if (Boolean.TRUE.equals(body.prune())) {
+			return checked(valid, () -> DiffView.pruning(valid, values, this.tree).withWarnings(warnings), request);
+		}
+		return checked(valid, () -> DiffView.of(valid, values, this.tree).withWarnings(warnings), request);
+	}
+
+	/** Compares with the current values, and fails if the changes cannot be written. */
+	private CompletableFuture<DiffView> checked(String application, Supplier<DiffView> comparison,
+			HttpServletRequest request) {
 		Author author = Author.of(request, null);
 		return Tasks.bounded(this.tree.caughtUp().thenApplyAsync((done) -> {
-			DiffView diff = DiffView.of(valid, file, this.tree);
-			List<Edit> edits = diff.edits(valid);
+			DiffView diff = comparison.get();
+			List<Edit> edits = diff.edits(application);
 			this.rules.require(edits);
 			this.writer.check(edits, author);
 			return diff;

@@ -11,6 +11,7 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.config.ConfigEdit;
 import io.roster.command.config.ConfigTables;
+import io.roster.command.config.PlainPasswords;
 import io.roster.command.config.UsageWait;
 import io.roster.command.config.ValueUsage;
 import io.roster.command.config.WriteOptions;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Parameters;
 /**
  * Reads and changes the configuration of applications.
  */
-@Command(name = "config", synopsisSubcommandLabel = "COMMAND", subcommands = { ConfigImport.class, ConfigExport.class },
+@Command(name = "config", synopsisSubcommandLabel = "COMMAND",
+		subcommands = { ConfigImport.class, ConfigApply.class, ConfigExport.class },
 		description = "Show and change the configuration of applications. 'application' stands for all of them.")
 final class ConfigCommand extends Subcommand {
 
@@ -97,6 +99,7 @@ final class ConfigCommand extends Subcommand {
 			terminal().printError("the value is the text '" + value + "' itself. For the content of a file, "
 					+ "write \"$(cat FILE)\". For a file of properties, see: roster config import");
 		}
+		PlainPasswords.warn(new ConfigEdit(application, key, null, value), terminal());
 		return write(api(), application, key, value, options);
 	}
 

@@ -87,6 +87,19 @@ class ConfigCommandTest {
 		assertThat(run.code()).isEqualTo(code);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "db.password, s3cret, true", "a.clientSecret, s3cret, true", "a.api-keys[0], s3cret, true",
+			"db.password, ${DB_PASSWORD:s3cret}, true", "db.password, ${DB_PASSWORD}, false",
+			"db.password, ${A:${B:}}, false", "db.password, {cipher}00ff, false", "db.password, '', false",
+			"a.token-uri, /token, false", "a.max-tokens, 100, false", "cors.allow-credentials, true, false",
+			"ssl.private-key, file:key.pem, false" })
+	void aPlainPasswordGetsAWarning(String key, String value, boolean hasWarning) {
+		Run run = this.server.run("config", "set", "bikesvc", key, value, "--dry-run");
+		assertThat(run.code()).isZero();
+		assertThat(run.err().contains("looks like a password")).isEqualTo(hasWarning);
+		assertThat(run.err()).doesNotContain("s3cret");
+	}
+
 	@Test
 	void theUseOfAnotherValueIsNoSuccess() {
 		this.server.answer("GET /config/bikesvc", "{'instances':1,'properties':{'price':{'value':'3','version':'7',"

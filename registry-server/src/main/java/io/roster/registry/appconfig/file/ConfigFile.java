@@ -53,15 +53,31 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * what it means
 	 */
 	public static ConfigFile read(String text, @Nullable FileFormat format) {
+		ConfigFile file = empty();
+		file.append(text, format, NO_PROFILE);
+		return file;
+	}
+
+	static ConfigFile empty() {
+		return new ConfigFile(new TreeMap<>(), new HashSet<>());
+	}
+
+	/**
+	 * Adds the documents of a file, which take priority over the earlier documents.
+	 * @param fileProfile the profile in the name of the file, or {@link #NO_PROFILE}
+	 */
+	void append(String text, @Nullable FileFormat format, String fileProfile) {
 		if (text.indexOf('\0') >= 0) {
 			throw invalid("The file is no text, or has an unknown encoding. Save it as UTF-8.");
 		}
 		// Files that were joined have a byte order mark in the middle.
 		String plain = text.replaceAll("(?m)^\ufeff", "");
-		ConfigFile file = new ConfigFile(new TreeMap<>(), new HashSet<>());
-		file.load(plain, (format != null) ? format : FileFormat.of(plain))
-			.forEach((document) -> file.add(values(document)));
-		return file;
+		load(plain, (format != null) ? format : FileFormat.of(plain))
+			.forEach((document) -> add(values(document), fileProfile));
+	}
+
+	Map<String, String> valuesOf(String profile) {
+		return this.profiles.getOrDefault(profile, Map.of());
 	}
 
 	/**
@@ -123,8 +139,8 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	/** A later document has priority, also over an earlier one for a profile. */
-	private void add(Map<String, String> document) {
-		List<String> active = takeProfiles(document);
+	private void add(Map<String, String> document, String fileProfile) {
+		List<String> active = within(fileProfile, takeProfiles(document));
 		Predicate<String> replaced = replacedBy(document.keySet());
 		this.profiles.forEach((profile, values) -> {
 			if (active.isEmpty() || active.contains(profile)) {
@@ -134,6 +150,18 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		for (String profile : active.isEmpty() ? List.of(NO_PROFILE) : active) {
 			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
 		}
+	}
+
+	private static List<String> within(String fileProfile, List<String> documentProfiles) {
+		if (fileProfile.equals(NO_PROFILE)) {
+			return documentProfiles;
+		}
+		if (!documentProfiles.isEmpty() && !documentProfiles.contains(fileProfile)) {
+			throw invalid("The file is for the profile '%s', and has a document for '%s'. ".formatted(fileProfile,
+					String.join(", ", documentProfiles))
+					+ "Roster cannot store values that need two profiles at once.");
+		}
+		return List.of(requireName(fileProfile));
 	}
 
 	private static List<String> takeProfiles(Map<String, String> document) {

@@ -139,6 +139,47 @@ class ConfigCommandIT {
 			.startsWith(format + " has these values already.");
 	}
 
+	@Test
+	void aPipelineAppliesAFolderAndFindsDrift(@TempDir Path files) throws Exception {
+		Files.writeString(files.resolve("vets-service.yml"), "\ufeffa: 1\r\ndb.password: plain\r\n");
+		Path canary = Files.writeString(files.resolve("vets-service-canary.properties"), "a=2");
+		Path broken = Files.writeString(files.resolve("visits.yml"), "a: [");
+		assertThat(apply(1, files)).contains("visits.yml: The file cannot be read");
+		Files.delete(broken);
+		assertThat(apply(0, files, "--dry-run")).contains("vets-service,canary:\n+ a=2", "looks like a password");
+		assertThat(this.client.checkExists().forPath("/config/vets-service")).isNull();
+		assertThat(apply(0, files)).contains("Written: vets-service");
+
+		Files.delete(canary);
+		assertThat(apply(2, files, "--check")).contains("- a=2");
+		assertThat(apply(0, files)).contains("- a=2");
+		apply(0, files, "--check");
+
+		Files.writeString(files.resolve("vets-service.yml"), "other: 1");
+		assertThat(apply(1, files)).contains("would delete 2 of the 2 values");
+		assertThat(apply(0, files, "--force")).contains("- a=1", "Written: vets-service");
+	}
+
+	@Test
+	void aListThatHidesTheApplicationsOwnListGetsAWarning() throws Exception {
+		publish("tram", "{'application':'trams','instance':'tram','revision':'0','contexts':['/config/trams'],"
+				+ "'refused':[],'hiddenLists':[{'context':'/config/trams','list':'stops','elements':4}]}");
+		String warning = "The stored list stops hides 4 elements";
+		InstalledCommand withFile = this.roster.answering("stops: [a, b]");
+		await().atMost(BOUND)
+			.untilAsserted(() -> assertThat(withFile.output("config", "import", "trams", "-", "--wait", "0s"))
+				.containsOnlyOnce(warning));
+		assertThat(this.roster.output("config", "set", "trams", "stops[0]", "c", "--wait", "0s")).contains(warning);
+		assertThat(this.roster.output("config", "get", "trams")).containsOnlyOnce(warning);
+	}
+
+	private String apply(int exitCode, Path files, String... more) throws Exception {
+		Stream<String> command = Stream.of("config", "apply", files.toString(), "--prune");
+		Answer answer = this.roster.run(Stream.concat(command, Stream.of(more)).toArray(String[]::new));
+		assertThat(answer.code()).as(answer.output()).isEqualTo(exitCode);
+		return answer.output();
+	}
+
 	private Answer set(String application, String... more) throws Exception {
 		return this.roster
 			.run(Stream.concat(Stream.of("config", "set", application, "price", "3", "--require-use"), Stream.of(more))
@@ -146,9 +187,13 @@ class ConfigCommandIT {
 	}
 
 	private void report(String instance, String revision, String refused) throws Exception {
-		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/refusals") != null);
 		String json = "{'application':'bikes','instance':'%s','revision':'%s','contexts':['/config/bikes'],'publicReasons':true,'evidence':true,'refused':[%s]}"
 			.formatted(instance, revision, refused);
+		publish(instance, json);
+	}
+
+	private void publish(String instance, String json) throws Exception {
+		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/refusals") != null);
 		this.client.create()
 			.orSetData()
 			.withMode(CreateMode.EPHEMERAL)

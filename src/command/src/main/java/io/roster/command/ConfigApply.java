@@ -1,0 +1,201 @@
+package io.roster.command;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.config.ConfigDiff;
+import io.roster.command.config.ConfigEdit;
+import io.roster.command.config.ConfigRepository;
+import io.roster.command.config.TextReader;
+import io.roster.command.config.UsageWait;
+import io.roster.command.config.ValueUsage;
+import io.roster.command.config.WriteOptions;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Names;
+import io.roster.command.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Writes the files of a repository. Checks all files first, and then writes one step for
+ * each application.
+ */
+@Command(name = "apply", description = "Import a folder of files, named as for Spring Cloud Config Server.",
+		footer = { "",
+				"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
+						+ "orders-dev. All files are checked first. Then each application is written in one step. "
+						+ "An application without a file is never changed." },
+		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:success", "1:a file or a change was refused",
+				"2:with --check, the stored values differ from the files" })
+final class ConfigApply extends Subcommand implements Callable<Integer> {
+
+	private static final int DRIFT = 2;
+
+	@Parameters(arity = "1..*", paramLabel = "FOLDER",
+			description = "A folder with .yml, .yaml or .properties files. Subfolders and hidden files are not read.")
+	private List<Path> folders = new ArrayList<>();
+
+	@Option(names = "--application-names", paramLabel = "NAME", split = ",",
+			description = "Names of applications, where the names of the files are ambiguous. The other files are read, too.")
+	private List<String> names = new ArrayList<>();
+
+	@Option(names = "--exclude", paramLabel = "FILE", split = ",",
+			description = "Names of files to ignore, such as compose.yml.")
+	private List<String> excluded = new ArrayList<>();
+
+	@Option(names = "--prune",
+			description = "Delete the stored values that an application's files lack, in all its profiles.")
+	private boolean prune;
+
+	@Option(names = "--force", description = "Let --prune delete more than half of an application's values.")
+	private boolean force;
+
+	@Option(names = "--check", description = "Only show the changes, and exit with 2 if there are any.")
+	private boolean check;
+
+	@Mixin
+	private final TextReader reader = new TextReader();
+
+	@Mixin
+	private final WriteOptions options = new WriteOptions();
+
+	@Override
+	public Integer call() {
+		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names);
+		printFiles(repository);
+		Api api = api();
+		List<ConfigDiff> diffs = compare(api, repository);
+		diffs.forEach((diff) -> diff.print(terminal(), null));
+		repository.warnings().forEach(terminal()::printError);
+		diffs.forEach((diff) -> diff.printWarnings(terminal()));
+		warnOfApplicationsWithoutFiles(api, repository);
+		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {
+			throw new Failure(Failure.REFUSED, "the files have no properties. If that is intended, add --force");
+		}
+		if (this.check) {
+			return reportDrift(diffs);
+		}
+		if (this.prune && !this.force) {
+			diffs.forEach(ConfigApply::requireMostValuesKept);
+		}
+		if (this.options.dryRun) {
+			terminal().print("This is a dry run. Nothing was changed.");
+			printJson(diffs);
+			return 0;
+		}
+		write(api, diffs);
+		return awaitUse(api, diffs);
+	}
+
+	private void printFiles(ConfigRepository repository) {
+		List<List<String>> rows = new ArrayList<>(List.of(List.of("FILE", "APPLICATION", "PROFILE")));
+		repository.entries().forEach((entry) -> rows.add(List.of(entry.name(), entry.application(), entry.profile())));
+		terminal().printTable(rows);
+		terminal().print("");
+	}
+
+	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
+		Map<String, String> shared = texts(repository, ConfigRepository.SHARED);
+		List<ConfigDiff> diffs = new ArrayList<>();
+		for (String application : repository.applications()) {
+			Map<String, String> files = new HashMap<>(shared);
+			if (!application.equals(ConfigRepository.SHARED)) {
+				files.putAll(texts(repository, application));
+			}
+			Api.Answer answer = api.call("POST", Api.path("/config/%s/files/diff", application),
+					Map.of("files", files, "prune", this.prune), Map.of());
+			answer.requireFound("this server cannot import a folder. Upgrade registry-server");
+			try {
+				diffs.add(new ConfigDiff(application, answer.require()));
+			}
+			catch (Failure ex) {
+				throw new Failure(ex.exitCode(), "nothing was changed, because the check of %s failed. %s"
+					.formatted(application, ex.getMessage()));
+			}
+		}
+		return diffs;
+	}
+
+	private Map<String, String> texts(ConfigRepository repository, String application) {
+		Map<String, String> texts = new HashMap<>();
+		for (ConfigRepository.Entry entry : repository.entries()) {
+			if (entry.application().equals(application)) {
+				texts.put(entry.name(), this.reader.read(entry.file().toString(), terminal()));
+			}
+		}
+		return texts;
+	}
+
+	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {
+		List<String> withFiles = repository.applications();
+		List<String> others = ValueUsage.objects(api.get("/config"), "applications")
+			.stream()
+			.map((stored) -> stored.getString("name").split(",", 2)[0])
+			.distinct()
+			.filter((name) -> !withFiles.contains(name))
+			.toList();
+		if (!others.isEmpty()) {
+			terminal().printError(
+					"these applications have no file, and keep their stored values: " + Names.abbreviated(others));
+		}
+	}
+
+	private int reportDrift(List<ConfigDiff> diffs) {
+		printJson(diffs);
+		List<String> drifted = diffs.stream().filter(ConfigDiff::hasChanges).map(ConfigDiff::application).toList();
+		if (drifted.isEmpty()) {
+			return 0;
+		}
+		terminal().printError("the stored values differ from the files: " + Names.abbreviated(drifted));
+		return DRIFT;
+	}
+
+	/** Guards against a truncated file, and a wrong folder with an application.yml. */
+	private static void requireMostValuesKept(ConfigDiff diff) {
+		if (diff.deletionCount() * 2 > diff.storedCount()) {
+			throw new Failure(Failure.REFUSED,
+					"nothing was changed, because --prune would delete %d of the %d values of %s. If the files are right, add --force"
+						.formatted(diff.deletionCount(), diff.storedCount(), diff.application()));
+		}
+	}
+
+	private void write(Api api, List<ConfigDiff> diffs) {
+		for (ConfigDiff diff : diffs.stream().filter(ConfigDiff::hasChanges).toList()) {
+			try {
+				diff.write(api, this.options.why);
+			}
+			catch (Failure ex) {
+				terminal().printError("stopped at %s. Earlier applications stay written. Run the command again."
+					.formatted(diff.application()));
+				throw ex;
+			}
+			terminal().print("Written: " + Terminal.shown(diff.application()));
+		}
+	}
+
+	private int awaitUse(Api api, List<ConfigDiff> diffs) {
+		List<ConfigEdit> edits = diffs.stream()
+			.flatMap((diff) -> diff.edits(this.options.requireUse).stream())
+			.toList();
+		UsageWait wait = new UsageWait(terminal(), api, this.options);
+		wait.await(edits);
+		diffs.forEach((diff) -> diff.addUsage(wait, edits));
+		printJson(diffs);
+		return wait.report(edits);
+	}
+
+	private void printJson(List<ConfigDiff> diffs) {
+		JsonObject applications = new JsonObject();
+		diffs.forEach((diff) -> applications.put(diff.application(), diff.json()));
+		terminal().printJson(Map.of("dryRun", this.options.dryRun || this.check, "applications", applications));
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.roster.command.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import com.grack.nanojson.JsonArray;
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What files would change in one application and its profiles.
+ *
+ * @param application the name of the application
+ * @param json the server's comparison, to which the results of the command are added
+ */
+public record ConfigDiff(String application, JsonObject json) {
+
+	public boolean hasChanges() {
+		return !lines(false).isEmpty();
+	}
+
+	/** Returns whether the files have any value. */
+	public boolean hasValues() {
+		return edits(true).stream().anyMatch((edit) -> edit.value() != null);
+	}
+
+	public long storedCount() {
+		return edits(true).stream().filter((edit) -> edit.before() != null).count();
+	}
+
+	public long deletionCount() {
+		return edits(false).stream().filter((edit) -> edit.value() == null).count();
+	}
+
+	public List<ConfigEdit> edits(boolean withUnchanged) {
+		return lines(withUnchanged).stream().map(this::edit).toList();
+	}
+
+	/**
+	 * Prints the changes, with a heading for each profile.
+	 * @param implied the name that needs no heading at the top, if any
+	 */
+	public void print(Terminal terminal, @Nullable String implied) {
+		String heading = implied;
+		for (ConfigEdit edit : edits(false)) {
+			if (!edit.application().equals(heading)) {
+				heading = edit.application();
+				terminal.print(Terminal.shown(heading) + ":");
+			}
+			edit.printDiff(terminal);
+		}
+		if (!hasChanges()) {
+			terminal.print(Terminal.shown(this.application) + " has these values already.");
+		}
+	}
+
+	public void printWarnings(Terminal terminal) {
+		this.json.getArray("warnings", new JsonArray()).forEach((warning) -> terminal.printError(warning.toString()));
+		edits(true).forEach((edit) -> PlainPasswords.warn(edit, terminal));
+	}
+
+	/** Writes all changes in one step, unless somebody else has changed these values. */
+	public void write(Api api, @Nullable String reason) {
+		JsonObject body = new JsonObject();
+		body.put("reason", reason);
+		body.put("changes", lines(false).stream().map((change) -> {
+			JsonObject item = new JsonObject(change);
+			item.remove("before");
+			item.put("delete", !change.has("value"));
+			return item;
+		}).toList());
+		this.json.putAll(api.change("POST", Api.path("/config/%s", this.application), body));
+	}
+
+	/** Adds the answers of the instances to the JSON. */
+	public void addUsage(UsageWait wait, List<ConfigEdit> awaited) {
+		Set<ConfigEdit> known = Set.copyOf(awaited);
+		for (JsonObject line : lines(true)) {
+			ConfigEdit edit = edit(line);
+			if (known.contains(edit)) {
+				line.put("usage", wait.json(edit));
+			}
+		}
+	}
+
+	private List<JsonObject> lines(boolean withUnchanged) {
+		List<JsonObject> lines = new ArrayList<>(ValueUsage.objects(this.json, "changes"));
+		if (withUnchanged) {
+			lines.addAll(ValueUsage.objects(this.json, "unchanged"));
+		}
+		return lines;
+	}
+
+	private ConfigEdit edit(JsonObject line) {
+		return new ConfigEdit(this.application + (line.has("profile") ? "," + line.getString("profile") : ""),
+				line.getString("key"), line.getString("before"), line.getString("value"));
+	}
+
+}

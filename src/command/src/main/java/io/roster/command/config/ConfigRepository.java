@@ -1,0 +1,165 @@
+package io.roster.command.config;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Names;
+
+/**
+ * The configuration files in folders, named as for Spring Cloud Config Server.
+ */
+public final class ConfigRepository {
+
+	/** The name that stands for all applications. */
+	public static final String SHARED = "application";
+
+	private static final Pattern CONFIG_FILE = Pattern.compile(".+\\.(yml|yaml|properties)");
+
+	private static final Set<String> USUAL_PROFILES = Set.of("default", "dev", "development", "docker", "local", "prod",
+			"production", "qa", "staging", "test", "uat");
+
+	private final List<Entry> entries = new ArrayList<>();
+
+	private final List<String> skippedFolders = new ArrayList<>();
+
+	/**
+	 * Lists the files, and finds the application and the profile of each.
+	 * @param excluded the names of files and subfolders to ignore
+	 * @param names names that are known to be applications
+	 */
+	public ConfigRepository(List<Path> folders, Collection<String> excluded, Collection<String> names) {
+		List<Path> files = list(folders, excluded);
+		files.sort(Comparator.comparing(ConfigRepository::stem));
+		Set<String> applications = new HashSet<>(names);
+		applications.add(SHARED);
+		for (Path file : files) {
+			String stem = stem(file);
+			String application = applications.stream()
+				.filter((name) -> stem.equals(name) || stem.startsWith(name + "-"))
+				.max(Comparator.comparingInt(String::length))
+				.orElse(stem);
+			applications.add(application);
+			String profile = stem.equals(application) ? "" : stem.substring(application.length() + 1);
+			this.entries.add(new Entry(file, application, profile));
+		}
+		for (String name : names) {
+			if (!applications().contains(name)) {
+				throw new Failure(Failure.REFUSED,
+						"--application-names has '%s', but no file has this name".formatted(name));
+			}
+		}
+	}
+
+	private List<Path> list(List<Path> folders, Collection<String> excluded) {
+		Map<String, Path> files = new TreeMap<>();
+		List<Path> listed = folders.stream().map(ConfigRepository::absolute).toList();
+		for (Path child : folders.stream().flatMap((folder) -> children(folder).stream()).toList()) {
+			String name = nameOf(child);
+			if (name.startsWith(".") || excluded.contains(name) || listed.contains(absolute(child))) {
+				continue;
+			}
+			if (Files.isDirectory(child)) {
+				this.skippedFolders.add(child.toString());
+			}
+			else if (CONFIG_FILE.matcher(name).matches() && files.putIfAbsent(name, child) != null) {
+				throw new Failure(Failure.REFUSED,
+						"%s and %s have the same name. Merge them, or name each after its application"
+							.formatted(files.get(name), child));
+			}
+		}
+		if (files.isEmpty()) {
+			throw new Failure(Failure.REFUSED,
+					"there is no .yml, .yaml or .properties file in %s. Subfolders are not read"
+						.formatted(Names.abbreviated(folders.stream().map(Path::toString).toList())));
+		}
+		return new ArrayList<>(files.values());
+	}
+
+	private static List<Path> children(Path folder) {
+		if (!Files.exists(folder)) {
+			throw new Failure(Failure.REFUSED, folder + " does not exist");
+		}
+		if (!Files.isDirectory(folder)) {
+			throw new Failure(Failure.REFUSED, folder + " is not a folder. For one file, see: roster config import");
+		}
+		try (Stream<Path> children = Files.list(folder)) {
+			return children.sorted().toList();
+		}
+		catch (IOException ex) {
+			throw new Failure(Failure.REFUSED, "%s cannot be read: %s".formatted(folder, ex));
+		}
+	}
+
+	private static Path absolute(Path path) {
+		return path.toAbsolutePath().normalize();
+	}
+
+	private static String nameOf(Path file) {
+		return String.valueOf(file.getFileName());
+	}
+
+	private static String stem(Path file) {
+		String name = nameOf(file);
+		return name.substring(0, name.lastIndexOf('.'));
+	}
+
+	public List<Entry> entries() {
+		return List.copyOf(this.entries);
+	}
+
+	/** Returns the applications that have files, beginning with {@link #SHARED}. */
+	public List<String> applications() {
+		return this.entries.stream()
+			.map(Entry::application)
+			.distinct()
+			.sorted(Comparator.comparing((name) -> !name.equals(SHARED)))
+			.toList();
+	}
+
+	/** Returns warnings about files that may have been missed or misunderstood. */
+	public List<String> warnings() {
+		List<String> warnings = new ArrayList<>();
+		if (!this.skippedFolders.isEmpty()) {
+			warnings.add("subfolders are read only if you name them: " + Names.abbreviated(this.skippedFolders));
+		}
+		Set<String> profiles = new HashSet<>(USUAL_PROFILES);
+		this.entries.forEach((entry) -> profiles.add(entry.profile()));
+		for (String application : applications()) {
+			int hyphen = application.lastIndexOf('-');
+			String end = application.substring(hyphen + 1);
+			if (hyphen > 0 && profiles.contains(end)) {
+				warnings.add("%s is taken as an application. If %s is a profile, add: --application-names %s"
+					.formatted(application, end, application.substring(0, hyphen)));
+			}
+		}
+		return warnings;
+	}
+
+	/**
+	 * One configuration file.
+	 *
+	 * @param file its path
+	 * @param application the application in its name
+	 * @param profile the profile in its name; empty for none
+	 */
+	public record Entry(Path file, String application, String profile) {
+
+		public String name() {
+			return nameOf(this.file);
+		}
+
+	}
+
+}

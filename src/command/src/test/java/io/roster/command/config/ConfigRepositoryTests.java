@@ -1,0 +1,64 @@
+package io.roster.command.config;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class ConfigRepositoryTests {
+
+	@TempDir
+	Path folder;
+
+	@Test
+	void aHyphenBeginsAProfileOnlyAfterTheNameOfAnotherFile() throws IOException {
+		create("api-gateway.yml", "api-gateway-eu-west.properties", "application-dev.yaml", "README.md", ".git/config",
+				".gitlab-ci.yml", "compose.yml");
+		assertThat(contexts(read())).containsExactly("api-gateway,", "api-gateway,eu-west", "application,dev");
+		assertThat(read().applications()).containsExactly("application", "api-gateway");
+		assertThat(read().warnings()).isEmpty();
+	}
+
+	@Test
+	void ambiguousNamesCanBeCorrected() throws IOException {
+		create("bikes-dev.yml", "orders.yml", "orders-api.yml", "orders-api-dev.yml");
+		assertThat(read().warnings()).singleElement().asString().endsWith("--application-names bikes");
+		assertThat(contexts(read("bikes", "orders-api"))).containsExactly("bikes,dev", "orders,", "orders-api,",
+				"orders-api,dev");
+		assertThatThrownBy(() -> read("typo")).hasMessageContaining("'typo'");
+	}
+
+	@Test
+	void subfoldersAreReadOnlyIfTheyAreNamed() throws IOException {
+		create("billing/orders.yml");
+		assertThatThrownBy(this::read).hasMessageContaining("there is no .yml");
+		create("orders.yml");
+		assertThat(read().warnings()).singleElement().asString().endsWith("billing");
+		List<Path> both = List.of(this.folder, this.folder.resolve("billing"));
+		assertThatThrownBy(() -> new ConfigRepository(both, List.of(), List.of()))
+			.hasMessageContaining("the same name");
+	}
+
+	private void create(String... names) throws IOException {
+		for (String name : names) {
+			Path file = this.folder.resolve(name);
+			Files.createDirectories(file.getParent());
+			Files.createFile(file);
+		}
+	}
+
+	private ConfigRepository read(String... names) {
+		return new ConfigRepository(List.of(this.folder), List.of("compose.yml"), List.of(names));
+	}
+
+	private static List<String> contexts(ConfigRepository repository) {
+		return repository.entries().stream().map((entry) -> entry.application() + "," + entry.profile()).toList();
+	}
+
+}
