@@ -94,6 +94,15 @@ function page() {
 		${dialog()}`;
 }
 
+function draw() {
+	const focused = document.activeElement;
+	render(page(), document.body);
+	// The browser takes the focus from an element that moves, as a row does when its table is sorted again.
+	if (focused?.isConnected && focused !== document.body && document.activeElement === document.body) {
+		focused.focus({ preventScroll: true });
+	}
+}
+
 function navigate() {
 	const before = state.route;
 	state.route = parse(location.hash);
@@ -159,7 +168,7 @@ if (theme) {
 	document.documentElement.dataset.theme = theme;
 }
 document.getElementById('loading').remove();
-drawWith(() => render(page(), document.body));
+drawWith(draw);
 addEventListener('hashchange', navigate);
 // Ages and leases run on while nothing happens.
 setInterval(redraw, TICK);

@@ -1,15 +1,16 @@
 // The configuration of applications: their properties, who wrote them when, and what they were before.
 
-import { html, nothing, repeat } from '../lib.js';
-import { t, time } from '../i18n.js';
+import { html, nothing } from '../lib.js';
+import { t } from '../i18n.js';
 import { call, path } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, replace } from '../router.js';
 import { may } from '../session.js';
 import { refusal } from '../dialog.js';
-import { askAdd, askEdit, askRemove } from './changes.js';
-import { by, history } from './history.js';
-import { kept, nobody, refused, usage } from './usage.js';
+import { askAdd } from './changes.js';
+import { history } from './history.js';
+import { kept, nobody, warnings } from './usage.js';
+import { values } from './values.js';
 import { withoutNames } from '../shared/author.js';
 import './messages.js';
 
@@ -50,7 +51,7 @@ async function load() {
 		error = failure;
 	}
 	redraw();
-	// On a phone it is below all properties.
+	// The history is below all properties.
 	key && other && requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('versions')?.scrollIntoView({ block: 'nearest' })));
 }
 
@@ -76,35 +77,44 @@ function meaning(name) {
 	return (name === 'application') ? t('config.all') : profile ? t('config.profile', { name: application === 'application' ? t('config.all') : application, profile }) : '';
 }
 
-function list(selected) {
-	return html`<section class="card"><div class="title"><h2>${t('config.applications')}</h2>${may('operator') ? html`<button class="quiet small" @click=${() => askAdd(selected, load)}>${t('config.add')}</button>` : nothing}</div>
-		${applications.applications.length ? html`<ul class="found">${applications.applications.map(({ name, properties }) => html`<li><a href=${link('config', [name])} aria-current=${name === selected ? 'true' : nothing}>${name}</a>
-			<small>${t('config.count', { count: properties })}${meaning(name) ? ' · ' + meaning(name) : ''}</small>${applications.refused?.properties.some((one) => one.application === name) ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}</li>`)}</ul>` : html`<p class="soft">${t('config.none')}</p>`}</section>`;
+function entry({ name, properties: count }, selected) {
+	const hasRefusals = applications.refused?.properties.some((one) => one.application === name);
+	return html`<li>
+		<a href=${link('config', [name])} aria-current=${name === selected ? 'true' : nothing}>${name}</a>
+		<small>${t('config.count', { count })}${meaning(name) ? ' · ' + meaning(name) : ''}</small>
+		${hasRefusals ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}
+	</li>`;
 }
 
-function row(application, [key, one]) {
-	return html`<tr><th scope="row"><a href=${link('config', [application, key])}><code>${key}</code></a></th><td data-label=${t('config.value')}><code class="value">${one.value}</code>${one.refused ? refused(one.refused) : nothing}${usage(one.usage)}</td>
-		<td data-label=${t('config.by')}>${by(one)}</td><td data-label=${t('config.at')}>${time(one.at)}</td><td data-label=${t('config.version')}><code>${one.version}</code></td>
-		<td class="acts"><a class="button quiet small" href=${link('config', [application, key])} aria-label=${t('config.history') + ': ' + key}>${t('config.history')}</a>
-			${may('operator') ? html`<button class="quiet small" aria-label=${t('config.edit') + ': ' + key} @click=${() => askEdit(application, key, one, load)}>${t('config.edit')}</button>
-			<button class="small harm" aria-label=${t('config.delete') + ': ' + key} @click=${() => askRemove(application, key, one, load)}>${t('config.delete')}</button>` : nothing}</td></tr>`;
+function list(selected) {
+	const entries = applications.applications.map((application) => entry(application, selected));
+	const add = html`<button class="quiet small" @click=${() => askAdd(selected, load)}>${t('config.add')}</button>`;
+	return html`<section class="card">
+		<div class="title"><h2>${t('config.applications')}</h2>${may('operator') ? add : nothing}</div>
+		${entries.length ? html`<ul class="found">${entries}</ul>` : html`<p class="soft">${t('config.none')}</p>`}
+	</section>`;
 }
 
 function properties() {
-	const { application, properties: all } = shown;
-	return html`<section class="card"><h2>${application} <small>${meaning(application)}</small></h2>
-		${nobody(shown)}${kept(shown)}
-		${Object.keys(all).length ? html`<div class="scroll" tabindex="0" role="region" aria-label=${application}><table class="properties stack"><thead><tr>${['key', 'value', 'by', 'at', 'version'].map((one) => html`<th scope="col">${t('config.' + one)}</th>`)}<th scope="col"><span class="unseen">${t('config.actions')}</span></th></tr></thead>
-		<tbody aria-live="polite">${repeat(Object.entries(all), ([key, one]) => key + one.version, (entry) => row(application, entry))}</tbody></table></div>` : html`<p class="soft">${t('config.empty', { application })}</p>`}</section>`;
+	return html`<section class="card">
+		<h2>${shown.application} <small>${meaning(shown.application)}</small></h2>
+		${warnings(shown)}${nobody(shown)}${kept(shown)}${values(shown, load)}
+	</section>`;
+}
+
+function cards({ parts: [application, key], query }) {
+	const hasHistory = versions && versions.key === key && versions.application === application;
+	return html`<div class="config-view">
+		${list(application)}
+		${shown && shown.application === application ? properties() : nothing}
+		${hasHistory ? history(versions, query, load) : nothing}
+	</div>`;
 }
 
 export function view(route) {
-	const [application, key] = route.parts;
 	return html`<h1>${t('view.config')}</h1><p class="soft">${t('config.about')}</p>
 		${withoutNames()}
 		${(shown ?? applications)?.stale ? html`<p class="note warn" role="status">${t('config.stale')}</p>` : nothing}
 		${error ? refusal(error) : nothing}
-		${applications ? html`<div class="config-view"><div>${list(application)}</div><div>
-			${shown && shown.application === application ? properties() : nothing}
-			${versions && versions.key === key && versions.application === application ? history(versions, route.query, load) : nothing}</div></div>` : nothing}`;
+		${applications ? cards(route) : nothing}`;
 }

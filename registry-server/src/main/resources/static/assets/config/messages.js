@@ -4,10 +4,17 @@ import { add } from '../i18n.js';
 
 add({
 	en: {
-		'config.about': 'Running applications (spring-cloud-zookeeper-config) get a change at once, without a restart. Do not store secrets: every viewer sees the values.',
+		'config.about': 'Running applications get a change at once. '
+			+ 'Do not store secrets as plain text: every viewer sees the values.',
 		'config.applications': 'Applications', 'config.none': 'No application has configuration yet.', 'config.all': 'for all applications', 'config.profile': '{name} with the profile {profile}',
 		'config.count': '{count} properties', 'config.count.one': '1 property', 'config.empty': '{application} has no properties.', 'config.key': 'Property', 'config.value': 'Value', 'config.by': 'Changed by', 'config.at': 'When', 'config.version': 'Version',
-		'config.refused': 'Refused by {by} of {count} instances', 'config.refused.one': 'Refused by the only instance', 'config.refused.some': 'Refused by {count} instances', 'config.refused.some.one': 'Refused by 1 instance',
+		'config.filter': 'Filter by name or value', 'config.found': '{found} of {all} {all|property|properties}',
+		'config.found.none': 'No property matches the filter.', 'config.details': 'Details',
+		'config.state': 'State', 'config.state.all': 'All', 'config.state.IN_USE': 'In use',
+		'config.state.REFUSED': 'Refused', 'config.state.RESTART': 'Only at a restart',
+		'config.state.OVERRIDDEN': 'Overridden', 'config.state.PENDING': 'No answer',
+		'config.state.UNKNOWN': 'Unknown', 'config.state.UNREAD': 'Not read',
+		'config.warning': 'Warning:', 'config.use.none': 'no instances',
 		'config.use.IN_USE': 'in use by {count} of {all}', 'config.use.REFUSED': 'refused by {count} of {all}', 'config.use.RESTART': '{count} of {all} only at a restart',
 		'config.use.OVERRIDDEN': 'overridden in {count} of {all}', 'config.use.PENDING': 'no answer from {count} of {all}', 'config.use.UNKNOWN': 'unknown for {count} of {all}', 'config.use.UNREAD': 'not read by {count} of {all}',
 		'config.use.silent': 'An instance without a reason has an earlier starter or none, or its report is incomplete.', 'config.use.unnamed': 'an instance without a name', 'config.use.more': 'and {count} more', 'config.refuses': 'refused values',
@@ -22,10 +29,16 @@ add({
 		'config.compare': 'What changed', 'config.nothing': 'This is the first version.', 'config.from': 'From', 'config.to': 'To',
 	},
 	zh: {
-		'config.about': '运行中的应用（spring-cloud-zookeeper-config）会立即收到修改，无需重启。请勿存放机密信息：所有用户都能看到。',
+		'config.about': '运行中的应用会立即收到修改。请勿以明文存放机密信息：所有用户都能看到。',
 		'config.applications': '应用', 'config.none': '这里还没有任何应用的配置。', 'config.all': '对所有应用生效', 'config.profile': '{name} 的 {profile} 环境',
 		'config.count': '{count} 个配置项', 'config.empty': '{application} 在这里没有配置项。', 'config.key': '配置项', 'config.value': '值', 'config.by': '修改者', 'config.at': '修改时间', 'config.version': '版本',
-		'config.refused': '{count} 个实例中有 {by} 个拒绝了该值', 'config.refused.some': '{count} 个实例拒绝了该值',
+		'config.filter': '按名称或值筛选', 'config.found': '{found}/{all} 个配置项',
+		'config.found.none': '没有符合筛选条件的配置项。', 'config.details': '详情',
+		'config.state': '状态', 'config.state.all': '全部', 'config.state.IN_USE': '已生效',
+		'config.state.REFUSED': '已拒绝', 'config.state.RESTART': '重启后生效',
+		'config.state.OVERRIDDEN': '被覆盖', 'config.state.PENDING': '尚未响应',
+		'config.state.UNKNOWN': '未知', 'config.state.UNREAD': '未读取',
+		'config.warning': '警告：', 'config.use.none': '没有实例',
 		'config.use.IN_USE': '{count}/{all} 已生效', 'config.use.REFUSED': '{count}/{all} 已拒绝', 'config.use.RESTART': '{count}/{all} 重启后生效',
 		'config.use.OVERRIDDEN': '{count}/{all} 被覆盖', 'config.use.PENDING': '{count}/{all} 尚未响应', 'config.use.UNKNOWN': '{count}/{all} 未知', 'config.use.UNREAD': '{count}/{all} 未读取',
 		'config.use.silent': '未注明原因的实例使用旧版 starter、没有 starter，或其报告不完整。', 'config.use.unnamed': '未命名的实例', 'config.use.more': '另有 {count} 个', 'config.refuses': '有值被拒绝',

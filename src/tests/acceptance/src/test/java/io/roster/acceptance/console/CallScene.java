@@ -41,11 +41,15 @@ final class CallScene implements AutoCloseable {
 		this.client = CuratorFrameworkFactory.newClient("127.0.0.1:" + port, new RetryOneTime(100));
 	}
 
-	/** A shop of seven services. All callers have ejected one instance of bikesvc. */
-	void begin() throws Exception {
+	void connect() {
 		this.server.awaitReady();
 		this.client.start();
 		Awaitility.await().atMost(Chromium.BOUND).until(() -> this.client.checkExists().forPath(BUCKET) != null);
+	}
+
+	/** A shop of seven services. All callers have ejected one instance of bikesvc. */
+	void begin() throws Exception {
+		connect();
 		String sick = call("bikesvc", 3, "FAILURES", "500", 8082);
 		start("gateway", List.of(8000), call("consumer"), call("billing"), sick);
 		start("consumer", List.of(8010, 8011), call("maps"), sick);
@@ -73,6 +77,10 @@ final class CallScene implements AutoCloseable {
 	void report(String application, int port, String... calls) throws Exception {
 		String json = "{\"application\":\"%s\",\"instance\":\"127.0.0.1:%d\",\"calls\":[%s]}".formatted(application,
 				port, String.join(",", calls));
+		writeReport(port, json);
+	}
+
+	void writeReport(int port, String json) throws Exception {
 		this.client.create()
 			.orSetData()
 			.withMode(CreateMode.EPHEMERAL)

@@ -277,7 +277,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 				new ConsolePage.Look("en", ColorScheme.LIGHT, PHONE))) {
 			for (String view : console.views()) {
 				console.show(view);
-				Locator names = console.main().locator("table.stack th > a");
+				Locator names = console.main().locator("table.stack th > a, table.values th > a");
 				for (Locator button : console.page().getByRole(AriaRole.BUTTON).or(names).all()) {
 					assertThat(button.boundingBox().height).as(view + ": " + button.innerText())
 						.isGreaterThanOrEqualTo(44);
@@ -302,7 +302,8 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.dialog().getByLabel("Reason").fill("a new tariff for the marathon, until the last bike is back");
 			console.agree("Write");
 			awaitPrice("9.75");
-			assertThat(console.row("ride.price")).containsText("a new tariff");
+			console.row("ride.price").getByTitle("Details").click();
+			assertThat(console.text("a new tariff")).isVisible();
 
 			Http.put(server("/api/v1/config/bikesvc/bikesvc.max-wait"), "{\"value\":\"soon\"}");
 			assertThat(console.row("bikesvc.max-wait")).containsText("'soon' is not a duration such as 30s");
@@ -504,8 +505,9 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.go("tree/locks");
 			assertThat(console.text("is shown to the role operator alone")).isVisible();
 			console.go("config/bikesvc");
-			assertThat(console.text("Applications")).isVisible();
-			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);
+			assertThat(console.page().getByRole(AriaRole.HEADING, exactly("Applications"))).isVisible();
+			console.main().getByTitle("Details").all().forEach(Locator::click);
+			assertThat(console.main().locator("button:not([aria-expanded])")).hasCount(0);
 			console.go("services/bikesvc");
 			assertThat(console.row("bikesvc0000000000")).containsText("up");
 			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);
