@@ -443,6 +443,7 @@
       <modules>
         <module>src/tests/database-tests</module>
         <module>src/tests/grpc-tests</module>
+        <module>src/tests/configuration-tests</module>
         <module>src/tests/footprint</module>
       </modules>
       <properties>
