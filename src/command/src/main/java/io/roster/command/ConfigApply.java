@@ -117,8 +117,7 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 				diffs.add(new ConfigDiff(application, answer.require()));
 			}
 			catch (Failure ex) {
-				throw new Failure(ex.exitCode(), "nothing was changed, because the check of %s failed. %s"
-					.formatted(application, ex.getMessage()));
+				throw new Failure(ex.exitCode(), "the check of %s failed. %s".formatted(application, ex.getMessage()));
 			}
 		}
 		return diffs;

@@ -13,6 +13,7 @@ import java.util.Set;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Names;
 import io.roster.command.terminal.Terminal;
 
 /**
@@ -137,6 +138,23 @@ public final class UsageWait {
 		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.shown(detail)));
 	}
 
+	/** Names the applications that no instance imports, several of them in one line. */
+	private void hintAtNames() {
+		List<String> idle = new ArrayList<>();
+		this.applications.forEach((name, application) -> {
+			if (this.applications.size() == 1 || application.has("nearest")) {
+				ValueUsage.hintAtName(application, this.terminal);
+			}
+			else if (application.getInt("instances", -1) == 0) {
+				idle.add(name);
+			}
+		});
+		if (!idle.isEmpty()) {
+			this.terminal
+				.printError("no running instance imports the configuration of " + Names.abbreviated(idle) + ".");
+		}
+	}
+
 	/**
 	 * Prints the answers, and then hints to the standard error.
 	 * @return the exit code
@@ -146,7 +164,7 @@ public final class UsageWait {
 		Set<String> warnings = new LinkedHashSet<>();
 		this.usages.values().forEach((usage) -> warnings.addAll(usage.warnings()));
 		warnings.forEach((warning) -> this.terminal.printError("warning: " + warning));
-		this.applications.values().forEach((application) -> ValueUsage.hintAtName(application, this.terminal));
+		hintAtNames();
 		this.unknown.stream().limit(MOST_NAMED).forEach(this.terminal::printError);
 		boolean isUsed = !edits.isEmpty() && this.usages.size() == edits.size()
 				&& this.usages.values().stream().allMatch(ValueUsage::isUsedByAll);

@@ -148,7 +148,7 @@ class ConfigCommandIT {
 		Files.delete(broken);
 		assertThat(apply(0, files, "--dry-run")).contains("vets-service,canary:\n+ a=2", "looks like a password");
 		assertThat(this.client.checkExists().forPath("/config/vets-service")).isNull();
-		assertThat(apply(0, files)).contains("Written: vets-service");
+		assertThat(apply(0, files)).contains("Written: vets-service").containsOnlyOnce("no running instance");
 
 		Files.delete(canary);
 		assertThat(apply(2, files, "--check")).contains("- a=2");
