@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "PropertyUsage", description = "What the running instances do with a value, or with its deletion.")
 public record UsageView(@Schema(description = "The sum of all states", example = "3") int instances,
 		@Schema(description = "The states that have instances, the worst first") List<Group> states,
-		@Schema(description = "Side effects of the value, such as a hidden list. Missing if there are none") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+		@Schema(description = "Side effects of the value, such as a hidden list. Missing if there are none",
+				example = "[\"The stored list stops hides 4 elements\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
 
 	/**
 	 * The instances in one state.
