@@ -101,7 +101,7 @@ class ConfigImportTests {
 				"--spring.profiles.active=a,b,c", "--spring.cloud.zookeeper.connection-timeout=1s",
 				"--roster.discovery.startup-wait=0s")) {
 			assertThat(context.getEnvironment().getProperty("ride.price")).isNull();
-			assertThat(output).containsOnlyOnce("was not read");
+			assertThat(output).containsOnlyOnce("was not read").containsPattern("ERROR.*was not read");
 		}
 	}
 

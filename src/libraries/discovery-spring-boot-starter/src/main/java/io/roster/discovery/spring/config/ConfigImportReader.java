@@ -171,13 +171,20 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 					if (needed.contains(context)) {
 						throw new IllegalStateException(denial);
 					}
-					this.log.warn("The configuration in znode " + context + " was not read. " + denial);
+					this.log.error("The configuration in znode " + context + " was not read. " + denial);
 				});
 			}
 			String address = properties.getConnectString();
 			String problem = Objects.requireNonNullElse(ConnectionProblem.find(address, mirrors.coordination().tls()),
 					"No ZooKeeper ensemble answers at " + address);
-			this.log.warn("The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")");
+			String message = "The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")";
+			if (skipsWait) {
+				// Most tests are meant to run without ZooKeeper.
+				this.log.warn(message);
+			}
+			else {
+				this.log.error(message);
+			}
 			if (!needed.isEmpty()) {
 				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, address,
 						problem + ", and spring.config.import=zookeeper: needs one. "
@@ -190,7 +197,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 				client.close();
 				throw ex;
 			}
-			this.log.warn("The configuration in ZooKeeper was not read", ex);
+			this.log.error("The configuration in ZooKeeper was not read", ex);
 		}
 		return StoredValues.NONE;
 	}
