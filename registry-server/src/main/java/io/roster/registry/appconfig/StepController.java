@@ -53,7 +53,7 @@ class StepController {
 			HttpServletRequest request) {
 		String valid = PropertyKey.validApplication(application);
 		ConfigFile file = body.read();
-		return checked(valid, () -> DiffView.of(valid, file, this.tree), request);
+		return checked(valid, () -> DiffView.of(valid, file, this.tree).withWarnings(file.warnings(valid)), request);
 	}
 
 	@Operation(summary = "List what the files of an application would change",

@@ -76,6 +76,9 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		diffs.forEach((diff) -> diff.print(terminal(), null));
 		repository.warnings().forEach(terminal()::printError);
 		diffs.forEach((diff) -> diff.printWarnings(terminal()));
+		if (this.prune) {
+			diffs.stream().filter((diff) -> diff.deletionCount() > 0).forEach(this::warnOfExcludedFiles);
+		}
 		warnOfApplicationsWithoutFiles(api, repository);
 		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {
 			throw new Failure(Failure.REFUSED, "the files have no properties. If that is intended, add --force");
@@ -131,6 +134,16 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 			}
 		}
 		return texts;
+	}
+
+	private void warnOfExcludedFiles(ConfigDiff diff) {
+		for (String name : this.excluded) {
+			if (name.startsWith(diff.application() + ".") || name.startsWith(diff.application() + "-")) {
+				terminal()
+					.printError("%s is excluded, so --prune deletes any stored values of %s that only this file has"
+						.formatted(name, diff.application()));
+			}
+		}
 	}
 
 	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {

@@ -30,8 +30,9 @@ import org.springframework.core.env.PropertySource;
  * {@link #NO_PROFILE}
  * @param maps the settings that YAML writes as maps. Spring Boot names an entry with a
  * number as it names an element of a list
+ * @param respelled the names that a later document replaced, each with its new spelling
  */
-public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps) {
+public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps, Map<String, String> respelled) {
 
 	/** Stands for the documents that are always active. */
 	public static final String NO_PROFILE = "";
@@ -59,7 +60,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	static ConfigFile empty() {
-		return new ConfigFile(new TreeMap<>(), new HashSet<>());
+		return new ConfigFile(new TreeMap<>(), new HashSet<>(), new TreeMap<>());
 	}
 
 	/**
@@ -74,6 +75,28 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		String plain = text.replaceAll("(?m)^\ufeff", "");
 		load(plain, (format != null) ? format : FileFormat.of(plain))
 			.forEach((document) -> add(values(document), fileProfile));
+	}
+
+	/**
+	 * Finds the maps that an application may get differently from Roster than from the
+	 * file.
+	 * @param application the name of the application, for the messages
+	 * @return a message for each difference
+	 */
+	public List<String> warnings(String application) {
+		List<String> warnings = new ArrayList<>();
+		this.profiles.forEach((profile, values) -> {
+			String context = profile.equals(NO_PROFILE) ? application : application + "," + profile;
+			for (String map : PatternOrder.reorderedMaps(values.keySet())) {
+				warnings.add(
+						"%s: the order of the map '%s' changes, because Roster sorts its keys. If the order of its patterns matters, use a list, or keep the map in the application."
+							.formatted(context, map));
+			}
+		});
+		this.respelled.forEach((earlier, later) -> warnings.add(
+				"%s: %s is left out, because a later document has %s. If these are different keys of a map, write the keys in brackets."
+					.formatted(application, earlier, later)));
+		return warnings;
 	}
 
 	Map<String, String> valuesOf(String profile) {
@@ -144,11 +167,23 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		Predicate<String> replaced = replacedBy(document.keySet());
 		this.profiles.forEach((profile, values) -> {
 			if (active.isEmpty() || active.contains(profile)) {
+				noteRespelled(values.keySet(), document.keySet());
 				values.keySet().removeIf(replaced);
 			}
 		});
 		for (String profile : active.isEmpty() ? List.of(NO_PROFILE) : active) {
 			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
+		}
+	}
+
+	private void noteRespelled(Set<String> earlier, Set<String> later) {
+		Map<String, String> spellings = new HashMap<>();
+		later.forEach((key) -> spellings.put(setting(key), key));
+		for (String key : earlier) {
+			String spelling = spellings.get(setting(key));
+			if (spelling != null && !later.contains(key)) {
+				this.respelled.put(key, spelling);
+			}
 		}
 	}
 

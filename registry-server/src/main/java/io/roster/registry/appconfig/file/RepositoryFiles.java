@@ -87,6 +87,7 @@ public final class RepositoryFiles {
 	public List<String> warnings() {
 		ConfigFile values = values();
 		List<String> warnings = priorityWarnings(values);
+		warnings.addAll(values.warnings(this.application));
 		for (Map<String, String> profile : values.profiles().values()) {
 			for (String key : profile.keySet()) {
 				if (SELECTS_FILES.matcher(key).matches()) {

@@ -52,6 +52,22 @@ class ConfigFileTests {
 			.withMessageContaining(cause);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			m: {"[/a/**]": 1, "[/**]": 2}           ; 1
+			m: {"[/login]": 1, "[/**]": 2}          ; 1
+			m[b.*].x=1~m[a.*].x=2                   ; 1
+			m: {b*: 1, a*: 2}                       ; 1
+			m: {"[/a/**]": 1, "[/b/**]": 2}         ; 0
+			m: {"[/**]": {b: 1, a: 2}}              ; 0
+			mm.a*=1~m.a*=1~b=1~a=1                  ; 0
+			m: {a_b: 1, EUR: 1}~---~m: {ab: 2, eur: 2}; 2
+			a: [1, 2]~b: 1~---~a: [3]~b: 2          ; 0
+			""")
+	void reorderedPatternsAndDroppedSpellingsGetWarnings(String text, int count) {
+		assertThat(ConfigFile.read(text.replace("~", "\n"), null).warnings("shop")).hasSize(count);
+	}
+
 	@Test
 	void aliasesCannotFillTheMemory() {
 		String text = IntStream.range(0, 40)

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public record ConfigEdit(String application, String key, @Nullable String before, @Nullable String value) {
 
 	public void printDiff(Terminal terminal) {
-		lines("- ", this.before).map(terminal::bad).forEach(terminal::print);
-		lines("+ ", this.value).map(terminal::good).forEach(terminal::print);
+		line("- ", this.before).map(terminal::bad).forEach(terminal::print);
+		line("+ ", this.value).map(terminal::good).forEach(terminal::print);
 	}
 
-	private Stream<String> lines(String sign, @Nullable String text) {
+	private Stream<String> line(String sign, @Nullable String text) {
 		return Stream.ofNullable(text)
-			.flatMap((all) -> Stream.of(all.split("\\R", -1)))
+			.map((all) -> all.replace("\r", "\\r").replace("\n", "\\n"))
 			.map((line) -> Terminal.shown(sign + this.key + "=" + line));
 	}
 

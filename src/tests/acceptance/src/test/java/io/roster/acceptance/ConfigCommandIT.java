@@ -173,6 +173,25 @@ class ConfigCommandIT {
 		assertThat(this.roster.output("config", "get", "trams")).containsOnlyOnce(warning);
 	}
 
+	@Test
+	void surprisesInFilesAreShown(@TempDir Path files) throws Exception {
+		Path file = Files.writeString(files.resolve("inv.yml"), """
+				rules: {"[/public/**]": anon, "[/**]": user}
+				rates: {EUR: 1}
+				body: "one\\ntwo\\n"
+				---
+				rates: {eur: 2}
+				""");
+		Files.writeString(files.resolve("inv-prod.yml"), "a: 1");
+		String[] expected = { "the order of the map 'rules' changes", "rates.EUR is left out",
+				"+ body=one\\ntwo\\n\n" };
+		assertThat(this.roster.output("config", "import", "inv", file.toString(), "--dry-run")).contains(expected);
+		assertThat(apply(0, files)).contains(expected);
+		assertThat(apply(0, files, "--exclude", "inv-prod.yml,compose.yml"))
+			.contains("inv-prod.yml is excluded, so --prune deletes")
+			.doesNotContain("compose.yml");
+	}
+
 	private String apply(int exitCode, Path files, String... more) throws Exception {
 		Stream<String> command = Stream.of("config", "apply", files.toString(), "--prune");
 		Answer answer = this.roster.run(Stream.concat(command, Stream.of(more)).toArray(String[]::new));
