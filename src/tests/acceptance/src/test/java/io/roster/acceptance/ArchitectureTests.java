@@ -75,6 +75,7 @@ class ArchitectureTests {
 			entry("coordination.connection.Elections", "a handle shows its last zxid only to subclasses"),
 			entry("coordination.TlsClientConfig", "names the client's socket and its settings for TLS"),
 			entry("coordination.handle.JaasLogin", "only ZooKeeper's client knows its default of the FIPS mode"),
+			entry("discovery.spring.config.BeanComparison", "compares the fields of a user's bean and its copy"),
 			entry("discovery.spring.config.BeanUses", "finds out whether a user's bean has a field for another"),
 			entry("discovery.spring.config.CopiedProperties", "copies a user's field that has no getter"),
 			entry("discovery.spring.config.Injections", "finds the placeholders in the annotations of a user's bean"),

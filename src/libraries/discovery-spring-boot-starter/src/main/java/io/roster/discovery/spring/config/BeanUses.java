@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +49,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/** By bean, the values that it has failed to take. */
 	private final Map<String, Set<ValueAddress>> missed = new ConcurrentHashMap<>();
+
+	/** The beans that may differ from a new bean, with the values changed since then. */
+	private final Map<String, Set<ValueAddress>> uncertain = new ConcurrentHashMap<>();
 
 	final PropertyLookups lookups = new PropertyLookups();
 
@@ -211,12 +213,27 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	void rebind(List<Change> changes) {
 		this.rebound.forEach((name, prefix) -> {
 			List<ValueAddress> keys = below(prefix, changes);
-			Set<ValueAddress> open = this.missed.computeIfAbsent(name, (first) -> new HashSet<>());
+			if (keys.isEmpty()) {
+				return;
+			}
+			Set<ValueAddress> open = this.missed.computeIfAbsent(name, (first) -> ConcurrentHashMap.newKeySet());
 			open.addAll(keys);
-			if (!keys.isEmpty() && this.rebinder.rebind(name, prefix, changes)) {
+			Rebinder.Outcome outcome = this.rebinder.rebind(name, prefix, changes);
+			if (outcome != Rebinder.Outcome.FAILED) {
 				keys.forEach(open::remove);
 			}
+			if (outcome == Rebinder.Outcome.AS_AFTER_START) {
+				this.uncertain.remove(name);
+			}
+			else {
+				this.uncertain.computeIfAbsent(name, (first) -> ConcurrentHashMap.newKeySet()).addAll(keys);
+			}
 		});
+	}
+
+	/** Returns whether a bean has failed to take a change. */
+	boolean hasMissed(Change change) {
+		return this.missed.values().stream().anyMatch((keys) -> keys.contains(change.key()));
 	}
 
 	Stream<PropertyReader> all() {
@@ -226,9 +243,14 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.sorted(Comparator.comparing(PropertyReader::kind));
 	}
 
-	/** The values that beans were made with, also deleted ones. */
-	Stream<ValueAddress> firstValues() {
-		return this.known.values().stream().map(Known::values).distinct().flatMap((values) -> values.keySet().stream());
+	/** The values that beans were made with or may have kept, also deleted ones. */
+	Stream<ValueAddress> heldValues() {
+		Stream<ValueAddress> first = this.known.values()
+			.stream()
+			.map(Known::values)
+			.distinct()
+			.flatMap((values) -> values.keySet().stream());
+		return Stream.concat(first, this.uncertain.values().stream().flatMap(Set::stream));
 	}
 
 	/** The worst that a bean does with a value; empty if no bean reads these names. */
@@ -255,6 +277,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		}
 		if (this.config.inconclusive.contains(use)) {
 			return new Verdict(State.UNKNOWN, "it could not be checked with " + use.user() + Reasons.SEE_LOG);
+		}
+		if (use.kind() == PropertyReader.Kind.LIVE && this.uncertain.containsKey(name)) {
+			return new Verdict(State.UNKNOWN, use.user() + " may have other values than after a restart");
 		}
 		if (!changed || (this.rebound.containsKey(name) && isRoute(key.name()))) {
 			return Verdict.USED;

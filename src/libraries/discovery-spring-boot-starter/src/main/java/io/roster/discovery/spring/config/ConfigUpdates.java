@@ -174,14 +174,20 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private void refresh() {
 		Object event = this.pushed.getAndSet(null);
-		Set<String> keys = update().stream()
+		List<Change> changes = update();
+		Set<String> keys = changes.stream()
 			.map((change) -> change.key().property())
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (!keys.isEmpty()) {
 			// With the context as the source, Spring Cloud would bind all beans anew.
 			attempt(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
 			attempt(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
-			log.info("The application has taken the changes of {}", keys);
+			if (changes.stream().anyMatch(this.uses::hasMissed)) {
+				log.warn("A bean has failed. Restart the application to be sure of the changes of {}", keys);
+			}
+			else {
+				log.info("The application has taken the changes of {}", keys);
+			}
 		}
 		if (event != null) {
 			attempt(() -> this.context.publishEvent(event));

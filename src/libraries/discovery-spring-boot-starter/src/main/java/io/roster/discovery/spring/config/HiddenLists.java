@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.roster.discovery.report.HiddenList;
 
@@ -15,6 +16,7 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
@@ -55,6 +57,33 @@ final class HiddenLists {
 			}
 		}
 		return hidden;
+	}
+
+	/**
+	 * Returns whether a value seems to belong to a list that Spring takes from a higher
+	 * source, or from one comma-separated value. Only the reader knows whether it is a
+	 * list.
+	 */
+	boolean mayBeHidden(ValueAddress key) {
+		ConfigurationPropertyName name = key.name();
+		ConfigurationPropertyName list = ChangeCheck.listOf(name);
+		ConfigurationPropertyName first = list.append("[0]");
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			if (!(source.getUnderlyingSource() instanceof PropertySource<?> underlying)
+					|| underlying instanceof PropertyLookups) {
+				continue;
+			}
+			if (ImportedValues.context(underlying.getName()).equals(key.context())) {
+				return IntStream.range(1, name.getNumberOfElements())
+					.filter(name::isNumericIndex)
+					.anyMatch((index) -> source.getConfigurationProperty(name.chop(index)) != null);
+			}
+			if (source.getConfigurationProperty(list) != null || source.getConfigurationProperty(first) != null
+					|| source.containsDescendantOf(first) == ConfigurationPropertyState.PRESENT) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private List<SourceLists> readSources() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import org.apache.curator.utils.ZKPaths;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.springframework.core.env.PropertySource;
  * same objects for ever, so that the wrappers of other libraries stay, too.
  */
 final class ImportedValues {
+
+	private static final Pattern INDEX = Pattern.compile("(?<=\\[)\\d{1,10}(?=])");
 
 	/** By context. */
 	private final Map<String, Source> sources = new LinkedHashMap<>();
@@ -97,8 +100,15 @@ final class ImportedValues {
 				source) -> source.names = keys.stream()
 					.filter((key) -> key.context().equals(context))
 					.map(ValueAddress::property)
-					.sorted()
+					.map((name) -> Map.entry(withPaddedIndexes(name), name))
+					.sorted(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry::getValue))
+					.map(Map.Entry::getValue)
 					.toArray(String[]::new));
+	}
+
+	/** Makes {@code [2]} sort before {@code [10]}. */
+	private static String withPaddedIndexes(String name) {
+		return INDEX.matcher(name).replaceAll((index) -> "0".repeat(10 - index.group().length()) + index.group());
 	}
 
 	private final class Source extends EnumerablePropertySource<String> {

@@ -1,8 +1,10 @@
 package io.roster.discovery.spring.config;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,14 @@ final class PropertyLookups extends MapPropertySource {
 			this.names.computeIfAbsent(name, (text) -> ConfigurationPropertyName.adapt(text, '.'));
 		}
 		return null;
+	}
+
+	/** Returns the names such as {@code maxSize}, which Spring looks up literally. */
+	Map<ConfigurationPropertyName, List<String>> literalSpellings() {
+		return this.names.keySet()
+			.stream()
+			.filter((text) -> !ConfigurationPropertyName.isValid(text))
+			.collect(Collectors.groupingBy((text) -> ConfigurationPropertyName.adapt(text, '.')));
 	}
 
 	Set<ConfigurationPropertyName> names() {

@@ -98,12 +98,11 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	/**
 	 * Binds changes, and runs the bean's {@code @PostConstruct} again.
-	 * @return whether the bean has taken them. If not, its simple values are as before
 	 */
-	boolean rebind(String name, ConfigurationPropertyName prefix, List<Change> changes) {
+	Outcome rebind(String name, ConfigurationPropertyName prefix, List<Change> changes) {
 		Object bean = BeanCopies.target(this.beans, name);
 		if (bean == null) {
-			return true;
+			return Outcome.AS_AFTER_START;
 		}
 		Map<String, @Nullable Object> before = Map.of();
 		try {
@@ -125,15 +124,16 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			if (bean instanceof InitializingBean initializing) {
 				initializing.afterPropertiesSet();
 			}
-			if (copy != null) {
-				CopiedProperties.correct(bean, copy, before);
+			if (copy == null) {
+				return Outcome.UNCERTAIN;
 			}
-			return true;
+			CopiedProperties.correct(bean, copy, before);
+			return BeanComparison.haveSameContent(bean, copy) ? Outcome.AS_AFTER_START : Outcome.UNCERTAIN;
 		}
 		catch (Exception ex) {
 			log.error("Bean '{}' failed when it took a change of its properties", name, ex);
 			PropertyAccessorFactory.forDirectFieldAccess(bean).setPropertyValues(before);
-			return false;
+			return Outcome.FAILED;
 		}
 		finally {
 			ONLY.remove();
@@ -175,6 +175,20 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			}
 
 		};
+	}
+
+	/** The state of a bean after a change. */
+	enum Outcome {
+
+		/** It has the same content as a new bean. */
+		AS_AFTER_START,
+
+		/** It differs from a new bean, or cannot be compared with one. */
+		UNCERTAIN,
+
+		/** It has thrown an exception, and its simple values are as before. */
+		FAILED
+
 	}
 
 }

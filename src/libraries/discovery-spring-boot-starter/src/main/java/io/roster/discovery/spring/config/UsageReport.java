@@ -101,15 +101,15 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	private Map<ValueAddress, Verdict> verdicts() {
 		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();
 		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>();
+		Map<ConfigurationPropertyName, List<String>> spellings = this.uses.lookups.literalSpellings();
 		for (Change value : this.config.inUse()) {
 			ValueAddress key = value.key();
-			verdicts.put(key, overriding(key)
-				.map((source) -> new Verdict(State.OVERRIDDEN, OverridingSource.reason(source)))
+			verdicts.put(key, ofPriority(key, spellings.getOrDefault(key.name(), List.of()))
 				.or(() -> ofReaders(key, value.names(), lookedUp))
 				.orElseGet(() -> new Verdict(State.UNREAD,
 						"nothing has asked for it" + ((verdicts.size() < MOST_HINTS) ? nearest(key, lookedUp) : ""))));
 		}
-		this.uses.firstValues()
+		this.uses.heldValues()
 			.forEach((key) -> verdicts.computeIfAbsent(key,
 					(deleted) -> ofReaders(key, Set.of(key.name()), lookedUp).orElse(Verdict.USED)));
 		this.config.stored()
@@ -117,6 +117,31 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.forEach((key) -> verdicts.put(key,
 					new Verdict(State.RESTART, "ZooKeeper has lost it, and the instance keeps it")));
 		return verdicts;
+	}
+
+	/** Empty if no other value takes priority, for any reader. */
+	private Optional<Verdict> ofPriority(ValueAddress key, List<String> literalSpellings) {
+		Optional<String> overriding = overriding(key);
+		boolean winsBinding = overriding.isEmpty();
+		if (literalSpellings.stream().anyMatch((spelling) -> winsLookup(key, spelling) != winsBinding)) {
+			return Optional
+				.of(new Verdict(State.UNKNOWN, "its name has several spellings, and a reader sees only one of them"));
+		}
+		if (winsBinding && new HiddenLists(this.config.environment, this.config.values).mayBeHidden(key)) {
+			return Optional.of(new Verdict(State.UNKNOWN, "another value may replace its whole list"));
+		}
+		return overriding.map((source) -> new Verdict(State.OVERRIDDEN, OverridingSource.reason(source)));
+	}
+
+	/** Returns whether the literal lookup of a name finds this value. */
+	private boolean winsLookup(ValueAddress key, String spelling) {
+		for (PropertySource<?> source : this.config.environment.getPropertySources()) {
+			if (source.containsProperty(spelling)) {
+				return spelling.equals(key.property())
+						&& ImportedValues.context(source.getName()).equals(key.context());
+			}
+		}
+		return false;
 	}
 
 	/** Empty if nothing reads a value under any of its names. */
