@@ -1,0 +1,38 @@
+package io.roster.acceptance.programs;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import io.roster.acceptance.Repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A fenced code block of the manual.
+ *
+ * @param text the block without its fences
+ */
+record Example(String text) {
+
+	private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```[^\\n]*\\n(.*?)\\n *```");
+
+	/** Returns the only block with the given words, of a page in {@code src/docs}. */
+	static Example of(String page, String words) throws IOException {
+		List<String> blocks = BLOCK.matcher(Files.readString(Repository.root().resolve("src/docs").resolve(page)))
+			.results()
+			.map((block) -> block.group(1).stripIndent() + "\n")
+			.filter((block) -> block.contains(words))
+			.toList();
+		assertThat(blocks).as("blocks of %s with '%s'", page, words).hasSize(1);
+		return new Example(blocks.get(0));
+	}
+
+	/** Replaces a value, such as an address. Fails if the example lacks the value. */
+	Example with(String printed, String actual) {
+		assertThat(this.text).contains(printed);
+		return new Example(this.text.replace(printed, actual));
+	}
+
+}
