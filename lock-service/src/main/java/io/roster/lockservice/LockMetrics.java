@@ -5,11 +5,13 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import io.roster.locks.LockEvent;
 import io.roster.locks.replica.ZooKeeperLocks;
@@ -18,10 +20,9 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.stereotype.Component;
 
 /**
- * The meters {@code roster.locks.*}. The gauges show what this replica sees, which is
- * what every replica sees: take one of them, not their sum. All else counts what this
- * replica did: take the sum. No meter has a lock's name, because there is no bound to
- * their number.
+ * The meters {@code roster.locks.*}. The gauges show the locks of all replicas, so take
+ * their maximum. The other meters count the work of this replica, so take their sum. No
+ * meter has a lock's name, because there is no bound to their number.
  */
 @Component
 @Lazy(false)
@@ -49,8 +50,11 @@ class LockMetrics {
 				() -> locks.counts().held());
 		gauge(registry, "roster.locks.waiting", "Leases and ZooKeeper clients that wait for a lock",
 				() -> locks.counts().waiting());
+		TimeGauge.builder("roster.locks.waiting.longest", () -> locks.longestWait().toMillis(), TimeUnit.MILLISECONDS)
+			.description("Time that the oldest waiting lease has waited so far")
+			.register(registry);
 		gauge(registry, "roster.locks.deadlocks", "Deadlocks between owners", locks::deadlockCount);
-		this.wait = timer(registry, "roster.locks.wait", "Time that a granted call waited for its lock",
+		this.wait = timer(registry, "roster.locks.wait", "Time that a granted lease waited for its lock",
 				Duration.ofMinutes(5));
 		this.hold = timer(registry, "roster.locks.hold", "Time that a lock was held", Duration.ofHours(1));
 		this.handovers = counter(registry, "roster.locks.handovers", "Locks that were granted to a waiter");

@@ -36,6 +36,13 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 		Duration maxWait, Map<String, String> metadata, @Nullable String principal, OnDeadlock onDeadlock,
 		@Nullable String fencingToken, @Nullable String principalType) {
 
+	/**
+	 * The key of the metadata that marks a lease which is meant to wait, such as that of
+	 * a candidate for leadership. With the value {@code true}, its time in the queue does
+	 * not count as a long wait.
+	 */
+	public static final String STANDBY = "roster.standby";
+
 	/** One transaction makes the places in all queues, and must fit into one request. */
 	public static final int MAX_LOCKS = 16;
 

@@ -20,7 +20,8 @@ public sealed interface LockEvent {
 	 * @param lease the lease, with its token
 	 * @param principal to whom the lease belongs; absent where it is anyone's
 	 * @param queued whether it stood behind somebody before
-	 * @param waited how long the call waited that is answered so
+	 * @param waited how long the lease waited, over all its calls. For a
+	 * {@linkplain AcquireRequest#STANDBY standby}, only the last call counts
 	 * @param revision where the ensemble stood then
 	 */
 	record Granted(Lease lease, @Nullable String principal, boolean queued, Duration waited,

@@ -109,7 +109,7 @@ public final class LeaseEvents {
 			return List.of();
 		}
 		lease.czxidOfToldGrant = nodes.czxid();
-		Duration waited = Duration.ofNanos(now - request.arrival());
+		Duration waited = Duration.ofNanos(Math.max(now - request.arrival(), nanosInQueue(nodes)));
 		List<LockEvent> events = new ArrayList<>();
 		for (QueueNode node : nodes.nodes()) {
 			Lease its = new Lease(node.lock(), held.lease(), held.owner(), held.mode(), held.state(), 0,
@@ -117,6 +117,21 @@ public final class LeaseEvents {
 			events.add(new LockEvent.Granted(its, node.principal(), request.queued, waited, queues.revision()));
 		}
 		return events;
+	}
+
+	/**
+	 * Returns how long a lease was queued before it held all its locks. A long wait
+	 * consists of several calls, so the last call does not show it.
+	 */
+	private static long nanosInQueue(LeaseNodes nodes) {
+		long longest = 0;
+		for (QueueNode node : nodes.nodes()) {
+			Long heldSince = node.heldSince();
+			if (heldSince != null && node.isWaitMeasured()) {
+				longest = Math.max(longest, heldSince - node.firstSeenAt());
+			}
+		}
+		return longest;
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.roster.locks.queue;
 import java.util.List;
 import java.util.UUID;
 
+import io.roster.locks.AcquireRequest;
 import io.roster.locks.Mode;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,16 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 */
 	public static QueueNode created(String lock, NodeName name, long czxid, long now) {
 		return new QueueNode(lock, name, czxid, now, now, null, OUTDATED, Type.UNREAD, null, null);
+	}
+
+	/**
+	 * Returns whether the meters count the time that this node spends in the queue. They
+	 * leave out standbys and ZooKeeper clients, which may be candidates for leadership. A
+	 * replica knows the data of each lease whose calls it answers.
+	 * @return whether the node is known to be a lease, and is no standby
+	 */
+	public boolean isWaitMeasured() {
+		return this.data != null && !Boolean.parseBoolean(this.data.metadata().get(AcquireRequest.STANDBY));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.roster.locks.queue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -163,6 +164,25 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 		int held = this.held - tasks.stream().mapToInt(LockQueue::holders).sum();
 		int waiting = this.waiting - tasks.stream().mapToInt(LockQueue::waiters).sum();
 		return new LockCounts(this.locks.size(), held, waiting, tasks.size());
+	}
+
+	/**
+	 * Returns for how long the oldest {@linkplain QueueNode#isWaitMeasured() measured}
+	 * waiter has been in its queue.
+	 * @param now the time of the replica's ticker
+	 * @return the time since this replica first saw the waiter, or zero without a waiter
+	 */
+	public Duration longestWait(long now) {
+		long longest = 0;
+		for (LockQueue queue : this.locks.values()) {
+			for (QueueNode waiter : queue.waiting()) {
+				if (waiter.isWaitMeasured()) {
+					longest = Math.max(longest, now - waiter.firstSeenAt());
+					break;
+				}
+			}
+		}
+		return Duration.ofNanos(longest);
 	}
 
 }

@@ -397,6 +397,15 @@ public final class ZooKeeperLocks implements Locks {
 		return this.replica.queues().counts();
 	}
 
+	/**
+	 * Returns for how long the oldest waiting lease that this replica knows has waited.
+	 * Does not read from ZooKeeper, and leaves out standbys.
+	 * @return the wait so far, or zero if no lease waits
+	 */
+	public Duration longestWait() {
+		return this.replica.queues().longestWait(this.replica.now());
+	}
+
 	@Override
 	public CompletableFuture<DeadlockList> deadlocks() {
 		return this.replica.reader.deadlocks();

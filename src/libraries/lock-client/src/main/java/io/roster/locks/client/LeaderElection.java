@@ -3,12 +3,14 @@ package io.roster.locks.client;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.locks.AcquireRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +70,10 @@ public final class LeaderElection implements AutoCloseable {
 	public LeaderElection(LockClient client, String lock, Duration ttl, LeadershipListener listener) {
 		this.client = client;
 		this.lock = lock;
-		this.options = AcquireOptions.defaults().withTtl(ttl).withMaxWait(AcquireOptions.FOREVER);
+		this.options = AcquireOptions.defaults()
+			.withTtl(ttl)
+			.withMaxWait(AcquireOptions.FOREVER)
+			.withMetadata(Map.of(AcquireRequest.STANDBY, "true"));
 		this.listener = listener;
 		this.thread = new Thread(this::run, "roster-leader-" + lock);
 		this.thread.setDaemon(true);
