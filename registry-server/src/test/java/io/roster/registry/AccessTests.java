@@ -139,6 +139,15 @@ class AccessTests {
 	}
 
 	@Test
+	void aWatchOfConsulsCatalogNeedsAToken() throws Exception {
+		ApiClient api = new ApiClient(this.port);
+		String index = api.get("/v1/catalog/services?index=0").headers().firstValue("X-Consul-Index").orElseThrow();
+		String watch = "/v1/catalog/services?wait=1ms&index=" + index;
+		assertThat(api.get(watch).statusCode()).isEqualTo(401);
+		assertThat(api.get(watch, "X-Consul-Token", viewer.value()).statusCode()).isEqualTo(200);
+	}
+
+	@Test
 	void aClientOfConsulSendsItsKeyInAHeaderOrAParameterOfItsOwn() throws Exception {
 		ApiClient api = new ApiClient(this.port);
 		String register = "/v1/agent/service/register";

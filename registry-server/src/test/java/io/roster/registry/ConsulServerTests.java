@@ -1,9 +1,15 @@
 package io.roster.registry;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -110,6 +117,52 @@ class ConsulServerTests {
 			.isEqualTo("a,b");
 		this.consul.send("PUT", "/v1/agent/service/deregister/cs-there", "");
 		await().atMost(BOUND).until(() -> here("cs-there").isEmpty());
+	}
+
+	@Test
+	void theCopyOfALaneHasNoTagsForProxies() throws Exception {
+		add("cs-shop@anna", """
+				"address":"127.0.0.1","metadata":{"tags":"traefik.enable=true,urlprefix-/shop"}""");
+		awaitInConsul("cs-shop@anna", 1);
+		assertThat(this.consul.get("/v1/catalog/services").get("cs-shop@anna").valueStream().map(JsonNode::asString))
+			.containsExactly("traefik.enable=false");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			127.0.0.1                       | {}
+			probe:sesame@localhost          | {}
+			probe@localhost                 | {}
+			pr%C3%B6be:a+b%40:%FF@localhost | {}
+			probe:sesame@localhost          | {"Authorization":["Bearer x"],"Host":["shop.test"],"Accept":["a/b"]}
+			""")
+	void aCheckSendsTheSameHeadersAsConsul(String authority, String headers) throws Exception {
+		Map<Boolean, Headers> byIsRoster = new ConcurrentHashMap<>();
+		HttpServer instance = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		instance.createContext("/", (exchange) -> {
+			Headers sent = exchange.getRequestHeaders();
+			byIsRoster.put("Roster".equals(sent.getFirst("User-Agent")), sent);
+			exchange.sendResponseHeaders(200, -1);
+			exchange.close();
+		});
+		instance.start();
+		try {
+			String service = """
+					{"Name":"cs-checked","Address":"127.0.0.1","Port":%1$d,
+					"Check":{"HTTP":"http://%2$s:%1$d/","Interval":"1s","Header":%3$s}}"""
+				.formatted(instance.getAddress().getPort(), authority, headers);
+			assertThat(this.api.send("PUT", "/v1/agent/service/register", service).statusCode()).isEqualTo(200);
+			register(service.replace("cs-checked", "cs-oracle"));
+			await().atMost(BOUND).until(() -> byIsRoster.size() == 2);
+			for (String name : List.of("Authorization", "Host", "Accept")) {
+				assertThat(byIsRoster.values().stream().map((sent) -> sent.get(name)).distinct()).as(name).hasSize(1);
+			}
+		}
+		finally {
+			this.api.send("PUT", "/v1/agent/service/deregister/cs-checked");
+			this.consul.send("PUT", "/v1/agent/service/deregister/cs-oracle", "");
+			instance.stop(0);
+		}
 	}
 
 	/** After a minute, Consul would remove a service whose check fails. */

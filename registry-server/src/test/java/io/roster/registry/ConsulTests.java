@@ -78,10 +78,30 @@ class ConsulTests extends ServerTest {
 		assertThat(catalog.get("ID")).isEqualTo(entry.get("Node").get("ID"));
 		assertThat(catalog.get("ServicePort").asInt()).isEqualTo(9422);
 		assertThat(this.api.json("/v1/catalog/service/co-back?tag=a&tag=x")).isEmpty();
+		assertThat(this.api.json("/v1/catalog/service/co-back?tag=b,c")).hasSize(1);
+		assertThat(health("co-back", "?tag=b,c")).hasSize(1);
+		assertThat(health("co-back", "?tag=a,a")).isEmpty();
 		assertThat(this.api.json("/v1/catalog/services").get("co-back").toString()).isEqualTo("[\"a\",\"b,c\"]");
 		assertThat(this.api.json("/v1/agent/services").get("back-1").get("Port").asInt()).isEqualTo(9422);
 		assertThat(this.api.json("/v1/agent/service/back-1").get("Service").asString()).isEqualTo("co-back");
 		assertThat(this.api.json("/v1/catalog/nodes").findValuesAsString("Node")).contains("127.0.0.1");
+	}
+
+	@Test
+	void aLaneIsFoundOnlyByItsName() throws Exception {
+		register("""
+				{"ID":"co-laptop","Name":"co-shop@anna","Port":9001,"Tags":["urlprefix-/shop"],
+				"Check":{"TTL":"10m","Status":"passing"}}""");
+		await().atMost(BOUND).until(() -> health("co-shop@anna", "?passing&tag=urlprefix-/shop").size() == 1);
+		for (String path : List.of("catalog/services", "health/state/any", "health/state/passing",
+				"health/service/co-shop")) {
+			assertThat(this.api.json("/v1/" + path).toString()).as(path).doesNotContain("co-shop");
+		}
+		for (String path : List.of("catalog/service/co-shop@anna", "health/checks/co-shop@anna", "agent/services",
+				"agent/checks")) {
+			assertThat(this.api.json("/v1/" + path).toString()).as(path).contains("co-shop@anna");
+		}
+		put("/v1/agent/service/deregister/co-laptop", 200);
 	}
 
 	/** Some clients write the id into the path as it is, and others encode it. */

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -38,6 +39,9 @@ import org.springframework.http.HttpStatus;
 final class ProbeCalls {
 
 	private static final Pattern STATUS = Pattern.compile("HTTP/\\d(?:\\.\\d)? (\\d{3})(?: .*)?");
+
+	/** The media types that Consul's checks accept. */
+	private static final String ACCEPT = "text/plain, text/*, */*";
 
 	private static final int LONGEST_LINE = 1_000;
 
@@ -91,7 +95,10 @@ final class ProbeCalls {
 	private ProbeResult talk(Probe probe, Socket plain) throws IOException {
 		Socket socket = plain;
 		if (probe.secure()) {
-			SSLSocket secure = (SSLSocket) this.tls.createSocket(plain, probe.address(), probe.port(), true);
+			// Servers may reject a request whose Host differs from the name in the
+			// handshake.
+			String name = header(probe, "Host").map((host) -> host.replaceFirst(":\\d*$", "")).orElse(probe.address());
+			SSLSocket secure = (SSLSocket) this.tls.createSocket(plain, name, probe.port(), true);
 			secure.startHandshake();
 			socket = secure;
 		}
@@ -117,8 +124,9 @@ final class ProbeCalls {
 		request.append("Host: ").append(header(probe, "Host").orElseGet(probe::authority)).append("\r\n");
 		request.append("Connection: close\r\n");
 		request.append("User-Agent: ").append(header(probe, "User-Agent").orElse("Roster")).append("\r\n");
+		request.append("Accept: ").append(header(probe, "Accept").orElse(ACCEPT)).append("\r\n");
 		probe.headers().forEach((name, value) -> {
-			if (!name.equalsIgnoreCase("Host") && !name.equalsIgnoreCase("User-Agent")) {
+			if (Stream.of("Host", "User-Agent", "Accept").noneMatch(name::equalsIgnoreCase)) {
 				request.append(name).append(": ").append(value).append("\r\n");
 			}
 		});

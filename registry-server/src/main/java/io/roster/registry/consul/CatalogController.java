@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.roster.discovery.directory.Directory;
 import io.roster.http.access.Caller;
@@ -20,7 +21,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -55,24 +55,23 @@ class CatalogController extends ConsulErrors {
 	@GetMapping("/catalog/services")
 	Object services(HttpServletRequest request) {
 		if (Caller.of(request).map(Caller::role).isEmpty()) {
-			return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body("{}");
+			return ConsulQueries.answerWithoutToken(request);
 		}
 		return this.queries.answer(ConsulIndex.ALL, new Question<>("services", false,
 				() -> List.of(this.views.tagsOfServices()), (services) -> services, (all) -> true), request);
 	}
 
 	@GetMapping("/catalog/service/{name}")
-	Object service(@PathVariable String name, @RequestParam(name = "tag", required = false) @Nullable List<String> tags,
-			HttpServletRequest request) {
+	Object service(@PathVariable String name, HttpServletRequest request) {
 		return this.queries.answer(name, new Question<>("catalog", true, () -> this.views.entriesInAnyCase(name),
-				this.views::catalog, hasTags(tags)), request);
+				this.views::catalog, hasTags(request)), request);
 	}
 
 	@GetMapping("/catalog/nodes")
 	Object nodes(HttpServletRequest request) {
 		return this.queries.answer(ConsulIndex.ALL, new Question<>("nodes", true, () -> {
 			Map<String, Entry> nodes = new TreeMap<>();
-			this.views.all().forEach((entry) -> nodes.put(entry.node(), entry));
+			this.views.outsideLanes().forEach((entry) -> nodes.put(entry.node(), entry));
 			return nodes.values();
 		}, this.views::node, (all) -> true), request);
 	}
@@ -83,10 +82,10 @@ class CatalogController extends ConsulErrors {
 	}
 
 	@GetMapping("/health/service/{name}")
-	Object health(@PathVariable String name, @RequestParam(name = "tag", required = false) @Nullable List<String> tags,
-			@RequestParam(required = false) @Nullable String passing, HttpServletRequest request) {
+	Object health(@PathVariable String name, @RequestParam(required = false) @Nullable String passing,
+			HttpServletRequest request) {
 		boolean passingOnly = ConsulQueries.isSet(passing);
-		Predicate<Entry> hasTags = hasTags(tags);
+		Predicate<Entry> hasTags = hasTags(request);
 		return this.queries.answer(name, new Question<>("health", true, () -> this.views.entriesInAnyCase(name),
 				this.views::health, (entry) -> hasTags.test(entry) && (!passingOnly || entry.passes())), request);
 	}
@@ -103,7 +102,7 @@ class CatalogController extends ConsulErrors {
 			throw new InvalidRequestException("state",
 					"The state is any, passing, warning or critical, and not '" + state + "'.");
 		}
-		return this.queries.answer(ConsulIndex.ALL, checks(this.views::all, only), request);
+		return this.queries.answer(ConsulIndex.ALL, checks(this.views::outsideLanes, only), request);
 	}
 
 	/** Writes only the checks in the state: few of all checks are critical. */
@@ -117,8 +116,12 @@ class CatalogController extends ConsulErrors {
 				(all) -> true);
 	}
 
-	private static Predicate<Entry> hasTags(@Nullable List<String> tags) {
-		List<String> wanted = (tags != null) ? tags.stream().filter((tag) -> !tag.isEmpty()).toList() : List.of();
+	/**
+	 * Reads the tags from the request, because Spring would split a tag at its commas.
+	 */
+	private static Predicate<Entry> hasTags(HttpServletRequest request) {
+		String[] tags = request.getParameterValues("tag");
+		List<String> wanted = (tags != null) ? Stream.of(tags).filter((tag) -> !tag.isEmpty()).toList() : List.of();
 		return (entry) -> wanted.stream().allMatch((tag) -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase));
 	}
 

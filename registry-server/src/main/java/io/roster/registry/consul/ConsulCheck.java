@@ -1,17 +1,23 @@
 package io.roster.registry.consul;
 
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.instance.HealthCheck;
 import io.roster.registry.instance.HealthCheck.State;
 import io.roster.registry.instance.Probe;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.util.UriUtils;
 
 /**
  * Reads the definition of a check: by heartbeats, by HTTP or by TCP.
@@ -85,10 +91,29 @@ final class ConsulCheck {
 		}
 		String path = (uri.getRawPath() == null || uri.getRawPath().isEmpty()) ? "/" : uri.getRawPath();
 		String query = (uri.getRawQuery() != null) ? "?" + uri.getRawQuery() : "";
-		// Whoever needs a password here sends a header.
-		String host = uri.getRawAuthority().substring(uri.getRawAuthority().lastIndexOf('@') + 1);
+		String authority = uri.getRawAuthority();
+		int at = authority.lastIndexOf('@');
+		String host = authority.substring(at + 1);
 		int port = port(host, secure ? HTTPS_PORT : HTTP_PORT);
-		return probe(check, address, port, secure, path + query, method, check.map("Header"));
+		Map<String, String> fromUrl = new HashMap<>();
+		if (!host.equals(address + ":" + port)) {
+			fromUrl.put("Host", host);
+		}
+		if (at >= 0) {
+			fromUrl.put("Authorization", basicAuthorization(authority.substring(0, at)));
+		}
+		// As in Consul, the check's own headers take precedence.
+		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		headers.putAll(Probe.requireHeaders(fromUrl));
+		headers.putAll(Probe.requireHeaders(check.map("Header")));
+		return probe(check, address, port, secure, path + query, method, Map.copyOf(headers));
+	}
+
+	/** Encodes the credentials of a URL. ISO 8859-1 keeps each escaped byte unchanged. */
+	private static String basicAuthorization(String rawUserInfo) {
+		String credentials = rawUserInfo.contains(":") ? rawUserInfo : rawUserInfo + ":";
+		byte[] bytes = UriUtils.decode(credentials, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+		return "Basic " + Base64.getEncoder().encodeToString(bytes);
 	}
 
 	private static @Nullable URI uri(String text) {
@@ -122,7 +147,7 @@ final class ConsulCheck {
 			throw new InvalidRequestException("Interval", "A check by HTTP or TCP needs an Interval.");
 		}
 		Duration timeout = check.duration("Timeout", TIMEOUT);
-		return new Probe(address, port, secure, path, method, Probe.requireHeaders(headers),
+		return new Probe(address, port, secure, path, method, headers,
 				Math.max(interval.toMillis(), Probe.SHORTEST.toMillis()),
 				Math.min(Math.max(timeout.toMillis(), 1), LONGEST_TIMEOUT.toMillis()),
 				Math.max(1, check.number("SuccessBeforePassing", 0)),

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 
 import io.roster.coordination.znode.TaskThread;
 import io.roster.discovery.directory.Directory;
+import io.roster.discovery.lane.Lanes;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.check.CheckingReplicas;
 import io.roster.registry.instance.ClientRegistration;
@@ -48,6 +49,12 @@ class ConsulPeerSync implements AutoCloseable {
 	private static final String ROSTER = "roster";
 
 	private static final String PREFIX = ROSTER + "-";
+
+	/**
+	 * The only tag of a lane's copy. Consul lists all services, and proxies make routes
+	 * from their tags. By default, Traefik also exposes a service that has no tags.
+	 */
+	private static final String LANE_TAG = "traefik.enable=false";
 
 	/** Each Consul server registers itself as an instance of this service. */
 	private static final String ITSELF = "consul";
@@ -216,6 +223,9 @@ class ConsulPeerSync implements AutoCloseable {
 		body.remove("Datacenter");
 		body.set("Name", body.remove("Service"));
 		body.put("ID", id);
+		if (Lanes.laneOf(entry.instance().name()) != null) {
+			body.putArray("Tags").add(LANE_TAG);
+		}
 		body.set("Meta", metadata(body.path("Meta")));
 		body.putObject("Weights")
 			.put("Passing", Math.max(1, Math.min(entry.instance().weight(), HIGHEST_WEIGHT)))

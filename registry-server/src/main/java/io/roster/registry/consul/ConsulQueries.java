@@ -17,6 +17,8 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.Resource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -88,6 +90,26 @@ class ConsulQueries {
 			.header("X-Consul-KnownLeader", Boolean.toString(!this.directory.stale()))
 			.header("X-Consul-LastContact", Long.toString(Math.max(0, this.directory.age().toMillis())))
 			.body(this.answers.get(service, question, changed, number));
+	}
+
+	/**
+	 * Returns an empty catalog, or rejects a watch: anonymous callers must not use up the
+	 * limit of open requests. The catalog has an index, because a client without an index
+	 * repeats its request without a pause.
+	 */
+	static ResponseEntity<String> answerWithoutToken(HttpServletRequest request) {
+		if (index(request) > 0) {
+			return ResponseEntity.status(HttpStatus.UNAUTHORIZED)
+				.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
+				.contentType(MediaType.TEXT_PLAIN)
+				.body("Watching the catalog needs a token. Set an API key of Roster as the client's token.\n");
+		}
+		return ResponseEntity.ok()
+			.contentType(MediaType.APPLICATION_JSON)
+			.header("X-Consul-Index", "1")
+			.header("X-Consul-KnownLeader", "true")
+			.header("X-Consul-LastContact", "0")
+			.body("{}");
 	}
 
 	static void requireKnown(HttpServletRequest request) {

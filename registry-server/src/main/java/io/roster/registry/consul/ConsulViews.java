@@ -12,6 +12,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.lane.Lanes;
 import io.roster.registry.catalog.ServiceCache;
 import io.roster.registry.consul.ConsulRegistration.Field;
 import io.roster.registry.instance.ClientStates.ClientState;
@@ -57,12 +58,24 @@ class ConsulViews {
 	/** The answer to {@code /v1/catalog/services}. */
 	ObjectNode tagsOfServices() {
 		ObjectNode services = JSON.objectNode();
-		services().forEach((name) -> services.set(name, this.tags.of(this.directory.instances(name))));
+		servicesOutsideLanes().forEach((name) -> services.set(name, this.tags.of(this.directory.instances(name))));
 		return services;
 	}
 
 	private Stream<String> services() {
 		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
+	}
+
+	/**
+	 * Returns the services that a client finds without naming them. A lane has the tags
+	 * of its service, so a proxy would route normal requests to the lane.
+	 */
+	private Stream<String> servicesOutsideLanes() {
+		return services().filter((name) -> Lanes.laneOf(name) == null);
+	}
+
+	List<Entry> outsideLanes() {
+		return entries(servicesOutsideLanes());
 	}
 
 	/** The instances of all services that have this name in upper or lower case. */
