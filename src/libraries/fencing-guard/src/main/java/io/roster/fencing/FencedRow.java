@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
+import io.roster.fencing.spring.JpaDetector;
 import io.roster.fencing.spring.JpaTransactions;
 
 /**
@@ -49,9 +49,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 
 	private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)?");
 
-	private static final boolean HAS_SPRING_JPA = Stream
-		.of("org/springframework/orm/jpa/EntityManagerHolder.class", "jakarta/persistence/EntityManager.class")
-		.allMatch((file) -> FencedRow.class.getResource("/" + file) != null);
+	private static final boolean HAS_SPRING_JPA = JpaDetector.isPresent();
 
 	/**
 	 * Checks the names, because they become part of SQL statements.
