@@ -1,0 +1,29 @@
+package io.roster.locks.spring;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+
+/**
+ * Lets {@link WithLock} detect transactions, persistence libraries and the fencing guard
+ * in a native image. Without these hints, it would treat them as absent.
+ */
+final class WithLockRuntimeHints implements RuntimeHintsRegistrar {
+
+	/** The classes that are looked up by name to detect optional libraries. */
+	private static final List<String> OPTIONAL_TYPES = List.of("io.roster.fencing.FencingGuard",
+			"org.hibernate.Session", "org.mybatis.spring.SqlSessionHolder",
+			"org.springframework.jdbc.datasource.ConnectionHolder", "org.springframework.orm.jpa.EntityManagerHolder",
+			"org.springframework.transaction.support.TransactionSynchronizationManager");
+
+	@Override
+	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+		for (String type : OPTIONAL_TYPES) {
+			hints.reflection().registerTypeIfPresent(classLoader, type);
+		}
+	}
+
+}
