@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.Address;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -49,8 +50,11 @@ import org.xbill.DNS.Type;
 @Slf4j
 final class DnsAnswers {
 
-	/** That of the DNS flag day 2020: no fragments. */
-	private static final int LARGEST_UDP = 1232;
+	/** The size for queries. It avoids fragments, as the DNS flag day 2020 advises. */
+	private static final int ADVERTISED_UDP = 1232;
+
+	/** Limits the traffic that a query with a forged sender can cause. */
+	private static final int LARGEST_UDP = 8192;
 
 	private static final int SMALLEST_UDP = 512;
 
@@ -124,7 +128,7 @@ final class DnsAnswers {
 		Message answer = answerTo(asked);
 		try {
 			Message read = new Message(query);
-			return answer(answer, read).toWire(takes.applyAsInt(read));
+			return DnsTruncation.toWire(answer(answer, read), takes.applyAsInt(read));
 		}
 		catch (IOException ex) {
 			log.debug("no query of DNS", ex);
@@ -162,13 +166,14 @@ final class DnsAnswers {
 		if (edns != null && edns.getVersion() != 0) {
 			// BADVERS is 16: its upper bits stand in the OPT record, and the lower ones
 			// are those of NOERROR.
-			answer.addRecord(new OPTRecord(LARGEST_UDP, 1, 0), Section.ADDITIONAL);
+			answer.addRecord(new OPTRecord(ADVERTISED_UDP, 1, 0), Section.ADDITIONAL);
 			return answer;
 		}
 		answer.getHeader().setRcode(fill(answer, query, question));
 		if (edns != null) {
 			// RFC 3225: a resolver that finds another DO bit may ask without EDNS.
-			answer.addRecord(new OPTRecord(LARGEST_UDP, 0, 0, edns.getFlags() & ExtendedFlags.DO), Section.ADDITIONAL);
+			answer.addRecord(new OPTRecord(ADVERTISED_UDP, 0, 0, edns.getFlags() & ExtendedFlags.DO),
+					Section.ADDITIONAL);
 		}
 		return answer;
 	}
@@ -221,9 +226,31 @@ final class DnsAnswers {
 				.distinct()
 				.forEach((record) -> answer.addRecord(record, Section.ANSWER));
 		}
+		if (type == Type.A || type == Type.AAAA || type == Type.CNAME) {
+			alias(name, up).ifPresent((record) -> answer.addRecord(record, Section.ANSWER));
+		}
 		if ((type == Type.SRV || any) && found.service()) {
 			up.forEach((instance) -> service(answer, name, instance));
 		}
+	}
+
+	/**
+	 * Returns a CNAME record for the first host name, as Consul does. In a resolver's
+	 * cache, this record hides all others of its name. So there is none if an instance
+	 * has an IP address, or if the name is meant for SRV queries.
+	 */
+	private Optional<Record> alias(Name name, List<Instance> instances) {
+		boolean hasIpAddress = instances.stream().anyMatch((instance) -> address(name, instance).isPresent());
+		if (hasIpAddress || name.getLabelString(0).startsWith("_")) {
+			return Optional.empty();
+		}
+		for (Instance instance : instances) {
+			Name host = target(instance);
+			if (host != null && !host.equals(name)) {
+				return Optional.of(new CNAMERecord(name, DClass.IN, this.ttl, host));
+			}
+		}
+		return Optional.empty();
 	}
 
 	private void service(Message answer, Name name, Instance instance) {

@@ -134,7 +134,63 @@ class DnsServerTests {
 		add("named", "bike-host.example", 9001, InstanceStatus.UP);
 		awaitInstances("named", 1);
 		assertThat(answers("_named._tcp.roster.", Type.SRV)).containsExactly("0 1 9001 bike-host.example.");
-		assertThat(answers("named.roster.", Type.A)).isEmpty();
+		for (int type : new int[] { Type.A, Type.AAAA, Type.CNAME }) {
+			assertThat(answers("named.roster.", type)).containsExactly("bike-host.example.");
+			assertThat(answers("_named._tcp.roster.", type)).isEmpty();
+		}
+	}
+
+	@Test
+	void aServiceHasOneAliasUntilAnInstanceHasAnIpAddress() throws Exception {
+		add("mixed", "one.example", 9001, InstanceStatus.UP);
+		add("mixed", "two.example", 9001, InstanceStatus.UP);
+		awaitInstances("mixed", 2);
+		assertThat(ask("mixed.roster.", Type.A).getSection(Section.ANSWER)).extracting(Record::getType)
+			.containsExactly(Type.CNAME);
+		add("mixed", "10.0.0.7", 9001, InstanceStatus.UP);
+		awaitInstances("mixed", 3);
+		assertThat(answers("mixed.roster.", Type.A)).containsExactly("10.0.0.7");
+		assertThat(answers("mixed.roster.", Type.AAAA)).isEmpty();
+		assertThat(answers("mixed.roster.", Type.SRV)).hasSize(3);
+	}
+
+	@Test
+	void aServiceIsNoAliasOfItself() throws Exception {
+		add("loop", "loop.roster", 9001, InstanceStatus.UP);
+		awaitInstances("loop", 1);
+		assertThat(answers("loop.roster.", Type.A)).isEmpty();
+	}
+
+	@Test
+	void aLaneIsNotListedUnderItsService() throws Exception {
+		add("store@anna", "10.0.0.8", 9002, InstanceStatus.UP);
+		awaitInstances("store@anna", 1);
+		assertThat(ask("store.roster.", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+		add("store", "10.0.0.7", 9001, InstanceStatus.UP);
+		awaitInstances("store", 1);
+		assertThat(answers("store.roster.", Type.A)).containsExactly("10.0.0.7");
+		assertThat(answers("_store._tcp.roster.", Type.SRV)).singleElement().asString().contains(" 9001 ");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "A, 0, 512", "SRV, 0, 512", "A, 1232, 1232", "SRV, 4096, 4096", "SRV, 65535, 8192" })
+	void aTruncatedAnswerHasAsManyRecordsAsFit(String type, int accepted, int limit) throws Exception {
+		for (int i = directory.instances("plenty").instances().size(); i < 180; i++) {
+			add("plenty", "10.0.2." + i, 9001, InstanceStatus.UP);
+		}
+		awaitInstances("plenty", 180);
+		SimpleResolver udp = resolver();
+		udp.setIgnoreTruncation(true);
+		udp.setEDNS((accepted > 0) ? 0 : -1, accepted, 0);
+		Message answer = udp.send(query("plenty.roster.", Type.value(type)));
+		assertThat(answer.getHeader().getFlag(Flags.TC)).isTrue();
+		assertThat(answer.numBytes()).isBetween(limit - 85, limit);
+		assertThat(answer.getOPT() != null).isEqualTo(accepted > 0);
+		for (Record record : answer.getSection(Section.ANSWER)) {
+			if (record instanceof SRVRecord service) {
+				assertThat(answer.findRRset(service.getTarget(), Type.A, Section.ADDITIONAL)).isTrue();
+			}
+		}
 	}
 
 	@ParameterizedTest
@@ -270,6 +326,7 @@ class DnsServerTests {
 		awaitInstances("many", 60);
 		SimpleResolver udp = resolver();
 		udp.setIgnoreTruncation(true);
+		udp.setEDNS(0, 1232, 0);
 		Message cut = udp.send(query("many.roster.", Type.SRV));
 		assertThat(cut.getHeader().getFlag(Flags.TC)).isTrue();
 		assertThat(cut.numBytes()).isLessThanOrEqualTo(1232);
