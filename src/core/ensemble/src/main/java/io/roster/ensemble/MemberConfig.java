@@ -2,6 +2,7 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,6 +120,9 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 		Properties properties = new Properties();
 		try (Reader reader = Files.newBufferedReader(file)) {
 			properties.load(reader);
+		}
+		catch (CharacterCodingException ex) {
+			throw new IOException(file + " is not valid UTF-8: save it as UTF-8", ex);
 		}
 		return fromProperties(properties, id);
 	}

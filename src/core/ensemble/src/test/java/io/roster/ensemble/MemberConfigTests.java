@@ -3,6 +3,7 @@ package io.roster.ensemble;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 class MemberConfigTests {
@@ -40,6 +42,14 @@ class MemberConfigTests {
 		assertThat(config.servers()).extracting(ServerEntry::id).containsExactly(1, 2, 3);
 		assertThat(config.isDistributed()).isTrue();
 		assertThat(read(TUTORIAL, 3).client()).isEqualTo(new MemberAddress("0.0.0.0", 2183));
+	}
+
+	@Test
+	void aFileInAnotherEncodingIsNamed(@TempDir Path folder) throws IOException {
+		Path file = Files.writeString(folder.resolve("zoo.cfg"), "# Büro\n" + TUTORIAL,
+				Charset.forName("windows-1252"));
+		assertThatIOException().isThrownBy(() -> MemberConfig.read(file, 1))
+			.withMessageContaining(file + " is not valid UTF-8");
 	}
 
 	@Test
