@@ -4,7 +4,7 @@
 name: roster
 
 x-member: &member
-  image: docker.io/library/zookeeper:3.9.5
+  image: docker.io/library/zookeeper:3.9.6
   environment: &member-environment
     ZOO_SERVERS: >-
       server.1=zookeeper-1:2888:3888;2181

@@ -103,7 +103,7 @@ zookeeper:
   # The official image.
   image:
     repository: docker.io/library/zookeeper
-    tag: "3.9.5"
+    tag: "3.9.6"
     # "sha256:…". Each image takes one.
     digest: ""
   # 1, 3, 5 or 7. An ensemble of 2n + 1 members goes on without n of them.
