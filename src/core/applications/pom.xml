@@ -23,9 +23,8 @@
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <playwright.version>1.60.0</playwright.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <!-- Newer patches than Spring Boot manages. Remove each when Spring Boot has caught up. -->
+    <!-- A newer patch than Spring Boot manages. Remove it when Spring Boot has caught up. -->
     <netty.version>4.2.21.Final</netty.version>
-    <tomcat.version>11.0.29</tomcat.version>
 
     <!-- The applications that src/server puts together set this to "package". -->
     <library.phase>none</library.phase>
@@ -56,21 +55,6 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.tomcat.embed</groupId>
-        <artifactId>tomcat-embed-core</artifactId>
-        <version>${tomcat.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.tomcat.embed</groupId>
-        <artifactId>tomcat-embed-el</artifactId>
-        <version>${tomcat.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.tomcat.embed</groupId>
-        <artifactId>tomcat-embed-websocket</artifactId>
-        <version>${tomcat.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
