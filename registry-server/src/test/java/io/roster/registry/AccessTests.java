@@ -122,6 +122,30 @@ class AccessTests {
 	}
 
 	@Test
+	void eurekasPathsNeedTheSameRolesWithAFinalSlash() throws Exception {
+		String instance = "{\"instance\":{\"instanceId\":\"slash:1\",\"hostName\":\"127.0.0.1\",\"port\":9001}}";
+		for (String base : List.of("/eureka", "/eureka/v2")) {
+			String app = base + "/apps/EU-SLASH/";
+			assertThat(eureka("POST", app, viewer, instance).statusCode()).isEqualTo(403);
+			assertThat(eureka("POST", app, client, instance).statusCode()).isEqualTo(204);
+			assertThat(eureka("POST", base + "/peerreplication/batch/", client, "{}").statusCode()).isEqualTo(403);
+			for (String path : List.of("/apps/", "/apps/delta/", "/apps/EU-SLASH/", "/apps/EU-SLASH/slash:1/",
+					"/instances/slash:1/", "/vips/eu-slash/", "/svips/eu-slash/")) {
+				assertThat(new ApiClient(this.port).get(base + path).statusCode()).as(path).isEqualTo(401);
+				assertThat(eureka("GET", base + path, viewer, "").statusCode()).as(path).isEqualTo(200);
+			}
+			for (String call : List.of("PUT /", "PUT /status/?value=DOWN", "PUT /metadata/?a=b", "DELETE /status/",
+					"DELETE /")) {
+				String[] parts = call.split(" ", 2);
+				String path = app + "slash%3A1" + parts[1];
+				assertThat(eureka(parts[0], path, viewer, "").statusCode()).as(call).isEqualTo(403);
+				Problems.assertProblem(eureka(parts[0], path, stranger, ""), 403, "not-yours");
+				assertThat(eureka(parts[0], path, client, "").statusCode()).as(call).isEqualTo(200);
+			}
+		}
+	}
+
+	@Test
 	void anEurekaClientSendsItsKeyAsAPassword() throws Exception {
 		String instance = "{\"instance\":{\"hostName\":\"127.0.0.1\",\"port\":{\"$\":9001,\"@enabled\":\"true\"}}}";
 		HttpResponse<String> registered = eureka("POST", "/eureka/apps/EU-OWNED", client, instance);

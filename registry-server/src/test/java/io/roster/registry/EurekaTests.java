@@ -149,6 +149,49 @@ class EurekaTests extends ServerTest {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			usual   | false | {}                                               | http://[::1]:9002/actuator/health
+			tls     | true  | {}                                               | https://[::1]:9002/actuator/health
+			port    | true  | {"management.port":"9","management.scheme":"http"} | http://[::1]:9/actuator/health
+			path    | false | {"management.context-path":"/shop/manage"}       | http://[::1]:9002/shop/manage/health
+			root    | false | {"management.context-path":"/"}                  | http://[::1]:9002/health
+			slashes | false | {"management.context-path":"a b//c/"}            | http://[::1]:9002/a%20b/c/health
+			mapped  | false | {"health.path":"ping"}                           | http://[::1]:9002/actuator/ping
+			wrong   | false | {"management.port":"70000","management.scheme":"x"} | http://[::1]:9002/actuator/health
+			""")
+	void instancesOfOtherClientsHaveTheUrlsOfTheirActuator(String name, boolean secure, String metadata, String health)
+			throws Exception {
+		String body = "{\"address\":\"::1\",\"port\":9002,\"secure\":%s,\"metadata\":%s}".formatted(secure, metadata);
+		assertThat(this.api.send("POST", "/api/v1/services/eu-url-" + name + "/instances", body).statusCode())
+			.isEqualTo(201);
+		JsonNode shown = ApiClient.json(instance("/eureka/apps/eu-url-" + name)).at("/application/instance/0");
+		assertThat(shown.path("healthCheckUrl").asString("")).isEqualTo(health);
+		assertThat(shown.path("statusPageUrl").asString("")).isEqualTo(URI.create(health).resolve("info").toString());
+		assertThat(shown.has("secureHealthCheckUrl")).isEqualTo(health.startsWith("https"));
+	}
+
+	@Test
+	void anInstanceInALaneIsFoundOnlyByTheNameWithTheLane() throws Exception {
+		this.nodes.add("eu-shop", 9001);
+		this.nodes.add("eu-shop@anna", 9002);
+		register("eu-shop@bob", "UP", 1000);
+		Map<String, Integer> ports = Map.of("eu-shop", 9001, "eu-shop@anna", 9002, "eu-shop@bob", 9410);
+		for (String service : ports.keySet()) {
+			listed(service);
+		}
+		for (String path : List.of("/eureka/apps/", "/eureka/vips/", "/eureka/svips/")) {
+			for (Map.Entry<String, Integer> service : ports.entrySet()) {
+				assertThat(ApiClient.json(instance(path + service.getKey())).findValues("port"))
+					.extracting((port) -> port.get("$").asInt())
+					.containsExactly(service.getValue());
+			}
+		}
+		// Spring Cloud's client looks each name up in its copy of the whole list.
+		assertThat(ApiClient.json(instance("/eureka/apps")).findValuesAsString("vipAddress"))
+			.containsOnlyOnceElementsOf(ports.keySet());
+	}
+
 	@Test
 	void aSecurePortAndAnAddressInBracketsReachRostersConsumers() throws Exception {
 		String body = """

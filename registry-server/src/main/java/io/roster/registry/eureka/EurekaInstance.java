@@ -82,6 +82,11 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		fields.set("securePort", EurekaRegistration.port(secure ? port : USUAL_SECURE_PORT, secure));
 		fields.set("dataCenterInfo", EurekaRegistration.dataCenter(MissingNode.getInstance()));
 		fields.put("homePageUrl", (secure ? "https" : "http") + "://" + host + ":" + port + "/");
+		ActuatorUrls actuator = ActuatorUrls.of(instance, host, port);
+		fields.put("statusPageUrl", actuator.info()).put("healthCheckUrl", actuator.health());
+		if (actuator.secure()) {
+			fields.put("secureHealthCheckUrl", actuator.health());
+		}
 		fields.put("vipAddress", instance.name()).put("secureVipAddress", instance.name());
 		return fields;
 	}
