@@ -20,6 +20,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * What this application's instance says about itself. Spring Cloud ZooKeeper describes
@@ -38,6 +39,8 @@ final class OwnInstanceData {
 	private static final String MANAGEMENT_SCHEME = "management.scheme";
 
 	private static final String MANAGEMENT_PATH = "management.context-path";
+
+	private static final String HEALTH_PATH = "health.path";
 
 	private final Environment environment;
 
@@ -127,20 +130,34 @@ final class OwnInstanceData {
 		boolean apart = !port.equals(this.environment.getProperty("local.server.port"));
 		if (apart) {
 			metadata.putIfAbsent(MANAGEMENT_PORT, port);
-			metadata.putIfAbsent(MANAGEMENT_SCHEME,
-					usesTls(this.environment, "management.server.ssl") ? "https" : "http");
+			metadata.putIfAbsent(MANAGEMENT_SCHEME, managementUsesTls() ? "https" : "http");
 		}
-		String path = (apart ? property("management.server.base-path") : applicationPath())
-				+ this.environment.getProperty("management.endpoints.web.base-path", "/actuator");
+		String path = join(apart ? property("management.server.base-path") : applicationPath(),
+				this.environment.getProperty("management.endpoints.web.base-path", "/actuator"));
 		if (!path.equals("/actuator")) {
 			metadata.putIfAbsent(MANAGEMENT_PATH, path);
 		}
+		String health = property("management.endpoints.web.path-mapping.health");
+		if (!health.isBlank()) {
+			metadata.putIfAbsent(HEALTH_PATH, health);
+		}
+	}
+
+	/** A management server without TLS settings inherits those of the web server. */
+	private boolean managementUsesTls() {
+		boolean ownSettings = Binder.get(this.environment).bind("management.server.ssl", Ssl.class).isBound();
+		return usesTls(this.environment, ownSettings ? "management.server.ssl" : "server.ssl");
 	}
 
 	private String applicationPath() {
-		String servlet = property("spring.mvc.servlet.path");
-		return property("server.servlet.context-path") + (servlet.equals("/") ? "" : servlet)
-				+ property("spring.webflux.base-path");
+		return join(property("server.servlet.context-path"), property("spring.mvc.servlet.path"),
+				property("spring.webflux.base-path"));
+	}
+
+	/** Joins paths, each of which may begin or end with a slash. */
+	private static String join(String... paths) {
+		String[] segments = StringUtils.tokenizeToStringArray(String.join("/", paths), "/");
+		return "/" + String.join("/", segments);
 	}
 
 	private String property(String name) {

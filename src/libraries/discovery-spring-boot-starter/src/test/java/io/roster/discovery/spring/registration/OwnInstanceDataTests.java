@@ -1,5 +1,9 @@
 package io.roster.discovery.spring.registration;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -60,10 +66,15 @@ class OwnInstanceDataTests {
 			.start();
 		assertThat(keytool.waitFor()).as(Files.readString(folder.resolve("keytool.log"))).isZero();
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "encrypted",
-				"server.ssl.key-store=" + store, "server.ssl.key-store-password=changeit")) {
+				"server.ssl.key-store=" + store, "server.ssl.key-store-password=changeit",
+				"management.server.port=0")) {
 			await().until(() -> instances("encrypted").size() == 1);
 			assertThat(instances("encrypted").get(0)).returns(true, Instance::secure)
 				.returns(Integer.valueOf(TestApplication.port(context)), Instance::port);
+			Map<String, String> metadata = instances("encrypted").get(0).metadata();
+			assertThat(get(metadata.getOrDefault("management.port", ""), "/actuator/health").body())
+				.contains("requires TLS");
+			assertThat(metadata).containsEntry("management.scheme", "https");
 		}
 	}
 
@@ -81,6 +92,23 @@ class OwnInstanceDataTests {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "usual")) {
 			await().until(() -> instances("usual").size() == 1);
 			assertThat(instances("usual").get(0).metadata()).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "slash, server.servlet.context-path=/shop/, spring.mvc.servlet.path=/api/, /shop/api/actuator/health",
+			"relative, management.server.port=0, management.server.base-path=admin/, /admin/actuator/health",
+			"mapped, server.servlet.context-path=/, management.endpoints.web.path-mapping.health=ping, /actuator/ping" })
+	void theMetadataLeadsToTheHealthEndpoint(String service, String first, String second, String path)
+			throws Exception {
+		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, service, first, second)) {
+			await().until(() -> instances(service).size() == 1);
+			String port = context.getEnvironment().getRequiredProperty("local.management.port");
+			assertThat(get(port, path).body()).contains("\"UP\"");
+			Map<String, String> metadata = instances(service).get(0).metadata();
+			assertThat(metadata.getOrDefault("management.context-path", "/actuator") + "/"
+					+ metadata.getOrDefault("health.path", "health"))
+				.isEqualTo(path);
 		}
 	}
 
@@ -122,6 +150,11 @@ class OwnInstanceDataTests {
 		int before = output.getOut().length();
 		context.close();
 		assertThat(output.getOut().substring(before)).contains("deregistered quiet").doesNotContain("WARN");
+	}
+
+	private static HttpResponse<String> get(String port, String path) throws Exception {
+		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
+		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
 	}
 
 	private static List<Instance> instances(String service) {
