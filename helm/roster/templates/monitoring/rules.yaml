@@ -39,20 +39,21 @@ spec:
           (printf "max by (service, exported_service) (roster_calls_sick{%s}) > 0" $registry)
           "Most callers have ejected an instance of {{ or $labels.exported_service $labels.service }} that is UP."
           "The command roster status names the instance, its callers and the reason.") }}
-        {{- include "roster.alert" (list $ "RosterLongWaits" "warning" "10m"
-          (printf "histogram_quantile(0.95, sum by (le) (rate(roster_locks_wait_seconds_bucket{%s}[10m]))) > 60" $locks)
-          "One in twenty locks is granted only after more than a minute of waiting."
+        {{- include "roster.alert" (list $ "RosterLongWaits" "warning" "30s"
+          (printf "max(roster_locks_waiting_longest_seconds{%s}) > 60 or histogram_quantile(0.95, sum by (le) (rate(roster_locks_wait_seconds_bucket{%s}[10m]))) > 60" $locks $locks)
+          "Clients wait for a lock for more than a minute."
           "Somebody holds a lock for long, or more ask for one than can have it.") }}
         {{- include "roster.alert" (list $ "RosterDeadlock" "warning" "1m"
           (printf "max(roster_locks_deadlocks{%s}) > 0" $locks)
           "Owners of locks wait for each other."
           "They wait until a lease of one of them ends.") }}
+        {{- /* increase() extrapolates: without round(), exactly ten events would be more than ten. */}}
         {{- include "roster.alert" (list $ "RosterLeasesExpire" "warning" "5m"
-          (printf "sum(increase(roster_locks_expiries_total{%s}[15m])) > 10" $locks)
+          (printf "round(sum(increase(roster_locks_expiries_total{%s}[15m]))) > 10" $locks)
           "More than ten leases were not renewed within a quarter of an hour."
           "Holders die, stall, or cannot reach the lock service.") }}
         {{- include "roster.alert" (list $ "RosterSessionsLost" "warning" "1m"
-          (printf "sum(increase(roster_discovery_sessions_lost_total{%s}[15m])) > 2" $registry)
+          (printf "round(sum(increase(roster_discovery_sessions_lost_total{%s}[15m]))) > 2" $registry)
           "Sessions with the ensemble end without being closed."
           "Pauses longer than a session, or a network that loses packets.") }}
         {{- /* A service that only runs elsewhere is never 0. A ServiceMonitor renames the tag service to exported_service. */}}
@@ -72,7 +73,7 @@ spec:
           "A member or an observer of the ensemble does not answer."
           "The ensemble goes on while a majority of the members is there.") }}
         {{- include "roster.alert" (list $ "RosterElections" "warning" "1m"
-          (printf "max(increase(looking_count{%s}[30m])) > 3" $members)
+          (printf "round(max(increase(looking_count{%s}[30m]))) > 3" $members)
           "The ensemble elects again and again."
           "Each time nothing is written for a moment.") }}
         {{- include "roster.alert" (list $ "RosterSlowDisk" "warning" "10m"

@@ -1,5 +1,8 @@
 package io.roster.acceptance.chart;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +67,19 @@ class MonitoringTests {
 			assertThat(link).hasSize(3).startsWith("https://github.com/example/roster").endsWith(alert.toLowerCase());
 			assertThat(Repository.root().resolve(link[1])).content().containsPattern("(?m)^#+ " + alert + "$");
 		});
+	}
+
+	@Test
+	void everyAlertHasATestInWhichItFires() throws IOException {
+		Path folder = Path.of("src/test/java/io/roster/acceptance/chart");
+		String tests = Files.readString(folder.resolve("AlertsIT.java"))
+				+ Files.readString(folder.resolve("MemberAlertsIT.java"));
+		List<String> tested = Pattern.compile("assertFires\\(\\s*\"(\\w+)\"")
+			.matcher(tests)
+			.results()
+			.map((call) -> call.group(1))
+			.toList();
+		assertThat(rules()).extracting((rule) -> text(rule, "alert")).hasSameElementsAs(tested);
 	}
 
 	@Test
