@@ -163,6 +163,28 @@ class AccessTests {
 	}
 
 	@Test
+	void aViewerCannotReadThePasswordOfACheck() throws Exception {
+		ApiClient api = new ApiClient(this.port);
+		String service = """
+				{"Name":"co-private","Port":%1$d,"Check":{"HTTP":"http://probe:sesame@127.0.0.1:%1$d/","Interval":"1s"}}"""
+			.formatted(this.port);
+		assertThat(
+				api.send("PUT", "/v1/agent/service/register", service, "X-Consul-Token", client.value()).statusCode())
+			.isEqualTo(200);
+		String[] asViewer = { "Authorization", "Bearer " + viewer.value() };
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> api.get("/v1/health/checks/co-private", asViewer).body().contains("GET / at"));
+		String inBase64 = "cHJvYmU6c2VzYW1l";
+		for (String path : List.of("/v1/health/service/co-private", "/v1/agent/checks", "/v1/agent/services",
+				"/api/v1/services/co-private")) {
+			assertThat(api.get(path, asViewer).body()).contains("co-private").doesNotContain("sesame", inBase64);
+		}
+		assertThat(api.get("/api/v1/znodes?path=/roster/registrations", asViewer).statusCode()).isEqualTo(403);
+		api.send("PUT", "/v1/agent/service/deregister/co-private", "", "X-Consul-Token", client.value());
+	}
+
+	@Test
 	void aWatchOfConsulsCatalogNeedsAToken() throws Exception {
 		ApiClient api = new ApiClient(this.port);
 		String index = api.get("/v1/catalog/services?index=0").headers().firstValue("X-Consul-Index").orElseThrow();
