@@ -44,7 +44,9 @@ final class ScaleBenchmark {
 
 	private static final int FAST_CHANGES = 200;
 
-	private static final int SLOW_CHANGES = 10;
+	private static final int WARM_UP_CHANGES = 1_000;
+
+	private static final int TURN_SECONDS = 5;
 
 	private static final Duration BOUND = Duration.ofMinutes(5);
 
@@ -54,7 +56,7 @@ final class ScaleBenchmark {
 
 	private final ZooKeeperMembers members;
 
-	private final int instances;
+	private int instances;
 
 	private int next;
 
@@ -66,6 +68,31 @@ final class ScaleBenchmark {
 	static void run(int members, Path folder, Report report) throws Exception {
 		Map<String, String> small = measure(members, folder.resolve("small"), 10_000);
 		Map<String, String> large = measure(members, folder.resolve("large"), 100_000);
+		report(members, small, large, report);
+	}
+
+	/**
+	 * Measures one change a second, in a registry that grows from one size to the other.
+	 */
+	static void runChanges(int size, Path folder, Report report) throws Exception {
+		try (ZooKeeperMembers members = new ZooKeeperMembers(size, Files.createDirectories(folder), "1g")) {
+			members.awaitReady();
+			ScaleBenchmark benchmark = new ScaleBenchmark(members, 0);
+			try (Coordination own = benchmark.connect()) {
+				createParents(own);
+				try (RunningApplication server = benchmark.launch(folder)) {
+					Map<String, String> small = benchmark.changeEachSecond(10_000, server, own);
+					Map<String, String> large = benchmark.changeEachSecond(100_000, server, own);
+					report(size, small, large, report);
+				}
+			}
+			finally {
+				benchmark.closeSessions();
+			}
+		}
+	}
+
+	private static void report(int members, Map<String, String> small, Map<String, String> large, Report report) {
 		report.table(List.of("2,000 services, " + members + " members", "10,000 instances", "100,000 instances"),
 				small.keySet().stream().map((what) -> List.of(what, small.get(what), large.get(what))).toList(),
 				List.of());
@@ -82,17 +109,11 @@ final class ScaleBenchmark {
 
 	private void measure(Path folder) throws Exception {
 		try (Coordination own = connect()) {
-			Stream
-				.concat(ReportNode.BUCKETS.stream(),
-						IntStream.range(0, SERVICES).mapToObj((each) -> "/services/" + service(each)))
-				.map(own::ensurePath)
-				.toList()
-				.forEach(CompletableFuture::join);
+			createParents(own);
 			registerAll(100);
 			note("heap of a member", "%d MB", LiveHeap.bytes(this.members.pid(0)) >> 20);
 			long begin = System.nanoTime();
-			try (RunningApplication server = RunningApplication.launchWithHeap("registry-server", "2g", folder,
-					"spring.cloud.zookeeper.connect-string=" + this.members.connectString())) {
+			try (RunningApplication server = launch(folder)) {
 				server.awaitReady();
 				awaitCurrent(server, own);
 				note("registry-server starts, until it has read everything", "%.0f s", secondsSince(begin));
@@ -111,6 +132,19 @@ final class ScaleBenchmark {
 		finally {
 			closeSessions();
 		}
+	}
+
+	private static void createParents(Coordination own) {
+		Stream<String> services = IntStream.range(0, SERVICES).mapToObj((each) -> "/services/" + service(each));
+		Stream.concat(ReportNode.BUCKETS.stream(), services)
+			.map(own::ensurePath)
+			.toList()
+			.forEach(CompletableFuture::join);
+	}
+
+	private RunningApplication launch(Path folder) {
+		return RunningApplication.launchWithHeap("registry-server", "2g", folder,
+				"spring.cloud.zookeeper.connect-string=" + this.members.connectString());
 	}
 
 	private void registerAnew(RunningApplication server, Coordination own) throws Exception {
@@ -132,14 +166,64 @@ final class ScaleBenchmark {
 			times.add(joinAndLeave(server, own));
 		}
 		note("an instance joins, until registry-server lists it: median, p99", "%s", times);
-		long before = cpuMillis(server.pid());
-		for (int change = 0; change < SLOW_CHANGES; change++) {
-			joinAndLeave(server, own);
-			// registry-server takes the reports of a second together.
-			Thread.sleep(1_000);
+	}
+
+	/**
+	 * Measures the threads of registry-server with one change a second, between two idle
+	 * turns. No request reaches the server meanwhile.
+	 */
+	private Map<String, String> changeEachSecond(int instances, RunningApplication server, Coordination own)
+			throws Exception {
+		this.instances = instances;
+		registerAll(100);
+		server.awaitReady();
+		change(own, WARM_UP_CHANGES, Duration.ZERO);
+		awaitCurrent(server, own);
+		// The garbage of the registrations must not be collected during a turn.
+		note("heap of registry-server", "%d MB", LiveHeap.bytes(server.pid()) >> 20);
+		Thread.sleep(2_000);
+		Map<String, Double> idle = idleTurn(server);
+		ThreadTimes before = new ThreadTimes(server.pid());
+		change(own, 2 * TURN_SECONDS, Duration.ofSeconds(1));
+		Map<String, Double> changing = new ThreadTimes(server.pid()).millisSince(before);
+		idleTurn(server).forEach((thread, millis) -> idle.merge(thread, millis, Double::sum));
+		noteThreads("idle", idle);
+		noteThreads("one change a second", changing);
+		return new LinkedHashMap<>(this.figures);
+	}
+
+	private static Map<String, Double> idleTurn(RunningApplication server) throws InterruptedException {
+		ThreadTimes before = new ThreadTimes(server.pid());
+		Thread.sleep(TURN_SECONDS * 1_000L);
+		return new ThreadTimes(server.pid()).millisSince(before);
+	}
+
+	/** In turns, an instance joins with both reports, and leaves with them. */
+	private void change(Coordination own, int changes, Duration pause) throws Exception {
+		for (int done = 0; done < changes; done += 2) {
+			List<Op> znodes = znodes(this.instances + this.next++);
+			handle(own).multi(znodes);
+			Thread.sleep(pause.toMillis());
+			handle(own).multi(znodes.stream().map((each) -> Op.delete(each.getPath(), -1)).toList());
+			Thread.sleep(pause.toMillis());
 		}
-		note("one change a second: CPU time of registry-server in a second", "%d ms",
-				(cpuMillis(server.pid()) - before) / SLOW_CHANGES);
+	}
+
+	private void noteThreads(String load, Map<String, Double> millis) {
+		int seconds = 2 * TURN_SECONDS;
+		Map<Boolean, Double> sums = millis.entrySet()
+			.stream()
+			.collect(Collectors.partitioningBy((each) -> each.getKey().contains("Compiler"),
+					Collectors.summingDouble((each) -> each.getValue() / seconds)));
+		note(load + ": CPU time in a second, without the compilers", "%.1f ms", sums.getOrDefault(false, 0.0));
+		note(load + ": the compilers", "%.1f ms", sums.getOrDefault(true, 0.0));
+		note(load + ": the busiest threads, in ms", "%s",
+				millis.entrySet()
+					.stream()
+					.sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+					.limit(6)
+					.map((each) -> String.format(Locale.ROOT, "%s %.1f", each.getKey(), each.getValue() / seconds))
+					.collect(Collectors.joining(", ")));
 	}
 
 	/** Returns the nanoseconds until the instance is listed. Its reports stay. */
@@ -179,7 +263,7 @@ final class ScaleBenchmark {
 	}
 
 	private void registerAll(int inOneTransaction) throws Exception {
-		for (int first = 0; first < this.instances; first += SERVICES) {
+		for (int first = this.sessions.size() * SERVICES; first < this.instances; first += SERVICES) {
 			Coordination session = connect();
 			this.sessions.add(session);
 			List<CompletableFuture<Integer>> codes = new ArrayList<>();
