@@ -115,6 +115,15 @@ public final class ServiceLookup {
 				this.firstNames.isDone() ? firstRead(asked) : this.firstNames.thenCompose((first) -> firstRead(asked)));
 	}
 
+	/**
+	 * Checks whether the instances of a service are available without waiting.
+	 * @param asked the name that the caller uses; the service need not exist
+	 * @return whether {@link #ready(String)} would complete at once
+	 */
+	public boolean isReady(String asked) {
+		return this.firstNames.isDone() && firstRead(asked).isDone();
+	}
+
 	/** What the subscriber does next is nothing for ZooKeeper's event thread. */
 	static Mono<Void> ready(CompletableFuture<Void> wait) {
 		return wait.isDone() ? Mono.empty() : Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());

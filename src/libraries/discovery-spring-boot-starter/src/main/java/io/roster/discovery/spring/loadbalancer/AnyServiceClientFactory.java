@@ -3,6 +3,8 @@ package io.roster.discovery.spring.loadbalancer;
 import java.util.Map;
 import java.util.Objects;
 
+import io.roster.discovery.spring.clientfactory.CachingClientFactory;
+
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContextInitializer;
@@ -12,7 +14,7 @@ import org.springframework.context.support.GenericApplicationContext;
  * Makes the load balancers of an application that was processed ahead of time. Spring
  * Cloud's own factory then fails for each service that was not named at build time.
  */
-final class AnyServiceClientFactory extends LoadBalancerClientFactory {
+final class AnyServiceClientFactory extends CachingClientFactory {
 
 	/** Is processed as a service, and stands for each one that was not named. */
 	static final String ANY = "any-service";

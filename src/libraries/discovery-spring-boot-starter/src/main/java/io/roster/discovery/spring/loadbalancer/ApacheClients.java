@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.InputStream;
-import java.net.URI;
 
 import org.apache.hc.client5.http.RouteInfo;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -11,6 +10,7 @@ import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.Method;
@@ -70,7 +70,11 @@ final class ApacheClients {
 	}
 
 	private static @Nullable Attempt sending(@Nullable RouteInfo route) {
-		return (route != null) ? Attempt.sending(URI.create(route.getTargetHost().toURI())) : null;
+		if (route == null) {
+			return null;
+		}
+		HttpHost target = route.getTargetHost();
+		return Attempt.sending(target.getSchemeName(), target.getHostName(), target.getPort());
 	}
 
 	@Order(Ordered.HIGHEST_PRECEDENCE)

@@ -59,7 +59,7 @@ public final class Attempt implements AutoCloseable {
 
 	private long begunAt;
 
-	private @Nullable ServiceInstance instance;
+	private volatile @Nullable ServiceInstance instance;
 
 	private @Nullable Call call;
 
@@ -163,8 +163,12 @@ public final class Attempt implements AutoCloseable {
 	 * @return {@code null} if this goes elsewhere, as the calls of an interceptor do
 	 */
 	static @Nullable Attempt sending(URI uri) {
+		return sending(uri.getScheme(), uri.getHost(), uri.getPort());
+	}
+
+	static @Nullable Attempt sending(@Nullable String scheme, @Nullable String host, int port) {
 		Attempt current = CURRENT.get();
-		return (current != null && current.isTo(uri)) ? current : null;
+		return (current != null && current.isTo(scheme, host, port)) ? current : null;
 	}
 
 	/**
@@ -216,14 +220,18 @@ public final class Attempt implements AutoCloseable {
 		this.observation.start();
 	}
 
-	synchronized @Nullable ServiceInstance instance() {
+	@Nullable ServiceInstance instance() {
 		return this.instance;
 	}
 
 	boolean isTo(URI uri) {
+		return isTo(uri.getScheme(), uri.getHost(), uri.getPort());
+	}
+
+	private boolean isTo(@Nullable String scheme, @Nullable String host, int port) {
 		ServiceInstance chosen = instance();
-		return chosen != null && uri.getHost() != null && bare(chosen.getHost()).equalsIgnoreCase(bare(uri.getHost()))
-				&& port(chosen.getPort(), uri) == port(uri.getPort(), uri);
+		return chosen != null && host != null && bare(chosen.getHost()).equalsIgnoreCase(bare(host))
+				&& port(chosen.getPort(), scheme) == port(port, scheme);
 	}
 
 	/** Without the brackets that an IPv6 address has in a URI. */
@@ -233,10 +241,14 @@ public final class Attempt implements AutoCloseable {
 
 	/** An instance may have no port either: that of its scheme is meant. */
 	static int port(int port, URI uri) {
+		return port(port, uri.getScheme());
+	}
+
+	private static int port(int port, @Nullable String scheme) {
 		if (port >= 0) {
 			return port;
 		}
-		return ("https".equalsIgnoreCase(uri.getScheme()) || "wss".equalsIgnoreCase(uri.getScheme())) ? 443 : 80;
+		return ("https".equalsIgnoreCase(scheme) || "wss".equalsIgnoreCase(scheme)) ? 443 : 80;
 	}
 
 	/** Tells the length of the body, which is negative for a stream. */

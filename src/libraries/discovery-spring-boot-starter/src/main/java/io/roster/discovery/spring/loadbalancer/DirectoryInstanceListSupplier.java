@@ -3,6 +3,7 @@ package io.roster.discovery.spring.loadbalancer;
 import java.util.List;
 
 import io.roster.discovery.spring.ServiceLookup;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -27,6 +28,11 @@ record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 			return this.others.isEmpty() ? Flux.just(routable)
 					: this.others.addTo(routable, this.lookup.all(this.service).instances()).flux();
 		}));
+	}
+
+	/** Returns what {@link #get()} would emit, or {@code null} if it may have to wait. */
+	@Nullable List<ServiceInstance> getNow() {
+		return (this.others.isEmpty() && this.lookup.isReady(this.service)) ? this.lookup.routable(this.service) : null;
 	}
 
 }

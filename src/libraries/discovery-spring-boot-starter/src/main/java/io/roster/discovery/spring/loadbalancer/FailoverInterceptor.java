@@ -1,6 +1,7 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
+import java.net.URI;
 
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.lane.CurrentLane;
@@ -17,6 +18,7 @@ import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.http.client.support.HttpRequestWrapper;
 
 /** The adapter of {@link Failover} for {@code RestClient} and {@code RestTemplate}. */
 final class FailoverInterceptor extends LoadBalancerInterceptor {
@@ -110,10 +112,29 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 		private static ClientHttpResponse exchange(ClientHttpRequestExecution end, HttpRequest request, byte[] body)
 				throws IOException {
-			return (request.getAttributes().get(ATTEMPT) instanceof Attempt attempt && attempt.isTo(request.getURI()))
-					? attempt.onThisThread(
-							() -> attempt.exchange(() -> end.execute(request, body), FailoverInterceptor::status))
-					: end.execute(request, body);
+			HttpRequest resolved = new ResolvedRequest(request);
+			if (request.getAttributes().get(ATTEMPT) instanceof Attempt attempt && attempt.isTo(resolved.getURI())) {
+				return attempt.onThisThread(
+						() -> attempt.exchange(() -> end.execute(resolved, body), FailoverInterceptor::status));
+			}
+			return end.execute(resolved, body);
+		}
+
+	}
+
+	/** A request that keeps its URI. Spring Cloud's request builds it at each access. */
+	private static final class ResolvedRequest extends HttpRequestWrapper {
+
+		private final URI uri;
+
+		ResolvedRequest(HttpRequest request) {
+			super(request);
+			this.uri = request.getURI();
+		}
+
+		@Override
+		public URI getURI() {
+			return this.uri;
 		}
 
 	}

@@ -89,14 +89,31 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private Mono<Response<ServiceInstance>> choose(Request<?> request, Attempts attempts, List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
+		if (supplier instanceof DirectoryInstanceListSupplier directory) {
+			return Mono.defer(() -> {
+				List<ServiceInstance> all = directory.getNow();
+				return (all != null) ? choose(new Search(attempts, lane, home(all), all))
+						: chooseWhenSupplied(request, attempts, lane);
+			});
+		}
+		return chooseWhenSupplied(request, attempts, lane);
+	}
+
+	private Mono<Response<ServiceInstance>> chooseWhenSupplied(Request<?> request, Attempts attempts,
+			List<ServiceInstance> lane) {
+		ServiceInstanceListSupplier supplier = this.instances.obtain();
 		ServiceInstanceListSupplier whole = withoutPreferences(supplier);
-		boolean inLane = !lane.isEmpty() && !this.reserves.areSuspects(lane);
 		return supplier.get(request).next().flatMap((preferred) -> {
-			Mono<List<ServiceInstance>> all = (whole == supplier) ? Mono.just(preferred) : whole.get(request).next();
-			return all.map(this::home)
-				.flatMap((known) -> choose(new Search(attempts, lane, known, preferred),
-						attempts.places(inLane, !known.suspects()).iterator()));
+			if (whole == supplier) {
+				return choose(new Search(attempts, lane, home(preferred), preferred));
+			}
+			return whole.get(request).next().flatMap((all) -> choose(new Search(attempts, lane, home(all), preferred)));
 		});
+	}
+
+	private Mono<Response<ServiceInstance>> choose(Search search) {
+		boolean inLane = !search.lane().isEmpty() && !this.reserves.areSuspects(search.lane());
+		return choose(search, search.attempts().places(inLane, !search.home().suspects()).iterator());
 	}
 
 	/** Looks in one place after the other. The reserve is read when it is needed. */
@@ -105,14 +122,17 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 			return Mono.just(lastResort(search));
 		}
 		Place place = places.next();
-		Mono<List<ServiceInstance>> listed = switch (place) {
-			case LANE -> Mono.just(search.lane());
-			case HOME -> Mono.just(search.home().atHome());
-			case RESERVE ->
-				this.reserves.read(this.service).then(Mono.fromSupplier(() -> this.reserves.instances(this.service)));
+		return switch (place) {
+			case LANE -> chooseOrContinue(search, search.lane(), place, places);
+			case HOME -> chooseOrContinue(search, search.home().atHome(), place, places);
+			case RESERVE -> this.reserves.read(this.service)
+				.then(Mono.defer(() -> chooseOrContinue(search, this.reserves.instances(this.service), place, places)));
 		};
-		return listed.flatMap(
-				(there) -> chooseAmong(search, there, place).map(Mono::just).orElseGet(() -> choose(search, places)));
+	}
+
+	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> there, Place place,
+			Iterator<Place> remaining) {
+		return chooseAmong(search, there, place).map(Mono::just).orElseGet(() -> choose(search, remaining));
 	}
 
 	private Optional<Response<ServiceInstance>> chooseAmong(Search search, List<ServiceInstance> there,

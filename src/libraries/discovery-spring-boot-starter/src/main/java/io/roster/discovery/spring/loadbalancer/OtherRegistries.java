@@ -88,9 +88,12 @@ final class OtherRegistries {
 	 * {@link SimpleDiscoveryClient}, which reads the properties at each call.
 	 */
 	boolean isEmpty() {
-		return this.clients.stream()
-			.allMatch(
-					(client) -> client instanceof SimpleDiscoveryClient && client.getInstances(this.service).isEmpty());
+		for (DiscoveryClient client : this.clients) {
+			if (!(client instanceof SimpleDiscoveryClient) || !client.getInstances(this.service).isEmpty()) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	/**
