@@ -1,5 +1,6 @@
 package io.roster.coordination;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -17,16 +18,21 @@ import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Follows the {@linkplain MirrorOptions#ownNodes() nodes of the own session} over one
- * connection. It has no {@link ChangeQueue}: when a node has changed, it reads all of
- * them again. Guarded by the mirror's lock.
+ * connection. It has no {@link ChangeQueue}: when a node has changed, it asks for the
+ * names of the session's nodes, and reads the nodes that are new or changed. The names
+ * also reveal what has no event: a new node, and the deletion of an unreadable node.
+ * Guarded by the mirror's lock.
  */
 final class OwnNodesWatch extends SubtreeWatch {
 
 	/** The nodes whose changes this connection reports. */
 	private final Set<String> watched = new HashSet<>();
 
-	/** Whether a node may have changed since all were read. */
-	private boolean changed = true;
+	/** The nodes that had an event since the last reading began. */
+	private final Set<String> changed = new HashSet<>();
+
+	/** The nodes that the current reading takes from the last snapshot. */
+	private final List<Node> unchanged = new ArrayList<>();
 
 	/** Whether the names are being asked for, or the nodes are being read. */
 	private boolean checking = true;
@@ -77,15 +83,33 @@ final class OwnNodesWatch extends SubtreeWatch {
 			this.mirror.coordination().elections().answered(handle());
 			this.paths = below;
 			TreeSnapshot known = this.mirror.snapshot();
-			if (!this.changed && below.size() == known.size()
+			if (inSync() && this.changed.isEmpty() && below.size() == known.size()
 					&& below.stream().allMatch((path) -> known.find(path) != null)) {
 				this.checking = false;
 				return;
 			}
-			this.changed = false;
-			below.stream().filter(this.watched::add).forEach(this::watchNode);
-			startReading(Scope.NODES, below);
+			readChanged(below, known);
 		}), null);
+	}
+
+	/** Reads the nodes that the snapshot may not have in their current state. */
+	private void readChanged(List<String> own, TreeSnapshot known) {
+		List<String> outdated = new ArrayList<>();
+		for (String path : own) {
+			Node node = known.find(path);
+			if (this.watched.add(path)) {
+				watchNode(path);
+				outdated.add(path);
+			}
+			else if (node == null || node.stat() == null || this.changed.contains(path)) {
+				outdated.add(path);
+			}
+			else {
+				this.unchanged.add(node);
+			}
+		}
+		this.changed.clear();
+		startReading(Scope.NODES, outdated);
 	}
 
 	private void watchNode(String path) {
@@ -94,7 +118,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	@Override
-	void finishReading(Collection<Node> nodes, long newest) {
+	void finishReading(Collection<Node> read, long newest) {
+		List<Node> nodes = new ArrayList<>(read);
+		nodes.addAll(this.unchanged);
+		this.unchanged.clear();
 		endReading();
 		this.checking = false;
 		long lastZxid = Elections.lastZxid(handle());
@@ -105,14 +132,14 @@ final class OwnNodesWatch extends SubtreeWatch {
 			// the newest of the own nodes says nothing of the others
 			this.mirror.publishSynced(this, nodes, Math.max(newest, lastZxid), Set.of());
 		}
-		if (this.changed) {
+		if (!this.changed.isEmpty()) {
 			checkServer();
 		}
 	}
 
 	@Override
 	void nodeEvent(WatchedEvent event) {
-		this.changed = true;
+		this.changed.add(event.getPath());
 		checkServer();
 	}
 

@@ -1,6 +1,7 @@
 package io.roster.coordination;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -124,6 +125,37 @@ class MirrorOfOwnNodesTest {
 			clock.addAndGet(Duration.ofSeconds(1).toNanos());
 			Expect.soon(() -> assertThat(mirror.age()).isZero());
 			assertThat(handles.requests()).containsExactly("getEphemerals " + this.root);
+		}
+	}
+
+	@Test
+	void readsOnlyTheNodesThatAreChangedOrNew() throws Exception {
+		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
+		ObservedHandles handles = new ObservedHandles(false);
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+				Coordination quiet = Coordination.over(client,
+						new CoordinationOptions(() -> 0, Duration.ofMillis(40)))) {
+			for (String name : List.of("a", "b", "c", "d")) {
+				client.create().withMode(CreateMode.EPHEMERAL).forPath(this.root + "/" + name);
+			}
+			Mirror mirror = Expect.loaded(quiet.mirror(this.root, MirrorOptions.ownNodes()));
+			String listing = "getEphemerals " + this.root;
+			String changed = this.root + "/a";
+			handles.requests().clear();
+			this.stranger.setData().forPath(changed, Expect.bytes("new"));
+			Expect.soon(() -> assertThat(mirror.snapshot().node(changed).orElseThrow().data())
+				.isEqualTo(Expect.bytes("new")));
+			assertThat(handles.requests()).containsExactly(listing, "getData " + changed);
+
+			handles.requests().clear();
+			this.stranger.delete().forPath(changed);
+			Expect.names(mirror, "b", "c", "d");
+			assertThat(handles.requests()).containsExactly(listing);
+
+			handles.requests().clear();
+			client.create().withMode(CreateMode.EPHEMERAL).forPath(changed);
+			Expect.names(mirror, "a", "b", "c", "d");
+			assertThat(handles.requests()).endsWith(listing, "getData " + changed);
 		}
 	}
 
