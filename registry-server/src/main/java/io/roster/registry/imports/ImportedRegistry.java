@@ -45,12 +45,6 @@ final class ImportedRegistry implements AutoCloseable {
 
 	private static final String SEE_LOG = "see the log of registry-server";
 
-	/**
-	 * Services are written together until they have so many instances. A round imports
-	 * one such batch of new services, so changes of the others do not wait for all.
-	 */
-	private static final int BATCH = 1_000;
-
 	private final ImportProperties.Registry registry;
 
 	private final RemoteRegistry remote;
@@ -58,6 +52,13 @@ final class ImportedRegistry implements AutoCloseable {
 	private final ImportedInstances instances;
 
 	private final Home home;
+
+	/**
+	 * How many instances are written together. A round imports about one batch of new
+	 * services, and writes one batch of each large service, so that changes of the other
+	 * services do not wait for a whole import.
+	 */
+	private final int batchSize;
 
 	/** How long instances stay if no replica renews them. */
 	private final Duration ttl;
@@ -72,12 +73,13 @@ final class ImportedRegistry implements AutoCloseable {
 
 	private long renewed;
 
-	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Home home) {
+	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Home home, int batchSize) {
 		this.registry = registry;
 		this.remote = (registry.isReserve() || registry.hasAll()) ? new StreamedRegistry(registry, http)
 				: new PolledRegistry(registry, http);
 		this.instances = new ImportedInstances(home.registrations(), home.registrations()::withdraw);
 		this.home = home;
+		this.batchSize = batchSize;
 		// A centre may live on thousands of instances of its reserve.
 		this.ttl = Duration.ofMinutes(registry.isReserve() ? 10 : 2);
 		this.renewed = System.nanoTime() - this.ttl.toNanos();
@@ -92,7 +94,7 @@ final class ImportedRegistry implements AutoCloseable {
 		}, Duration.ofMillis((this.remote instanceof StreamedRegistry) ? 200 : 1_000));
 	}
 
-	/** Returns whether new services may wait for the next round. */
+	/** Returns whether the next round should follow without a pause. */
 	boolean round() {
 		Map<String, Set<RegistrationKey>> here = byService(this.home.imported());
 		Set<String> services = new TreeSet<>(this.remote.services());
@@ -107,11 +109,14 @@ final class ImportedRegistry implements AutoCloseable {
 			renewIfDue(services, here);
 			// Each replica asks, so that each can report a failure.
 			Map<String, InstanceData> there = isOwn(service) ? Map.of() : this.remote.instances(service);
+			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
 			if (!holds(service)) {
-				this.instances.forget(here.getOrDefault(service, Set.of()));
+				this.instances.forget(keys);
 			}
-			else if (there != null && this.remote instanceof PolledRegistry) {
-				this.instances.takePart(registrations(service, there), here.getOrDefault(service, Set.of()));
+			else if (there != null && this.remote instanceof PolledRegistry
+					&& Math.max(there.size(), keys.size()) <= this.batchSize) {
+				// The next service may answer slowly.
+				this.instances.takePart(registrations(service, there), keys);
 			}
 			else if (there != null) {
 				lists.put(service, there);
@@ -158,29 +163,29 @@ final class ImportedRegistry implements AutoCloseable {
 
 	private boolean register(Set<String> services, Function<String, Map<String, InstanceData>> lists,
 			Map<String, Set<RegistrationKey>> here) {
-		Map<RegistrationKey, ClientRegistration> wanted = new HashMap<>();
-		Set<RegistrationKey> standing = new HashSet<>();
+		ImportBatch batch = new ImportBatch(this.instances, this.batchSize);
 		int firstImports = 0;
-		for (String service : heldInOrder(services, here)) {
+		boolean hasMore = false;
+		for (String service : heldInOrder(services, lists, here)) {
 			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
 			Map<String, InstanceData> there = lists.apply(service);
-			if (firstImports >= BATCH && !there.isEmpty() && !this.followed.contains(service)) {
+			if (firstImports >= this.batchSize && !there.isEmpty() && !this.followed.contains(service)) {
 				continue;
 			}
 			firstImports += this.followed.add(service) ? there.size() : 0;
-			if (!isCurrent(keys, there)) {
-				standing.addAll(keys);
-				wanted.putAll(registrations(service, there));
+			if (isCurrent(keys, there)) {
+				continue;
 			}
-			// Of a crowded list, no more services lose copies than must.
-			if (wanted.size() + standing.size() >= BATCH || this.home.registrations().isCrowded()) {
-				this.instances.takePart(wanted, standing);
-				wanted.clear();
-				standing.clear();
+			if (this.home.registrations().isCrowded()) {
+				// Written at once, so that no more services lose copies than must.
+				this.instances.takePart(registrations(service, there), keys);
+			}
+			else {
+				hasMore |= batch.add(registrations(service, there), keys);
 			}
 		}
-		this.instances.take(wanted, standing);
-		return firstImports >= BATCH;
+		batch.endRound();
+		return hasMore || firstImports >= this.batchSize;
 	}
 
 	/** Most rounds change nothing, so they build no registrations. */
@@ -189,13 +194,20 @@ final class ImportedRegistry implements AutoCloseable {
 				&& here.stream().allMatch((key) -> this.instances.has(key, there.get(key.id())));
 	}
 
-	/** In a crowded list, the services with the most copies give way first. */
-	private List<String> heldInOrder(Set<String> services, Map<String, Set<RegistrationKey>> here) {
+	/**
+	 * Returns this replica's services, the smallest first. In a crowded list, the
+	 * services with the most copies come first, because they must make room.
+	 */
+	private List<String> heldInOrder(Set<String> services, Function<String, Map<String, InstanceData>> lists,
+			Map<String, Set<RegistrationKey>> here) {
 		boolean isCrowded = this.home.registrations().isCrowded();
-		return services.stream()
-			.filter(this::holds)
-			.sorted(Comparator.comparingInt((name) -> isCrowded ? -here.getOrDefault(name, Set.of()).size() : 0))
-			.toList();
+		List<String> held = services.stream().filter(this::holds).toList();
+		Map<String, Integer> ranks = new HashMap<>();
+		for (String service : held) {
+			int copies = here.getOrDefault(service, Set.of()).size();
+			ranks.put(service, isCrowded ? -copies : Math.max(copies, lists.apply(service).size()));
+		}
+		return held.stream().sorted(Comparator.comparingInt((service) -> ranks.getOrDefault(service, 0))).toList();
 	}
 
 	/** While a list is crowded, each round halves the copies of a service. */

@@ -39,6 +39,8 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	/** Until then, a replica with the settings before may write a reserve again. */
 	private static final Duration ROLLING_UPDATE = Duration.ofMinutes(2);
 
+	private static final int BATCH_SIZE = 1_000;
+
 	/** What was imported, by any replica. */
 	private final Map<String, RegistrationKey> imported = new ConcurrentHashMap<>();
 
@@ -77,7 +79,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 				this.store, replicas::hold);
 		this.registries = properties.imports()
 			.stream()
-			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), home))
+			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), home, BATCH_SIZE))
 			.toList();
 		this.centres = properties.imports().stream().map(Registry::reserve).collect(Collectors.toSet());
 		this.loaded = this.registries.isEmpty();

@@ -34,6 +34,8 @@ class ImportedRegistryTests {
 	/** The bytes of the name of a copy's record. */
 	private static final int NAME_BYTES = 56;
 
+	private static final int BATCH = 40;
+
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
 	private final TcpProxy line = new TcpProxy(this.ensemble.connectString());
@@ -62,7 +64,8 @@ class ImportedRegistryTests {
 		Registry west = new Registry(URI.create("http://" + this.line.connectString()), null, List.of("*"), "", "west");
 		this.registry = new ImportedRegistry(west, west.client(new DefaultSslBundleRegistry()),
 				new ImportedRegistry.Home(this.replica.directory, this.replica.registrations, this.imported.values(),
-						this.store, (task) -> true));
+						this.store, (task) -> true),
+				BATCH);
 	}
 
 	@AfterEach
@@ -75,16 +78,54 @@ class ImportedRegistryTests {
 
 	@Test
 	void aChangePassesBetweenTheBatchesOfAFirstImport() throws Exception {
-		start(2_000);
+		start(100);
 		reserve("urgent", 1);
 		this.registry.round();
-		reserve("first", 1_000);
-		reserve("second", 1);
+		reserve("first", BATCH);
+		reserve("second", BATCH);
 		reserve("urgent", 2);
 		assertThat(this.registry.round()).isTrue();
-		assertThat(List.of("first", "second", "urgent")).map(this::copies).containsExactly(1_000L, 0L, 2L);
+		assertThat(List.of("first", "second", "urgent")).map(this::copies).containsExactly(40L, 0L, 2L);
+		this.registry.round();
+		assertThat(copies("second")).isEqualTo(BATCH);
 		assertThat(this.registry.round()).isFalse();
-		assertThat(copies("second")).isOne();
+	}
+
+	@Test
+	void aSmallServiceIsWrittenBeforeAndBetweenTheBatchesOfALargeOne() throws Exception {
+		start(200);
+		reserve("large", 100);
+		reserve("small", 1);
+		assertThat(this.registry.round()).isTrue();
+		reserve("small", 2);
+		assertThat(this.registry.round()).isTrue();
+		assertThat(this.registry.round()).isFalse();
+		assertThat(this.client.getChildren().forPath("/servers")).hasSize(102)
+			.filteredOn((name) -> name.startsWith("small"))
+			.containsExactlyInAnyOrder("small0000000000", "small0000000041");
+	}
+
+	@Test
+	void aLargeServiceGetsAllNewCopiesBeforeItLosesOldOnes() throws Exception {
+		start(200);
+		reserve("large", 40);
+		this.registry.round();
+		reserve("large", 101, 150);
+		for (int expected : List.of(40 + 40, 10 + 50, 50)) {
+			this.registry.round();
+			assertThat(copies("large")).isEqualTo(expected);
+		}
+	}
+
+	@Test
+	void allRefusedCopiesOfALargeServiceAreReportedAndTheRoundsPause() throws Exception {
+		start(3);
+		reserve("large", 100);
+		this.registry.round();
+		for (int round = 0; round < 3; round++) {
+			assertThat(this.registry.round()).isFalse();
+		}
+		assertThat(refusals()).singleElement().asString().startsWith("large: " + (100 - copies("large")) + " of");
 	}
 
 	@Test
@@ -163,8 +204,12 @@ class ImportedRegistryTests {
 	}
 
 	private void reserve(String service, int count) {
+		reserve(service, 1, count);
+	}
+
+	private void reserve(String service, int firstPort, int lastPort) {
 		Map<String, InstanceData> instances = new HashMap<>();
-		for (int port = 1; port <= count; port++) {
+		for (int port = firstPort; port <= lastPort; port++) {
 			instances.put(Integer.toString(port), InstanceData.at("127.0.0.1", port));
 		}
 		this.store.write("west", Map.of(service, instances));
