@@ -722,6 +722,7 @@
       <!-- ./mvnw -Pbenchmark: measures Roster and its peers. See src/tests/benchmarks. -->
       <id>benchmark</id>
       <modules>
+        <module>src/tests/test-clients/starter</module>
         <module>src/tests/benchmarks</module>
       </modules>
       <properties>

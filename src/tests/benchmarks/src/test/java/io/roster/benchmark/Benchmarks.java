@@ -23,9 +23,9 @@ import org.springframework.util.FileSystemUtils;
  * {@code grpc}, {@code registry}, {@code reserve}, {@code console}, {@code eureka},
  * {@code eureka-start}, {@code eureka-kill}, {@code fleet}, {@code callers},
  * {@code idle}, {@code scale}, {@code scale-change}, {@code sick}, {@code reports},
- * {@code mutex}, {@code leader}, {@code waiters}, {@code start} and {@code tls},
- * {@code discovery} being those before {@code console}, and {@code -Dbenchmark.members=1}
- * or {@code 3}.
+ * {@code mutex}, {@code leader}, {@code waiters}, {@code start}, {@code single},
+ * {@code application} and {@code tls}, {@code discovery} being those before
+ * {@code console}, and {@code -Dbenchmark.members=1} or {@code 3}.
  * <p>
  * The {@link Factor} enlarges {@code balancer}, {@code fanout}, {@code propagation},
  * {@code grpc}, {@code registry}, {@code console}, {@code sick}, {@code mutex},
@@ -37,7 +37,7 @@ public final class Benchmarks {
 
 	private static final Set<String> NOT_OF_DISCOVERY = Set.of("console", "eureka", "eureka-start", "eureka-kill",
 			"fleet", "callers", "idle", "scale", "scale-change", "sick", "reports", "mutex", "leader", "waiters",
-			"start", "tls");
+			"start", "single", "application", "tls");
 
 	static {
 		PARTS.put("balancer", Benchmarks::balancer);
@@ -72,6 +72,10 @@ public final class Benchmarks {
 		PARTS.put("leader", Benchmarks::leader);
 		PARTS.put("waiters", Benchmarks::waiters);
 		PARTS.put("start", (target, report) -> new StartBenchmark(target.folder()).run(report, 3));
+		PARTS.put("single",
+				(target, report) -> SingleClientBenchmark.run(target.connectString(), target.folder(), report));
+		PARTS.put("application",
+				(target, report) -> ApplicationStartBenchmark.run(target.connectString(), target.folder(), report, 3));
 		// The last one: the settings of members with TLS are those of the whole JVM.
 		PARTS.put("tls", Benchmarks::tls);
 	}
@@ -95,6 +99,7 @@ public final class Benchmarks {
 		for (String members : List.of(((args.length > 1) ? args[1] : "1,3").split(",", -1))) {
 			measure(chosen, Integer.parseInt(members));
 			// their figures do not depend on the size of the ensemble
+			chosen.remove("application");
 			chosen.remove("start");
 			chosen.remove("sick");
 		}
