@@ -10,10 +10,11 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Outcome;
-import io.roster.discovery.spring.failover.ClientDisconnectFilter;
+import io.roster.discovery.spring.failover.ClientDisconnectHandler;
 import io.roster.discovery.spring.failover.RequestResult;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.Retry;
@@ -84,16 +85,16 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	/** A reactive client carries its observation in the subscriber's context. */
 	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, Async<T> adapter) {
 		return Mono.deferContextual((context) -> sendAsync(service,
-				first(method, context.getOrDefault(ObservationThreadLocalAccessor.KEY, null)), adapter));
+				first(method, context.getOrDefault(ObservationThreadLocalAccessor.KEY, null)), adapter, context));
 	}
 
-	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, Async<T> adapter) {
-		return Mono.using(() -> first.result, (result) -> repeatAsync(first, retry(service), adapter),
+	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, Async<T> adapter, ContextView context) {
+		return Mono.using(() -> first.result, (result) -> repeatAsync(first, retry(service), adapter, context),
 				RequestResult::report);
 	}
 
-	private static <T> Mono<T> repeatAsync(Attempt attempt, Retry retry, Async<T> adapter) {
-		return sendOnce(attempt, adapter).materialize().flatMap((signal) -> {
+	private static <T> Mono<T> repeatAsync(Attempt attempt, Retry retry, Async<T> adapter, ContextView context) {
+		return sendOnce(attempt, adapter, context).materialize().flatMap((signal) -> {
 			Throwable failure = signal.getThrowable();
 			T answer = signal.get();
 			Attempt next = attempt.next(failure, retry);
@@ -101,16 +102,16 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 				return (failure != null) ? Mono.error(failure) : Mono.justOrEmpty(answer);
 			}
 			Mono<Void> discarded = (answer != null) ? adapter.discard(answer) : Mono.empty();
-			return discarded.onErrorComplete().then(repeatAsync(next, retry, adapter));
+			return discarded.onErrorComplete().then(repeatAsync(next, retry, adapter, context));
 		});
 	}
 
-	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter) {
-		return Mono.deferContextual((context) -> Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
-			if (ClientDisconnectFilter.hasDisconnected(context)) {
+	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter, ContextView context) {
+		return Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
+			if (ClientDisconnectHandler.hasDisconnected(context)) {
 				attempt.end(Outcome.UNKNOWN);
 			}
-		})).contextWrite((context) -> context.put(Attempt.class, attempt));
+		}).contextWrite((outer) -> outer.put(Attempt.class, attempt));
 	}
 
 	private Retry retry(@Nullable String service) {

@@ -5,7 +5,7 @@ import java.util.List;
 
 import feign.Client;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
-import io.roster.discovery.spring.failover.ClientDisconnectFilter;
+import io.roster.discovery.spring.failover.ClientDisconnectHandler;
 import io.roster.discovery.spring.failover.IgnoredRetryProperties;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
@@ -178,8 +178,8 @@ class FailoverConfiguration {
 		}
 
 		@Bean
-		ClientDisconnectFilter rosterClientDisconnectFilter() {
-			return new ClientDisconnectFilter();
+		ClientDisconnectHandler rosterClientDisconnectHandler() {
+			return new ClientDisconnectHandler();
 		}
 
 		@Bean

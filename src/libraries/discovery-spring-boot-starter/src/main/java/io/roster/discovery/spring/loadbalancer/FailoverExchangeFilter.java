@@ -1,6 +1,11 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.net.URI;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.lane.CurrentLane;
@@ -12,9 +17,15 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.client.reactive.ClientHttpRequest;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.reactive.function.BodyInserter;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
+import org.springframework.web.reactive.function.client.ExchangeStrategies;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 
 /**
@@ -70,9 +81,11 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	private Mono<ClientResponse> exchange(ClientRequest request, ExchangeFunction next, Attempt attempt) {
-		ObservedBody body = new ObservedBody(request.body(), attempt);
-		ClientRequest own = ClientRequest.from(request).body(body).attribute(Attempt.ATTRIBUTE, attempt).build();
-		return super.filter(own,
+		Map<String, Object> attributes = new LinkedHashMap<>(request.attributes());
+		attributes.put(Attempt.ATTRIBUTE, attempt);
+		return super.filter(
+				new AttemptRequest(request, ObservedBody.of(request.body(), attempt),
+						Collections.unmodifiableMap(attributes)),
 				(sent) -> next.exchange(sent)
 					.doOnNext((answer) -> report(answer, attempt))
 					.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure))));
@@ -97,6 +110,50 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 			}
 		}
 		return Mono.empty();
+	}
+
+	/**
+	 * A view of a request with the body and attributes of one attempt. Spring Cloud
+	 * copies it for the chosen instance, so its headers and cookies need no copy here.
+	 */
+	private record AttemptRequest(ClientRequest original, BodyInserter<?, ? super ClientHttpRequest> body,
+			Map<String, Object> attributes) implements ClientRequest {
+
+		@Override
+		public HttpMethod method() {
+			return this.original.method();
+		}
+
+		@Override
+		public URI url() {
+			return this.original.url();
+		}
+
+		@Override
+		public HttpHeaders headers() {
+			return this.original.headers();
+		}
+
+		@Override
+		public MultiValueMap<String, String> cookies() {
+			return this.original.cookies();
+		}
+
+		@Override
+		public @Nullable Consumer<ClientHttpRequest> httpRequest() {
+			return this.original.httpRequest();
+		}
+
+		@Override
+		public String logPrefix() {
+			return this.original.logPrefix();
+		}
+
+		@Override
+		public Mono<Void> writeTo(ClientHttpRequest request, ExchangeStrategies strategies) {
+			return ClientRequest.from(this).build().writeTo(request, strategies);
+		}
+
 	}
 
 }

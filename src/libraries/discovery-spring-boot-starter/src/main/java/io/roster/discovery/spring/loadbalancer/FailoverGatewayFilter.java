@@ -15,6 +15,7 @@ import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
@@ -37,10 +38,18 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		if (url == null || !isBalanced(exchange, url)) {
 			return chain.filter(exchange);
 		}
-		return this.failover
-			.sendAsync(url.getHost(), exchange.getRequest().getMethod(),
-					(attempt) -> send(exchange, url, chain, attempt))
-			.contextWrite((context) -> context.put(BalancedExchange.class, new BalancedExchange(exchange, url)));
+		Mono<Void> sent = this.failover.sendAsync(url.getHost(), exchange.getRequest().getMethod(),
+				(attempt) -> send(exchange, url, chain, attempt));
+		if (!mayOpenWebSocket(exchange.getRequest())) {
+			// Each entry makes all later changes of Reactor's context more expensive.
+			return sent;
+		}
+		return sent.contextWrite((context) -> context.put(BalancedExchange.class, new BalancedExchange(exchange, url)));
+	}
+
+	/** HTTP/1.1 opens a WebSocket by an upgrade, and HTTP/2 by CONNECT (RFC 8441). */
+	private static boolean mayOpenWebSocket(ServerHttpRequest request) {
+		return request.getHeaders().containsHeader(HttpHeaders.UPGRADE) || request.getMethod().matches("CONNECT");
 	}
 
 	private static boolean isBalanced(ServerWebExchange exchange, URI url) {
@@ -54,10 +63,12 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		}
 		exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
 		return chain.filter(exchange.mutate().request(observed(exchange.getRequest(), attempt)).build())
-			.doOnError((failure) -> exchange.getResponse().isCommitted(), attempt::endedElsewhere)
-			.doOnTerminate(() -> {
+			.doOnEach((end) -> {
 				if (exchange.getResponse().isCommitted()) {
 					attempt.consumed = true;
+					if (end.getThrowable() != null) {
+						attempt.endedElsewhere(end.getThrowable());
+					}
 				}
 			});
 	}
@@ -106,9 +117,7 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 			}
 			// the gateway's Retry filter leaves the answer of the instance before
 			exchange.getAttributes().remove(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
-			return chain.filter(exchange)
-				.doOnSuccess((nothing) -> report(exchange, null, attempt))
-				.doOnError((failure) -> report(exchange, failure, attempt));
+			return chain.filter(exchange).doOnEach((end) -> report(exchange, end.getThrowable(), attempt));
 		}
 
 		/**

@@ -58,7 +58,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 						.doOnError((failure) -> ReactorNettyClients.report(failure, each));
 					return !each.repeated ? handshake.apply(url)
 							: choose(balanced, each, (chosen) -> Mono.defer(() -> handshake.apply(url(url, chosen))));
-				});
+				}, context);
 		});
 	}
 

@@ -9,6 +9,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.reactive.ClientHttpRequest;
 import org.springframework.http.client.reactive.ClientHttpRequestDecorator;
 import org.springframework.web.reactive.function.BodyInserter;
+import org.springframework.web.reactive.function.BodyInserters;
 
 /**
  * A request's body that knows whether it can be sent once more: a single value can, a
@@ -17,6 +18,12 @@ import org.springframework.web.reactive.function.BodyInserter;
  */
 record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 		Attempt attempt) implements BodyInserter<Object, ClientHttpRequest> {
+
+	/** Observes a body, unless it is empty. */
+	static BodyInserter<?, ? super ClientHttpRequest> of(BodyInserter<?, ? super ClientHttpRequest> body,
+			Attempt attempt) {
+		return BodyInserters.empty().equals(body) ? body : new ObservedBody(body, attempt);
+	}
 
 	@Override
 	public Mono<Void> insert(ClientHttpRequest request, Context context) {

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
@@ -41,7 +42,7 @@ final class ReactorNettyClients {
 
 	static HttpClient observed(HttpClient client) {
 		return withConnectTimeout(client)
-			.doOnRequestError((request, failure) -> attempt(request, request.uri()).ifPresent((attempt) -> {
+			.doOnRequestError((request, failure) -> attempt(request, request::uri).ifPresent((attempt) -> {
 				attempt.alone = true;
 				report(failure, attempt);
 			}))
@@ -72,14 +73,24 @@ final class ReactorNettyClients {
 	}
 
 	private static void answered(HttpClientResponse answer) {
-		attempt(answer, answer.resourceUrl()).ifPresent((attempt) -> attempt.answered(answer.status().code()));
+		attempt(answer, answer::resourceUrl).ifPresent((attempt) -> attempt.answered(answer.status().code()));
 	}
 
 	/** The filters behind the load balancer call other servers in the same context. */
-	private static Optional<Attempt> attempt(HttpClientInfos exchange, @Nullable String uri) {
+	private static Optional<Attempt> attempt(HttpClientInfos exchange, Supplier<@Nullable String> url) {
 		return exchange.currentContextView()
 			.<Attempt>getOrEmpty(Attempt.class)
-			.filter((attempt) -> uri != null && attempt.isTo(URI.create(uri)));
+			.filter((attempt) -> isTo(attempt, url.get()));
+	}
+
+	/** Parses the URL only if it does not spell the address as the instance does. */
+	private static boolean isTo(Attempt attempt, @Nullable String url) {
+		ServiceInstance chosen = attempt.instance();
+		if (url == null || chosen == null) {
+			return false;
+		}
+		String origin = (chosen.isSecure() ? "https://" : "http://") + chosen.getHost() + ':' + chosen.getPort() + '/';
+		return url.startsWith(origin) || attempt.isTo(URI.create(url));
 	}
 
 	/** A new channel gets the subscriber's context only after its initialization. */
