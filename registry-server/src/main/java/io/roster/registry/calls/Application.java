@@ -51,6 +51,12 @@ final class Application {
 		this.unknown = (int) this.instances.stream().filter((each) -> !newest.containsKey(address(each))).count();
 	}
 
+	/** Returns whether an instance reports an ejection or failed requests. */
+	boolean reportsTrouble() {
+		return !this.withEjections.isEmpty()
+				|| this.calls.values().stream().anyMatch((sum) -> sum.failed().percent() > 0);
+	}
+
 	private static String address(Instance instance) {
 		String host = String.valueOf(instance.address());
 		return (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port();

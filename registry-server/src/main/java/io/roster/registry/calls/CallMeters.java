@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -26,6 +25,8 @@ final class CallMeters {
 
 	private volatile Map<String, Double> failing = Map.of();
 
+	private Set<String> registered = Set.of();
+
 	CallMeters(MeterRegistry meters) {
 		this.sickGauge = MultiGauge.builder("roster.calls.sick")
 			.description("Instances that are UP, and that most callers have ejected")
@@ -35,7 +36,8 @@ final class CallMeters {
 			.register(meters);
 	}
 
-	void update(CallsView view, Stream<String> registered) {
+	void update(CallsView view, Set<String> registered) {
+		Set<String> failingBefore = this.failing.keySet();
 		this.sick = view.ejections()
 			.stream()
 			.filter(EjectionView::sick)
@@ -44,7 +46,17 @@ final class CallMeters {
 			.stream()
 			.limit(CallsView.MOST_FAILURES)
 			.collect(Collectors.toMap(FailureView::service, (failure) -> failure.failedPercent() / 100.0));
-		List<String> outsideLanes = registered.filter((service) -> Lanes.laneOf(service) == null).toList();
+		boolean hasSameServices = registered.equals(this.registered) && failingBefore.equals(this.failing.keySet());
+		this.registered = registered;
+		if (!hasSameServices) {
+			registerGauges();
+		}
+	}
+
+	private void registerGauges() {
+		List<String> outsideLanes = this.registered.stream()
+			.filter((service) -> Lanes.laneOf(service) == null)
+			.toList();
 		Set<String> services = new HashSet<>(outsideLanes);
 		register(this.sickGauge, services, (service) -> this.sick.getOrDefault(service, 0L));
 		// A service that has lost all its instances is no longer registered.

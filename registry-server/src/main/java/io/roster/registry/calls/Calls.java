@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.coordination.Mirror;
@@ -18,10 +19,12 @@ import jakarta.annotation.PreDestroy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Compares the reports of calls with the registered instances: once a second, if either
- * has changed. Requests only read the result.
+ * has changed. The meters need only the applications that are affected by trouble. The
+ * list of all calls is created when it is first read.
  */
 @Component
 public class Calls {
@@ -42,7 +45,10 @@ public class Calls {
 
 	private final int threshold;
 
-	private volatile @Nullable CallsView view;
+	private volatile @Nullable SingletonSupplier<CallsView> view;
+
+	/** Whether the view is marked as stale. Guarded by this. */
+	private boolean stale;
 
 	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
 		this.reports = nodes.follow();
@@ -61,7 +67,7 @@ public class Calls {
 			refresh();
 			Problem.requireLoaded(this.view != null, this.mirror::refusal);
 		}
-		CallsView all = Objects.requireNonNull(this.view);
+		CallsView all = Objects.requireNonNull(this.view).obtain();
 		return ((service != null) ? all.about(service) : all).bounded();
 	}
 
@@ -80,8 +86,8 @@ public class Calls {
 		boolean isLoaded = this.mirror.firstSnapshot().isDone() && this.directory.loaded();
 		boolean stale = this.mirror.stale() || this.directory.stale();
 		this.reports.take((data) -> this.applications.put(data.path(), CallReport.of(data)));
-		CallsView before = this.view;
-		if (!isLoaded || (!this.applications.hasChanges() && before != null && before.stale() == stale)) {
+		SingletonSupplier<CallsView> before = this.view;
+		if (!isLoaded || (!this.applications.hasChanges() && before != null && this.stale == stale)) {
 			return;
 		}
 		if (before == null) {
@@ -89,14 +95,17 @@ public class Calls {
 			this.directory.services().services().forEach((service) -> this.applications.changed(service.name()));
 		}
 		Map<String, Application> all = this.applications.byName();
-		CallsView now = new Verdicts(all.values(), this.threshold).view((target) -> {
+		Predicate<CallReport.Target> isUp = (target) -> {
 			Application called = all.get(target.service());
 			return called != null && called.up.contains(target.address());
-		}, stale);
-		this.meters.update(now,
-				all.values().stream().filter((each) -> !each.instances.isEmpty()).map((each) -> each.name));
+		};
+		CallsView trouble = new Verdicts(this.applications.witnesses(), this.threshold).view(isUp, stale);
+		this.meters.update(trouble, this.applications.registered());
+		SingletonSupplier<CallsView> now = SingletonSupplier
+			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold).view(isUp, stale));
 		this.view = now;
-		if (!now.equals(before)) {
+		this.stale = stale;
+		if (!this.listeners.isEmpty() && (before == null || !now.obtain().equals(before.obtain()))) {
 			this.listeners.forEach(Runnable::run);
 		}
 	}

@@ -3,6 +3,7 @@ package io.roster.registry.calls;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,6 +35,20 @@ class VerdictsTests {
 		assertThat(verdicts()).containsExactly("bikes 1/2");
 		report("c", failing("bikes"));
 		assertThat(verdicts()).containsExactly("bikes 2/3 sick");
+	}
+
+	@Test
+	void theMetersNeedOnlyTheApplicationsThatTroubleAffects() {
+		IntStream.range(0, 100).forEach((i) -> report("other-" + i, well("stock")));
+		report("a", failing("bikes"));
+		report("b", well("bikes"));
+		assertThat(verdicts()).containsExactly("bikes 1/2");
+		assertThat(this.applications.witnesses()).extracting((each) -> each.name).containsExactlyInAnyOrder("a", "b");
+		Set<String> registered = this.applications.registered();
+		report("a", well("bikes"));
+		assertThat(verdicts()).isEmpty();
+		assertThat(this.applications.witnesses()).isEmpty();
+		assertThat(this.applications.registered()).isSameAs(registered);
 	}
 
 	@Test
@@ -221,7 +236,11 @@ class VerdictsTests {
 	}
 
 	private CallsView view() {
-		return new Verdicts(this.applications.byName().values(), 20).view((target) -> true, false);
+		CallsView ofAll = new Verdicts(this.applications.byName().values(), 20).view((target) -> true, false);
+		CallsView ofWitnesses = new Verdicts(this.applications.witnesses(), 20).view((target) -> true, false);
+		assertThat(ofWitnesses.ejections()).isEqualTo(ofAll.ejections());
+		assertThat(ofWitnesses.failures()).isEqualTo(ofAll.failures());
+		return ofAll;
 	}
 
 	private Stream<String> verdicts() {
