@@ -5,11 +5,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.SetMap;
 import io.roster.registry.instance.ClientStates;
 import io.roster.registry.instance.ClientStates.ClientState;
 import io.roster.registry.instance.RegistrationKey;
@@ -39,6 +44,12 @@ class EurekaApplications {
 
 	/** By name, what the list has. Guarded by this. */
 	private Map<String, Service> services = new HashMap<>();
+
+	/** By the id of a registration, the services that have its instance. */
+	private final SetMap<String, String> servicesByRegistration = new SetMap<>();
+
+	/** The count of {@link ClientStates#changes()} that the list has. Guarded by this. */
+	private long listedChanges;
 
 	private volatile String listedRevision = "";
 
@@ -77,12 +88,16 @@ class EurekaApplications {
 		if (!revision.equals(this.listedRevision)) {
 			List<EurekaInstance> gone = new ArrayList<>();
 			List<EurekaInstance> added = new ArrayList<>();
+			Set<String> withNewRecords = takeServicesWithNewRecords();
 			Map<String, Service> next = new HashMap<>();
 			for (ServiceCatalog.Entry service : this.directory.services().services()) {
-				next.put(service.name(), read(service.name(), gone, added));
+				next.put(service.name(), read(service.name(), withNewRecords.contains(service.name()), gone, added));
 			}
 			this.services.keySet().removeAll(next.keySet());
-			this.services.values().forEach((service) -> gone.addAll(service.shown().values()));
+			this.services.forEach((name, service) -> {
+				gone.addAll(service.shown().values());
+				indexRegistrations(name, service.instances(), List.of());
+			});
 			this.services = next;
 			this.list.change(gone, added, now);
 			this.listedRevision = revision;
@@ -90,16 +105,34 @@ class EurekaApplications {
 		return this.list;
 	}
 
+	/** A lost record changes nothing: its instance leaves, or stays as a suspect. */
+	private Set<String> takeServicesWithNewRecords() {
+		long since = this.listedChanges;
+		this.listedChanges = this.states.changes();
+		return this.states.changedSince(since)
+			.stream()
+			.flatMap(this.servicesByRegistration::get)
+			.collect(Collectors.toSet());
+	}
+
+	private void indexRegistrations(String service, List<Instance> before, List<Instance> now) {
+		registrationIds(before).forEach((id) -> this.servicesByRegistration.remove(id, service));
+		registrationIds(now).forEach((id) -> this.servicesByRegistration.add(id, service));
+	}
+
+	private static Stream<String> registrationIds(List<Instance> instances) {
+		return instances.stream().map(Instance::registrationId).filter(Objects::nonNull);
+	}
+
 	/** Reads a service, and notes how it differs from what the list has. */
 	@SuppressWarnings("ReferenceEquality")
-	private Service read(String name, List<EurekaInstance> gone, List<EurekaInstance> added) {
+	private Service read(String name, boolean hasNewRecords, List<EurekaInstance> gone, List<EurekaInstance> added) {
 		List<Instance> instances = this.directory.instances(name).instances();
-		// A new record has the greatest version, and a lost record changes nothing.
-		long version = instances.stream().mapToLong(this.states::version).max().orElse(0);
 		Service before = this.services.get(name);
-		if (before != null && before.instances() == instances && before.version() == version) {
+		if (before != null && before.instances() == instances && !hasNewRecords) {
 			return before;
 		}
+		indexRegistrations(name, (before != null) ? before.instances() : List.of(), instances);
 		Map<String, EurekaInstance> old = new HashMap<>((before != null) ? before.shown() : Map.of());
 		Map<String, EurekaInstance> shown = new HashMap<>();
 		for (Instance instance : instances) {
@@ -112,7 +145,7 @@ class EurekaApplications {
 			}
 		}
 		gone.addAll(old.values());
-		return new Service(instances, version, shown);
+		return new Service(instances, shown);
 	}
 
 	private String revision() {
@@ -170,10 +203,9 @@ class EurekaApplications {
 	/**
 	 * A service as it was read last.
 	 *
-	 * @param version the greatest version of the records of its instances
 	 * @param shown by path
 	 */
-	private record Service(List<Instance> instances, long version, Map<String, EurekaInstance> shown) {
+	private record Service(List<Instance> instances, Map<String, EurekaInstance> shown) {
 	}
 
 }

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.roster.registry.SetMap;
 import io.roster.registry.eureka.EurekaPages.Entry;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -52,6 +53,9 @@ final class EurekaList {
 
 	/** By {@link #position}, what is listed and what was deleted lately. */
 	private final NavigableMap<String, Entry> entries = new TreeMap<>();
+
+	/** By field and virtual address, the positions of the listed instances. */
+	private final SetMap<List<String>, String> byAddress = new SetMap<>();
 
 	private final Map<String, Integer> statuses = new TreeMap<>();
 
@@ -91,14 +95,17 @@ final class EurekaList {
 	}
 
 	private void listNewest(EurekaInstance changed, long now) {
-		Entry before = this.entries.remove(position(changed, false));
+		String position = position(changed, false);
+		Entry before = this.entries.remove(position);
 		if (before != null) {
+			addresses(before.instance).forEach((address) -> this.byAddress.remove(address, position));
 			this.statuses.computeIfPresent(before.instance.status(), (status, count) -> (count > 1) ? count - 1 : null);
 		}
 		newest(changed.app(), changed.id()).ifPresentOrElse((newest) -> {
 			this.statuses.merge(newest.status(), 1, Integer::sum);
 			this.entries.remove(position(newest, true));
-			this.entries.put(position(newest, false), new Entry(newest, false, now));
+			addresses(newest).forEach((address) -> this.byAddress.add(address, position));
+			this.entries.put(position, new Entry(newest, false, now));
 		}, () -> this.entries.put(position(changed, true), new Entry(changed, true, now)));
 		this.byId.remove(changed.id(), List.of());
 	}
@@ -121,6 +128,13 @@ final class EurekaList {
 	 */
 	private static String position(EurekaInstance instance, boolean deleted) {
 		return instance.app() + (deleted ? "\1" : "\0") + instance.id();
+	}
+
+	private static Stream<List<String>> addresses(EurekaInstance instance) {
+		return Stream.of("vipAddress", "secureVipAddress").flatMap((field) -> {
+			String addresses = instance.shown().path(field).asString("");
+			return Stream.of(addresses.split(",")).map((address) -> List.of(field, address));
+		});
 	}
 
 	private static String hash(Map<String, Integer> statuses) {
@@ -168,11 +182,7 @@ final class EurekaList {
 	 */
 	synchronized EurekaDocument withAddress(String field, String address) {
 		EurekaDocument known = this.answers.computeIfAbsent(List.of(field, address), (key) -> {
-			List<Entry> found = this.entries.values()
-				.stream()
-				.filter((each) -> !each.deleted
-						&& List.of(each.instance.shown().path(field).asString("").split(",")).contains(address))
-				.toList();
+			List<Entry> found = this.byAddress.get(List.of(field, address)).sorted().map(this.entries::get).toList();
 			Map<String, Integer> counted = new TreeMap<>();
 			found.forEach((each) -> counted.merge(each.instance.status(), 1, Integer::sum));
 			return found.isEmpty() ? null : new EurekaPages().document(this.madeAt, hash(counted), found);

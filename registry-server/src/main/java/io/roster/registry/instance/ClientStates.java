@@ -2,7 +2,9 @@ package io.roster.registry.instance;
 
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -38,6 +40,9 @@ public final class ClientStates implements AutoCloseable {
 	/** By registration, the number of its last change. */
 	private final Map<String, Long> versions = new ConcurrentHashMap<>();
 
+	/** The inverse of {@link #versions}. */
+	private final NavigableMap<Long, String> byVersion = new ConcurrentSkipListMap<>();
+
 	private volatile boolean loaded;
 
 	private final Subscription subscription;
@@ -57,13 +62,29 @@ public final class ClientStates implements AutoCloseable {
 		if (RegistrationRecord.isHeartbeat(change)) {
 			return;
 		}
+		String id = change.node().name();
+		Long before = this.versions.get(id);
 		if (change instanceof NodeChange.Deleted) {
-			this.versions.remove(change.node().name());
+			this.versions.remove(id);
 		}
 		else {
-			this.versions.put(change.node().name(), this.changes.get() + 1);
+			long version = this.changes.get() + 1;
+			this.versions.put(id, version);
+			this.byVersion.put(version, id);
+		}
+		if (before != null) {
+			this.byVersion.remove(before);
 		}
 		this.changes.incrementAndGet();
+	}
+
+	/**
+	 * Returns the registrations that were created or changed, and still exist.
+	 * @param changes an earlier result of {@link #changes()}
+	 * @return the ids of the registrations
+	 */
+	public List<String> changedSince(long changes) {
+		return List.copyOf(this.byVersion.tailMap(changes, false).values());
 	}
 
 	/**

@@ -17,11 +17,14 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
 import io.roster.registry.eureka.EurekaDocument.Format;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -99,6 +102,45 @@ class EurekaListTests {
 		this.instances.remove("new");
 		assertThat(text(list(2 * START).changes(null, 2 * START))).contains("\"one\"", "\"OUT_OF_SERVICE_1_\"")
 			.doesNotContain("DELETED");
+	}
+
+	@Test
+	void aVirtualAddressListsOnlyTheInstancesThatHaveItNow() {
+		EurekaInstance old = instance("bikes", "one", 1, InstanceStatus.UP);
+		EurekaInstance moved = instance("bikes", "one", 2, InstanceStatus.UP);
+		moved.shown().put("vipAddress", "a,b,a");
+		this.kept.change(List.of(), List.of(old), START);
+		this.kept.change(List.of(), List.of(moved), START);
+		assertThat(text(this.kept.withAddress("vipAddress", "a"))).contains("UP_1_");
+		assertThat(text(this.kept.withAddress("vipAddress", "bikes"))).doesNotContain("UP_");
+		assertThat(text(this.kept.withAddress("secureVipAddress", "bikes"))).contains("UP_1_");
+		this.kept.change(List.of(moved), List.of(), START);
+		assertThat(text(this.kept.withAddress("vipAddress", "b"))).doesNotContain("UP_");
+		assertThat(text(this.kept.withAddress("vipAddress", "bikes"))).contains("UP_1_");
+		this.kept.change(List.of(old), List.of(), START);
+		assertThat(text(this.kept.withAddress("vipAddress", "bikes"))).doesNotContain("UP_");
+	}
+
+	@Test
+	void aVirtualAddressIsFoundWithoutReadingOtherInstances() {
+		AtomicInteger reads = new AtomicInteger();
+		EurekaInstance other = instance("rides", "other", 1, InstanceStatus.UP);
+		@SuppressWarnings("serial")
+		Map<String, JsonNode> counted = new HashMap<>() {
+			@Override
+			public @Nullable JsonNode get(Object key) {
+				reads.incrementAndGet();
+				return super.get(key);
+			}
+		};
+		ObjectNode shown = new ObjectNode(JsonNodeFactory.instance, counted).setAll(other.shown());
+		this.instances.put("other", new EurekaInstance(other.instance(), 0, other.fields(), shown));
+		put("one");
+		EurekaList list = list(START);
+		reads.set(0);
+		assertThat(text(list.withAddress("vipAddress", "bikesvc"))).contains("UP_1_");
+		assertThat(text(list.withAddress("vipAddress", "unknown"))).doesNotContain("UP_");
+		assertThat(reads).hasValue(0);
 	}
 
 	@Test
