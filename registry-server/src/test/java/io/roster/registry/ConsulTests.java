@@ -104,6 +104,23 @@ class ConsulTests extends ServerTest {
 		put("/v1/agent/service/deregister/co-laptop", 200);
 	}
 
+	@Test
+	void theChecksInAStateFollowEachChange() throws Exception {
+		register("{\"ID\":\"co-state\",\"Name\":\"co-state\",\"Port\":9001,\"Check\":{\"TTL\":\"10m\"}}");
+		await().atMost(BOUND).until(() -> checksInState("critical").contains("co-state"));
+		put("/v1/agent/check/pass/service:co-state", 200);
+		await().atMost(BOUND).until(() -> checksInState("passing").contains("co-state"));
+		put("/v1/agent/check/warn/service:co-state?note=little-disk", 200);
+		await().atMost(BOUND).until(() -> checksInState("warning").contains("little-disk"));
+		assertThat(checksInState("passing") + checksInState("critical")).doesNotContain("co-state");
+		put("/v1/agent/service/deregister/co-state", 200);
+		await().atMost(BOUND).until(() -> !checksInState("any").contains("co-state"));
+	}
+
+	private String checksInState(String state) throws Exception {
+		return this.api.json("/v1/health/state/" + state).toString();
+	}
+
 	/** Some clients write the id into the path as it is, and others encode it. */
 	@ParameterizedTest
 	@ValueSource(strings = { "co-slash/a/1", "co-slash%2Fa%2F1" })

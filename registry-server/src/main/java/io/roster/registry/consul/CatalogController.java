@@ -1,8 +1,6 @@
 package io.roster.registry.consul;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,6 +44,8 @@ class CatalogController extends ConsulErrors {
 
 	private final ConsulViews views;
 
+	private final ConsulOverview overview;
+
 	private final ConsulProperties properties;
 
 	/**
@@ -69,11 +69,8 @@ class CatalogController extends ConsulErrors {
 
 	@GetMapping("/catalog/nodes")
 	Object nodes(HttpServletRequest request) {
-		return this.queries.answer(ConsulIndex.ALL, new Question<>("nodes", true, () -> {
-			Map<String, Entry> nodes = new TreeMap<>();
-			this.views.outsideLanes().forEach((entry) -> nodes.put(entry.node(), entry));
-			return nodes.values();
-		}, this.views::node, (all) -> true), request);
+		return this.queries.answer(ConsulIndex.ALL,
+				new Question<>("nodes", true, this.overview::nodes, this.views::node, (all) -> true), request);
 	}
 
 	@GetMapping("/catalog/datacenters")
@@ -102,7 +99,7 @@ class CatalogController extends ConsulErrors {
 			throw new InvalidRequestException("state",
 					"The state is any, passing, warning or critical, and not '" + state + "'.");
 		}
-		return this.queries.answer(ConsulIndex.ALL, checks(this.views::outsideLanes, only), request);
+		return this.queries.answer(ConsulIndex.ALL, checks(() -> this.overview.withCheck(only), only), request);
 	}
 
 	/** Writes only the checks in the state: few of all checks are critical. */

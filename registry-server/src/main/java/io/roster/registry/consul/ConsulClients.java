@@ -73,20 +73,29 @@ class ConsulClients implements ClientStates.Listener {
 			return;
 		}
 		ClientState now = state.get();
-		ClientState before = (now != null) ? this.states.put(registrationId, now) : this.states.remove(registrationId);
+		ClientState before = replace(registrationId, now);
 		List<List<String>> keys = keys(now);
 		keys.forEach((key) -> this.ids.add(key, registrationId));
 		keys(before).stream()
 			.filter((key) -> !keys.contains(key))
 			.forEach((key) -> this.ids.remove(key, registrationId));
+		if (now != null && (before == null || !says(now).equals(says(before)))) {
+			this.listeners.forEach((listener) -> listener.accept(Field.SERVICE.of(now)));
+		}
+	}
+
+	/**
+	 * Stores a state, and returns the previous one. A reader always finds one of them.
+	 */
+	private @Nullable ClientState replace(String registrationId, @Nullable ClientState now) {
 		synchronized (this.departed) {
+			ClientState before = (now != null) ? this.states.put(registrationId, now)
+					: this.states.remove(registrationId);
 			this.departed.compute(registrationId, (id, old) -> (now == null) ? before : null);
 			if (this.departed.size() > MOST_DEPARTED) {
 				this.departed.remove(this.departed.keySet().iterator().next());
 			}
-		}
-		if (now != null && (before == null || !says(now).equals(says(before)))) {
-			this.listeners.forEach((listener) -> listener.accept(Field.SERVICE.of(now)));
+			return before;
 		}
 	}
 

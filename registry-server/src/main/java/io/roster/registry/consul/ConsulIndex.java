@@ -1,9 +1,11 @@
 package io.roster.registry.consul;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Mirror;
@@ -11,6 +13,7 @@ import io.roster.coordination.Subscription;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceEvent;
 import io.roster.registry.SetMap;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
@@ -26,6 +29,9 @@ class ConsulIndex {
 
 	/** In the place of a service, it means all of them. */
 	static final String ALL = "";
+
+	/** Bounds {@link #changedServices} while no client asks. */
+	private static final int MOST_CHANGED_SERVICES = 10_000;
 
 	private final Directory directory;
 
@@ -44,6 +50,8 @@ class ConsulIndex {
 	private final SetMap<String, String> names = new SetMap<>();
 
 	private final SetMap<String, Runnable> waiting = new SetMap<>();
+
+	private @Nullable Set<String> changedServices;
 
 	/** Where this replica has begun to see changes; 0 before that. */
 	private long begin;
@@ -89,12 +97,29 @@ class ConsulIndex {
 	}
 
 	private synchronized void updateName(String name) {
+		if (this.changedServices != null) {
+			this.changedServices.add(name);
+			if (this.changedServices.size() > MOST_CHANGED_SERVICES) {
+				this.changedServices = null;
+			}
+		}
 		if (this.directory.instances(name).instances().isEmpty()) {
 			this.names.remove(name.toLowerCase(Locale.ROOT), name);
 		}
 		else {
 			this.names.add(name.toLowerCase(Locale.ROOT), name);
 		}
+	}
+
+	/**
+	 * Returns the services that have changed since the last call. Only
+	 * {@link ConsulOverview} may call this method.
+	 * @return the names, or {@code null} if any service may have changed
+	 */
+	synchronized @Nullable Set<String> takeChangedServices() {
+		Set<String> taken = this.changedServices;
+		this.changedServices = new HashSet<>();
+		return taken;
 	}
 
 	/** The services that have this name in upper or lower case. */

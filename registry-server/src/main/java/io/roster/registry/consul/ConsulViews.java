@@ -62,7 +62,7 @@ class ConsulViews {
 		return services;
 	}
 
-	private Stream<String> services() {
+	Stream<String> services() {
 		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
 	}
 
@@ -72,10 +72,6 @@ class ConsulViews {
 	 */
 	private Stream<String> servicesOutsideLanes() {
 		return services().filter((name) -> Lanes.laneOf(name) == null);
-	}
-
-	List<Entry> outsideLanes() {
-		return entries(servicesOutsideLanes());
 	}
 
 	/** The instances of all services that have this name in upper or lower case. */
@@ -98,14 +94,14 @@ class ConsulViews {
 	/**
 	 * The instances of some services that have an address, in the order of the directory.
 	 */
-	private List<Entry> entries(Stream<String> services) {
+	List<Entry> entries(Stream<String> services) {
 		return services.flatMap((service) -> this.directory.instances(service).instances().stream())
 			.map(this::entry)
 			.filter(Objects::nonNull)
 			.toList();
 	}
 
-	private @Nullable Entry entry(Instance instance) {
+	@Nullable Entry entry(Instance instance) {
 		List<String> tags = ConsulTags.read(instance.metadata());
 		if (!RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT)) {
 			String address = instance.address();
@@ -133,21 +129,21 @@ class ConsulViews {
 
 	/** An entry of {@code /v1/health/service}. */
 	ObjectNode health(Entry entry) {
-		ObjectNode shown = JSON.objectNode().set("Node", node(entry)).set("Service", service(entry));
+		ObjectNode shown = JSON.objectNode().set("Node", node(entry.node())).set("Service", service(entry));
 		ArrayNode checks = shown.putArray("Checks");
 		entry.checks().forEach((check) -> checks.add(check(entry, check)));
 		return shown;
 	}
 
-	ObjectNode node(Entry entry) {
-		return node(entry, "Meta");
+	ObjectNode node(String name) {
+		return node(name, "Meta");
 	}
 
-	private ObjectNode node(Entry entry, String metadataField) {
+	private ObjectNode node(String name, String metadataField) {
 		ObjectNode node = JSON.objectNode();
-		node.put("ID", UUID.nameUUIDFromBytes(entry.node().getBytes(StandardCharsets.UTF_8)).toString());
-		node.put("Node", entry.node()).put("Address", entry.node()).put("Datacenter", this.properties.datacenter());
-		node.putObject("TaggedAddresses").put("lan", entry.node()).put("wan", entry.node());
+		node.put("ID", UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
+		node.put("Node", name).put("Address", name).put("Datacenter", this.properties.datacenter());
+		node.putObject("TaggedAddresses").put("lan", name).put("wan", name);
 		node.putObject(metadataField);
 		return node;
 	}
@@ -171,7 +167,7 @@ class ConsulViews {
 
 	/** An entry of {@code /v1/catalog/service}. */
 	ObjectNode catalog(Entry entry) {
-		ObjectNode shown = node(entry, "NodeMeta");
+		ObjectNode shown = node(entry.node(), "NodeMeta");
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
 		ObjectNode service = service(entry);
 		Stream.of("Tags", "Address", "Port", "Meta", "Weights", "EnableTagOverride")

@@ -14,6 +14,7 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
+import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.InvalidRequestException;
@@ -29,6 +30,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -109,10 +112,46 @@ class ConsulCostTests {
 		}
 	}
 
+	@Test
+	void nodesAndChecksOfAllServicesNeedOnlyTheChangedService() throws Exception {
+		Mirror mirror = coordination.mirror("/overview", MirrorOptions.withData());
+		try (Directory directory = Directory.over(mirror)) {
+			directory.readFromEnsemble().get(30, TimeUnit.SECONDS);
+			Znodes.inStepWith(mirror).ensure("/overview", ZnodeGrant.SHARED).get(30, TimeUnit.SECONDS).required();
+			ConsulIndex index = new ConsulIndex(directory, mirror, this.clients);
+			ConsulProperties properties = new Binder(new MapConfigurationPropertySource()).bindOrCreate("roster.consul",
+					ConsulProperties.class);
+			ConsulOverview overview = new ConsulOverview(index,
+					new ConsulViews(directory, this.clients, index, properties) {
+						@Override
+						@Nullable Entry entry(Instance instance) {
+							ConsulCostTests.this.reads.incrementAndGet();
+							return super.entry(instance);
+						}
+					});
+			for (int port = 1; port <= 20; port++) {
+				add(mirror, "bikes", port);
+			}
+			add(mirror, "rides", 21);
+			await().atMost(BOUND).until(() -> !index.names("rides").isEmpty());
+			assertThat(overview.nodes()).containsExactly("127.0.0.1");
+			this.reads.set(0);
+
+			String ride = directory.instances("rides").instances().get(0).path();
+			for (String host : List.of("127.0.0.2", "127.0.0.3")) {
+				coordination.client().setData().forPath(ride, (host + ":21").getBytes(StandardCharsets.UTF_8));
+				await().atMost(BOUND).until(() -> overview.nodes().equals(List.of("127.0.0.1", host)));
+				assertThat(overview.withCheck(HealthCheck.State.CRITICAL)).isEmpty();
+				assertThat(overview.withCheck(null)).isEmpty();
+			}
+			assertThat(this.reads).hasValueLessThan(10);
+		}
+	}
+
 	private static void add(Mirror mirror, String service, int port) throws Exception {
 		Znodes.inStepWith(mirror)
-			.create("/servers/" + service, ("127.0.0.1:" + port).getBytes(StandardCharsets.UTF_8), ZnodeGrant.SHARED,
-					CreateMode.EPHEMERAL_SEQUENTIAL)
+			.create(mirror.root() + "/" + service, ("127.0.0.1:" + port).getBytes(StandardCharsets.UTF_8),
+					ZnodeGrant.SHARED, CreateMode.EPHEMERAL_SEQUENTIAL)
 			.get(30, TimeUnit.SECONDS)
 			.required();
 	}
