@@ -32,6 +32,11 @@
     <benchmark.sick.seconds>120</benchmark.sick.seconds>
     <benchmark.haproxy>/usr/sbin/haproxy</benchmark.haproxy>
     <benchmark.nginx>/usr/sbin/nginx</benchmark.nginx>
+    <!-- For the part "call", which needs nginx and Linux. The warm-up is that of one client in one application. -->
+    <benchmark.call.clients>restclient,feign,webmvc-gateway,webclient,webflux-gateway,grpc</benchmark.call.clients>
+    <benchmark.call.warm-up>45s</benchmark.call.warm-up>
+    <benchmark.call.rounds>7</benchmark.call.rounds>
+    <benchmark.call.turn>1s</benchmark.call.turn>
     <!-- For the part "console". -->
     <console.browser>/usr/bin/chromium</console.browser>
   </properties>
@@ -111,6 +116,32 @@
       <artifactId>httpclient5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the part "call": class CallStack. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webclient</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-gateway-server-webmvc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-openfeign</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.openfeign</groupId>
+      <artifactId>feign-hc5</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For the part "idle". The other applications turn it off. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
@@ -173,6 +204,10 @@
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
                 <argument>-Dbenchmark.mutex.short=${benchmark.mutex.short}</argument>
                 <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>
+                <argument>-Dbenchmark.call.clients=${benchmark.call.clients}</argument>
+                <argument>-Dbenchmark.call.warm-up=${benchmark.call.warm-up}</argument>
+                <argument>-Dbenchmark.call.rounds=${benchmark.call.rounds}</argument>
+                <argument>-Dbenchmark.call.turn=${benchmark.call.turn}</argument>
                 <argument>-Dbenchmark.haproxy=${benchmark.haproxy}</argument>
                 <argument>-Dbenchmark.nginx=${benchmark.nginx}</argument>
                 <argument>-classpath</argument>

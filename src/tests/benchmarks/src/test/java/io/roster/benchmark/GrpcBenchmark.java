@@ -41,8 +41,7 @@ final class GrpcBenchmark {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
-	private static final MethodDescriptor<Integer, Integer> ROUND = MethodDescriptor
-		.newBuilder(new Numbers(), new Numbers())
+	static final MethodDescriptor<Integer, Integer> ROUND = MethodDescriptor.newBuilder(new Numbers(), new Numbers())
 		.setType(MethodDescriptor.MethodType.UNARY)
 		.setFullMethodName("Benchmark/Round")
 		.build();
@@ -86,14 +85,19 @@ final class GrpcBenchmark {
 
 	private static Server serve(int answer) throws IOException {
 		return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-			.addService(ServerServiceDefinition.builder("Benchmark")
-				.addMethod(ROUND, ServerCalls.asyncUnaryCall((request, answers) -> {
-					answers.onNext(answer);
-					answers.onCompleted();
-				}))
-				.build())
+			.addService(answering(answer))
 			.build()
 			.start();
+	}
+
+	/** Creates a service that gives the same answer to each call of {@link #ROUND}. */
+	static ServerServiceDefinition answering(int answer) {
+		return ServerServiceDefinition.builder("Benchmark")
+			.addMethod(ROUND, ServerCalls.asyncUnaryCall((request, answers) -> {
+				answers.onNext(answer);
+				answers.onCompleted();
+			}))
+			.build();
 	}
 
 	private static List<ManagedChannel> channels(Supplier<ManagedChannel> factory) {

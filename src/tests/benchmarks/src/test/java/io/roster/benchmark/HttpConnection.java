@@ -66,8 +66,20 @@ final class HttpConnection implements AutoCloseable {
 	}
 
 	Answer send(String method, String path, String body) throws IOException {
-		String request = method + " " + path + " HTTP/1.1\r\nHost: " + this.service.getAuthority() + "\r\n"
-				+ this.headers + this.cookie + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+		return exchange(head(method, path) + "Content-Length: " + body.length() + "\r\n\r\n" + body);
+	}
+
+	/** Sends a request without {@code Content-Length}, as a browser does. */
+	Answer get(String path) throws IOException {
+		return exchange(head("GET", path) + "\r\n");
+	}
+
+	private String head(String method, String path) {
+		return method + " " + path + " HTTP/1.1\r\nHost: " + this.service.getAuthority() + "\r\n" + this.headers
+				+ this.cookie;
+	}
+
+	private Answer exchange(String request) throws IOException {
 		try {
 			this.socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
 			return read();

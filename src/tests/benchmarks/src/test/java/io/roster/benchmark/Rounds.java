@@ -81,7 +81,8 @@ final class Rounds {
 				this.total.median(), this.total.p99(), this.total.p999());
 	}
 
-	private static String spread(String format, List<Double> values) {
+	/** Formats the median, the lowest and the highest value. */
+	static String spread(String format, List<Double> values) {
 		List<Double> sorted = values.stream().sorted().toList();
 		return String.format(Locale.ROOT, format, sorted.get(sorted.size() / 2), sorted.get(0),
 				sorted.get(sorted.size() - 1));

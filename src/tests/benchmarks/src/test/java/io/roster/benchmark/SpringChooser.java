@@ -12,6 +12,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
+import org.springframework.cloud.gateway.server.mvc.filter.FilterAutoConfiguration;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -51,7 +52,10 @@ final class SpringChooser implements Chooser {
 			.properties("spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
 					"spring.application.name=benchmark", "spring.cloud.zookeeper.discovery.register=false",
 					"spring.cloud.zookeeper.config.enabled=false",
-					// only the part "sick" uses these libraries of the class path
+					// only the parts "sick" and "call" use these libraries
+					"spring.cloud.gateway.server.webmvc.enabled=false",
+					"spring.autoconfigure.exclude=" + FilterAutoConfiguration.class.getName(),
+					"management.observations.enable.all=false", "management.metrics.enable.all=false",
 					"spring.cloud.gateway.server.webflux.enabled=false",
 					"spring.cloud.loadbalancer.retry.enabled=false",
 					// it recommends another cache, which is no default

@@ -36,6 +36,11 @@ final class SpringContender implements Contender {
 	private static final List<String> GATEWAY = List.of("spring-cloud-gateway", "reactor-netty", "spring-boot-reactor",
 			"spring-webflux", "spring-boot-webflux");
 
+	/** The libraries that the part "call" adds to the class path. */
+	private static final List<String> ONLY_FOR_CALL = List.of("spring-boot-actuator", "spring-boot-health",
+			"spring-boot-micrometer", "micrometer-core", "micrometer-jakarta", "spring-boot-webclient",
+			"spring-cloud-gateway-server-webmvc", "spring-cloud-openfeign", "feign-");
+
 	private final String name;
 
 	private final CuratorFramework client;
@@ -177,7 +182,7 @@ final class SpringContender implements Contender {
 		private final List<String> without;
 
 		Kind(List<String> without) {
-			this.without = concat(SERVLETS, without);
+			this.without = concat(concat(SERVLETS, ONLY_FOR_CALL), without);
 		}
 
 		static Kind of(SickService service) {

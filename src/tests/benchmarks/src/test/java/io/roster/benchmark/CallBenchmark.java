@@ -1,0 +1,128 @@
+package io.roster.benchmark;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.MirrorOptions;
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.registration.Registrar;
+
+import org.springframework.boot.convert.DurationStyle;
+
+/**
+ * The CPU time and the allocated bytes of a healthy call. The same application runs with
+ * Roster and without it, with the Actuator, warm and in turns. Both also call a fixed
+ * address, which is the limit, and a control for differences between the JVMs.
+ */
+final class CallBenchmark {
+
+	private static final List<Integer> THREADS = List.of(4, CallApplication.MOST_THREADS);
+
+	private final Duration warmUp = DurationStyle.detectAndParse(System.getProperty("benchmark.call.warm-up", "45s"));
+
+	private final Duration turn = DurationStyle.detectAndParse(System.getProperty("benchmark.call.turn", "1s"));
+
+	private final int rounds = Integer.getInteger("benchmark.call.rounds", 7);
+
+	private final List<CallClient> chosen = CallClient.chosen();
+
+	private final String connectString;
+
+	private final Path folder;
+
+	private final Report report;
+
+	CallBenchmark(String connectString, Path folder, Report report) {
+		this.connectString = connectString;
+		this.folder = folder;
+		this.report = report;
+	}
+
+	void run() throws Exception {
+		if (!Files.isExecutable(CallBackends.nginxProgram()) || !Files.exists(Path.of("/proc/self/schedstat"))) {
+			this.report.row("one healthy call", "not measured: needs Linux and " + CallBackends.nginxProgram(), "", "");
+			return;
+		}
+		try (CallBackends backends = new CallBackends(Collections.max(CallContender.SIZES), this.folder);
+				Coordination coordination = Fixtures.connect(this.connectString);
+				Registrar registrar = Registrar
+					.over(coordination.mirror(RosterProvider.ROOT, MirrorOptions.ownNodes()))) {
+			backends.awaitReady();
+			for (int size : CallContender.SIZES) {
+				register(registrar, CallContender.httpService(size), backends.httpPorts(size));
+				register(registrar, CallContender.grpcService(size), backends.grpcPorts(size));
+			}
+			for (CallStack stack : this.chosen.stream().map((client) -> client.stack).distinct().toList()) {
+				measure(stack, backends);
+			}
+		}
+	}
+
+	private static void register(Registrar registrar, String service, List<Integer> ports) {
+		Parallel.forEach(ports.stream().mapToInt(Integer::intValue),
+				(port) -> registrar.register(service, InstanceData.at(CallBackends.HOST, port))
+					.registered()
+					.orTimeout(1, TimeUnit.MINUTES)
+					.join());
+	}
+
+	private void measure(CallStack stack, CallBackends backends) throws Exception {
+		List<CallClient> clients = this.chosen.stream().filter((client) -> client.stack == stack).toList();
+		try (CallContender roster = CallContender.roster(stack, backends, this.connectString);
+				CallContender peer = CallContender.peer(stack, backends)) {
+			roster.awaitReady();
+			peer.awaitReady();
+			warmUp(clients, roster, peer);
+			List<CallRow> rows = rows(clients, THREADS);
+			for (int round = 0; round < this.rounds; round++) {
+				runRound(rows, roster, peer);
+			}
+			this.report.table(CallRow.HEADING, rows.stream().map(CallRow::cells).toList(), notes());
+		}
+	}
+
+	private void warmUp(List<CallClient> clients, CallContender roster, CallContender peer) throws Exception {
+		// Many threads would starve the compilers, so only the first and the last round
+		// have them.
+		List<CallRow> rows = rows(clients, List.of(2));
+		long end = System.nanoTime() + this.warmUp.multipliedBy(2L * clients.size()).toNanos();
+		List<CallRow> crowded = rows(clients, List.of(CallApplication.MOST_THREADS));
+		runRound(crowded, roster, peer);
+		for (int i = 0; System.nanoTime() - end < 0; i++) {
+			rows.get(i % rows.size()).runRound(roster, peer, this.turn);
+		}
+		runRound(crowded, roster, peer);
+	}
+
+	private void runRound(List<CallRow> rows, CallContender roster, CallContender peer) throws Exception {
+		for (CallRow row : rows) {
+			row.runRound(roster, peer, this.turn);
+		}
+	}
+
+	private static List<CallRow> rows(List<CallClient> clients, List<Integer> threadCounts) {
+		List<CallRow> rows = new ArrayList<>();
+		for (CallClient client : clients) {
+			for (int threads : threadCounts) {
+				rows.add(new CallRow(client, CallContender.FIXED, threads));
+				CallContender.SIZES.forEach((size) -> rows.add(new CallRow(client, size, threads)));
+			}
+		}
+		return rows;
+	}
+
+	private List<String> notes() {
+		return List.of(
+				"The caller's CPU time and allocated bytes: the median [lowest to highest] of %s rounds of %s ms, after %s s of warm-up for each client."
+					.formatted(this.rounds, this.turn.toMillis(), this.warmUp.toSeconds()),
+				"The peer has no Roster. It uses a fixed list with Spring Cloud LoadBalancer, or with gRPC's round_robin.",
+				"The compilers' time is not counted. The last column relates it to the counted time, for Roster and the peer: it is small in a warm JVM.");
+	}
+
+}
