@@ -58,8 +58,9 @@ public final class Attempts {
 	public List<Place> places(boolean inLane, boolean registeredAtHome) {
 		List<Place> all = registeredAtHome ? List.of(Place.LANE, Place.HOME, Place.RESERVE)
 				: List.of(Place.LANE, Place.RESERVE, Place.HOME);
-		List<Place> places = new ArrayList<>(all.subList(inLane ? 0 : 1, all.size()));
+		List<Place> places = inLane ? all : List.of(all.get(1), all.get(2));
 		if (this.counted > 0 && this.counted + 1 == this.most) {
+			places = new ArrayList<>(places);
 			places.sort(Comparator.comparing((place) -> failures((each) -> each.place() == place) >= COMMON_CAUSE));
 		}
 		return places;

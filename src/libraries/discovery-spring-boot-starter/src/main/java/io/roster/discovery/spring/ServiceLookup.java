@@ -115,15 +115,6 @@ public final class ServiceLookup {
 				this.firstNames.isDone() ? firstRead(asked) : this.firstNames.thenCompose((first) -> firstRead(asked)));
 	}
 
-	/**
-	 * Checks whether the instances of a service are available without waiting.
-	 * @param asked the name that the caller uses; the service need not exist
-	 * @return whether {@link #ready(String)} would complete at once
-	 */
-	public boolean isReady(String asked) {
-		return this.firstNames.isDone() && firstRead(asked).isDone();
-	}
-
 	/** What the subscriber does next is nothing for ZooKeeper's event thread. */
 	static Mono<Void> ready(CompletableFuture<Void> wait) {
 		return wait.isDone() ? Mono.empty() : Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());
@@ -164,7 +155,23 @@ public final class ServiceLookup {
 	 * @return an unmodifiable list, empty if there is no such instance
 	 */
 	public List<ServiceInstance> routable(String asked) {
-		ServiceList list = all(asked);
+		return routable(all(asked));
+	}
+
+	/**
+	 * Returns the instances that can get requests, if they have been read. Never blocks.
+	 * @param asked the name that the caller uses; the service need not exist
+	 * @return the list of {@link #routable(String)}, or {@code null} if it is not loaded
+	 */
+	public @Nullable List<ServiceInstance> routableIfLoaded(String asked) {
+		if (!this.firstNames.isDone()) {
+			return null;
+		}
+		ServiceList list = this.directory.instances(this.names.find(asked));
+		return list.loaded() ? routable(list) : null;
+	}
+
+	private List<ServiceInstance> routable(ServiceList list) {
 		String service = list.name();
 		if (list.instances().isEmpty()) {
 			this.routable.remove(service);

@@ -208,7 +208,7 @@ public final class Attempt implements AutoCloseable {
 		this.instance = chosen;
 		this.call = begun;
 		this.begunAt = System.nanoTime();
-		this.observation = Observation.createNotStarted(OBSERVATION, registry)
+		this.observation = Observation.createNotStarted(OBSERVATION, Context::new, registry)
 			.contextualName("attempt " + chosen.getServiceId())
 			.lowCardinalityKeyValue("service", Lanes.serviceOf(chosen.getServiceId()))
 			.lowCardinalityKeyValue("lane", Objects.requireNonNullElse(Lanes.laneOf(chosen.getServiceId()), ""))
@@ -394,6 +394,11 @@ public final class Attempt implements AutoCloseable {
 			}
 			this.observation.stop();
 		}
+	}
+
+	/** Identifies the observation of an attempt, even if a filter renames it. */
+	public static final class Context extends Observation.Context {
+
 	}
 
 	/**

@@ -32,7 +32,7 @@ record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 
 	/** Returns what {@link #get()} would emit, or {@code null} if it may have to wait. */
 	@Nullable List<ServiceInstance> getNow() {
-		return (this.others.isEmpty() && this.lookup.isReady(this.service)) ? this.lookup.routable(this.service) : null;
+		return this.others.isEmpty() ? this.lookup.routableIfLoaded(this.service) : null;
 	}
 
 }

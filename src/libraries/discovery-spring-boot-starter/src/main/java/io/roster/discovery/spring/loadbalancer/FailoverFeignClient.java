@@ -119,6 +119,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				: client;
 		attempt.alone = true;
 		Response answer = attempt.exchange(() -> sender.execute(once, withoutRedirects(options)), Response::status);
+		if (answer.status() / 100 != 3) {
+			return answer;
+		}
 		Redirect redirect = Redirect.of(HttpMethod.valueOf(request.httpMethod().name()), uri, answer.status(),
 				answer.headers().getOrDefault(HttpHeaders.LOCATION, List.of()).stream().findFirst().orElse(null),
 				!client.getClass().getName().equals(WITH_SAME_HEADERS));

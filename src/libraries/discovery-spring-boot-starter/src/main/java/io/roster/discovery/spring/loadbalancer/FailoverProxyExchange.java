@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.spring.proxy.SubclassProxies;
@@ -29,6 +30,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -38,7 +40,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  * filter has chosen the first instance; each further one is chosen here. A body goes to
  * another instance only as long as nothing of it has been read.
  */
-record FailoverProxyExchange(ProxyExchange gateway, ObjectProvider<Failover> failover,
+record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		ObjectProvider<LoadBalancerClient> loadBalancer) implements ProxyExchange {
 
 	@Override
@@ -56,7 +58,7 @@ record FailoverProxyExchange(ProxyExchange gateway, ObjectProvider<Failover> fai
 		}
 		String service = Lanes.serviceOf(instance.getServiceId());
 		try {
-			return this.failover.getObject()
+			return this.failover.get()
 				.send(service, attempt, (each) -> chooseAndSend(service, request, each),
 						(answer) -> closeAnswer(request));
 		}
@@ -177,7 +179,8 @@ record FailoverProxyExchange(ProxyExchange gateway, ObjectProvider<Failover> fai
 			if (!(bean instanceof ProxyExchange exchange)) {
 				return bean;
 			}
-			ProxyExchange failover = new FailoverProxyExchange(exchange, this.beans.getBeanProvider(Failover.class),
+			ProxyExchange failover = new FailoverProxyExchange(exchange,
+					SingletonSupplier.of(() -> this.beans.getBean(Failover.class)),
 					this.beans.getBeanProvider(LoadBalancerClient.class));
 			return SubclassProxies.decorate(ProxyExchange.class, exchange, failover, MethodInvocation::proceed);
 		}

@@ -104,7 +104,7 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			this.attempt.alone = true;
 			ClientHttpResponse answer = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
 					FailoverInterceptor::status);
-			return follow(answer, HttpHeaders.copyOf(headers));
+			return answer.getStatusCode().is3xxRedirection() ? follow(answer, HttpHeaders.copyOf(headers)) : answer;
 		}
 
 		/** By the same client, which may have got a cookie. */
