@@ -71,7 +71,7 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 
 	/** A replica that stops can end a call so. It has granted and renewed nothing. */
 	boolean isEmpty() {
-		return this.body.equals(Json.MISSING) && (this.status == OK || this.status == WAITING);
+		return this.body.isMissing() && (this.status == OK || this.status == WAITING);
 	}
 
 	/** Whether the service cannot answer at the moment. */
@@ -134,7 +134,7 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 		String title = (this.status + " " + text("title")).strip();
 		String detail = text("detail").isEmpty() ? this.body.toString() : text("detail");
 		String message = "the lock service refused with %s: %s".formatted(title,
-				this.body.equals(Json.MISSING) ? "it gave no reason, so it may be another server" : detail);
+				this.body.isMissing() ? "it gave no reason, so it may be another server" : detail);
 		if (problem(DEADLOCK)) {
 			return new DeadlockException(message);
 		}

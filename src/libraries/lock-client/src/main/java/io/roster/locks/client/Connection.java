@@ -257,7 +257,8 @@ final class Connection implements WebSocket.Listener {
 
 	@Override
 	public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-		this.incoming.append(part);
+		// A string is copied at once, and a buffer character by character.
+		this.incoming.append(part.toString());
 		if (last) {
 			String message = this.incoming.toString();
 			this.incoming.setLength(0);

@@ -1,5 +1,6 @@
 package io.roster.locks.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,6 @@ record Json(JsonValue value) {
 
 	static final Json MISSING = new Json(NULL);
 
-	/** Half of a surrogate pair cannot be sent as UTF-8. */
 	private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
 	/**
@@ -48,7 +48,16 @@ record Json(JsonValue value) {
 
 	/** Writes JSON that every connection takes. */
 	static String write(@Nullable Object value) {
-		return HALF_PAIR.matcher(plain(value).toString())
+		return escapeSurrogates(plain(value).toString());
+	}
+
+	/** Escapes each half of a surrogate pair that is alone: UTF-8 cannot encode it. */
+	private static String escapeSurrogates(String json) {
+		// This check is much cheaper than the search, above all in a new JVM.
+		if (new String(json.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).equals(json)) {
+			return json;
+		}
+		return HALF_PAIR.matcher(json)
 			.replaceAll((half) -> Matcher.quoteReplacement("\\u" + Integer.toHexString(half.group().charAt(0))));
 	}
 
@@ -66,6 +75,10 @@ record Json(JsonValue value) {
 		}
 		return (value == null || value instanceof Number || value instanceof Boolean) ? parse(String.valueOf(value))
 				: com.eclipsesource.json.Json.value(value.toString());
+	}
+
+	boolean isMissing() {
+		return this.value.isNull();
 	}
 
 	boolean has(String field) {
