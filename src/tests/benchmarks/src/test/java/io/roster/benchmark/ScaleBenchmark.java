@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,7 +47,7 @@ final class ScaleBenchmark {
 
 	private static final int WARM_UP_CHANGES = 1_000;
 
-	private static final int TURN_SECONDS = 5;
+	private static final int TURN_SECONDS = 3;
 
 	private static final Duration BOUND = Duration.ofMinutes(5);
 
@@ -179,9 +180,9 @@ final class ScaleBenchmark {
 		server.awaitReady();
 		change(own, WARM_UP_CHANGES, Duration.ZERO);
 		awaitCurrent(server, own);
+		awaitHistory(own);
 		// The garbage of the registrations must not be collected during a turn.
 		note("heap of registry-server", "%d MB", LiveHeap.bytes(server.pid()) >> 20);
-		Thread.sleep(2_000);
 		Map<String, Double> idle = idleTurn(server);
 		ThreadTimes before = new ThreadTimes(server.pid());
 		change(own, 2 * TURN_SECONDS, Duration.ofSeconds(1));
@@ -190,6 +191,15 @@ final class ScaleBenchmark {
 		noteThreads("idle", idle);
 		noteThreads("one change a second", changing);
 		return new LinkedHashMap<>(this.figures);
+	}
+
+	/** Waits until the history has stored and trimmed the events of the registrations. */
+	private static void awaitHistory(Coordination own) {
+		AtomicLong lastWrite = new AtomicLong();
+		await().atMost(BOUND).during(Duration.ofSeconds(3)).ignoreExceptions().until(() -> {
+			long write = own.client().checkExists().forPath("/roster/events").getPzxid();
+			return lastWrite.getAndSet(write) == write;
+		});
 	}
 
 	private static Map<String, Double> idleTurn(RunningApplication server) throws InterruptedException {
