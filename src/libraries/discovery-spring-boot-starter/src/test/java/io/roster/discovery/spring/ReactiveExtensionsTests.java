@@ -101,13 +101,13 @@ class ReactiveExtensionsTests {
 		assertThat(callGateway(with)).isEqualTo(expected);
 	}
 
-	/** With a third entry, Reactor Netty's changes of the context would copy a map. */
+	/** Each entry makes Reactor Netty's changes of the context more expensive. */
 	@Test
-	void aGatewayAddsAtMostTwoEntriesToTheContextOfARequest() {
+	void aGatewayAddsOnlyOneEntryToTheContextOfARequest() {
 		callGateway(without);
 		int usual = contextEntries;
 		callGateway(with);
-		assertThat(contextEntries).isLessThanOrEqualTo(usual + 2);
+		assertThat(contextEntries).isLessThanOrEqualTo(usual + 1);
 	}
 
 	private static List<String> callByName(ConfigurableApplicationContext application) {

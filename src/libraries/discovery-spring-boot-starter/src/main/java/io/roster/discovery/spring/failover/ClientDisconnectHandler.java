@@ -1,6 +1,7 @@
 package io.roster.discovery.spring.failover;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 import reactor.util.context.ContextView;
 
@@ -25,13 +26,13 @@ public final class ClientDisconnectHandler implements HttpHandlerDecoratorFactor
 	}
 
 	/**
-	 * Returns whether the client of the request that is being served has left.
+	 * Returns a check whether the client of the request that is being served has left.
 	 * @param context the subscriber's context
-	 * @return {@code false} outside a gateway
+	 * @return a check that is always {@code false} outside a gateway
 	 */
-	public static boolean hasDisconnected(ContextView context) {
+	public static BooleanSupplier disconnected(ContextView context) {
 		AtomicBoolean disconnected = context.getOrDefault(ClientDisconnectHandler.class, null);
-		return disconnected != null && disconnected.get();
+		return (disconnected != null) ? disconnected::get : () -> false;
 	}
 
 }

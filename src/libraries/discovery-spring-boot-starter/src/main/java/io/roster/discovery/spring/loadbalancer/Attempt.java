@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -77,6 +78,9 @@ public final class Attempt implements AutoCloseable {
 
 	/** A part of a stream has been passed on, so the request cannot be sent again. */
 	volatile boolean consumed;
+
+	/** Whether the client of the WebFlux gateway that makes this attempt has left. */
+	volatile BooleanSupplier clientDisconnected = () -> false;
 
 	private volatile boolean upload;
 

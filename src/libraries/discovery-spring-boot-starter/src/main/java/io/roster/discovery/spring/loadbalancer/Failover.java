@@ -106,12 +106,20 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		});
 	}
 
+	/**
+	 * The attempt replaces the entry of {@link ClientDisconnectHandler} in the context,
+	 * and passes it on to nested calls. Reactor Netty changes the context many times,
+	 * which is much more expensive with over three entries.
+	 */
 	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter, ContextView context) {
+		Attempt enclosing = context.getOrDefault(Attempt.class, null);
+		attempt.clientDisconnected = (enclosing != null) ? enclosing.clientDisconnected
+				: ClientDisconnectHandler.disconnected(context);
 		return Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
-			if (ClientDisconnectHandler.hasDisconnected(context)) {
+			if (attempt.clientDisconnected.getAsBoolean()) {
 				attempt.end(Outcome.UNKNOWN);
 			}
-		}).contextWrite((outer) -> outer.put(Attempt.class, attempt));
+		}).contextWrite((outer) -> outer.delete(ClientDisconnectHandler.class).put(Attempt.class, attempt));
 	}
 
 	private Retry retry(@Nullable String service) {
