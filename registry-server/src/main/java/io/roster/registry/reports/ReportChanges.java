@@ -1,9 +1,9 @@
 package io.roster.registry.reports;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -19,9 +19,13 @@ public final class ReportChanges {
 	static final List<String> PARENTS = Stream.concat(ReportNode.BUCKETS.stream(), Stream.of(ZnodeRoots.REFUSALS))
 		.toList();
 
-	private final Map<String, NodeChange> latest = new ConcurrentHashMap<>();
+	/**
+	 * Guarded by this. The map is linked, because iterating a plain hash table costs as
+	 * much as its largest size ever.
+	 */
+	private final Map<String, NodeChange> latest = new LinkedHashMap<>();
 
-	void add(NodeChange change) {
+	synchronized void add(NodeChange change) {
 		String path = change.node().path();
 		if (PARENTS.contains(path.substring(0, path.lastIndexOf('/')))) {
 			this.latest.put(path, change);
@@ -33,11 +37,19 @@ public final class ReportChanges {
 	 * @param reader gets the last state of each; a deleted report has no JSON
 	 */
 	public void take(Consumer<ReportData> reader) {
-		this.latest.forEach((path, change) -> {
-			this.latest.remove(path, change);
+		pending().forEach((path, change) -> {
+			remove(path, change);
 			reader.accept(ReportData.parse(path, Objects.requireNonNullElseGet(change.node().stat(), Stat::new),
 					(change instanceof NodeChange.Deleted) ? null : change.node().data()));
 		});
+	}
+
+	private synchronized Map<String, NodeChange> pending() {
+		return new LinkedHashMap<>(this.latest);
+	}
+
+	private synchronized void remove(String path, NodeChange change) {
+		this.latest.remove(path, change);
 	}
 
 }
