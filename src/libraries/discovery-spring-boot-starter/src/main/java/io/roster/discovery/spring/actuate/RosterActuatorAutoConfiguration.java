@@ -1,12 +1,10 @@
 package io.roster.discovery.spring.actuate;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.micrometer.core.instrument.observation.MeterObservationHandler;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.discovery.directory.Directory;
@@ -25,21 +23,15 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the health indicator {@code roster},
  * the Actuator endpoint {@code roster}, and the metrics of discovery. Each part needs the
  * matching library in the application.
  */
-@AutoConfiguration(after = { RosterDiscoveryAutoConfiguration.class, RosterLoadBalancerAutoConfiguration.class },
-		afterName = "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
+@AutoConfiguration(after = { RosterDiscoveryAutoConfiguration.class, RosterLoadBalancerAutoConfiguration.class })
 @ConditionalOnBean({ Directory.class, Coordination.class })
 @Import(DiscoveryState.class)
 public final class RosterActuatorAutoConfiguration {
@@ -88,29 +80,6 @@ public final class RosterActuatorAutoConfiguration {
 		@ConditionalOnMissingBean
 		EjectionMeters rosterEjectionMeters(ObjectProvider<MeterRegistry> registries, Directory directory) {
 			return new EjectionMeters(registries, directory);
-		}
-
-		/** Backs off if the application has a meter handler besides Spring Boot's. */
-		@Bean
-		@Fallback
-		@ConditionalOnBean(value = MeterRegistry.class, name = "defaultMeterObservationHandler")
-		@Conditional(OnSingleMeterHandler.class)
-		AttemptTimers rosterAttemptTimers(MeterRegistry registry) {
-			return new AttemptTimers(registry);
-		}
-
-	}
-
-	/**
-	 * Unlike {@code @ConditionalOnSingleCandidate}, this gives no preference to a primary
-	 * bean.
-	 */
-	static class OnSingleMeterHandler implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return Objects.requireNonNull(context.getBeanFactory())
-				.getBeanNamesForType(MeterObservationHandler.class, true, false).length == 1;
 		}
 
 	}

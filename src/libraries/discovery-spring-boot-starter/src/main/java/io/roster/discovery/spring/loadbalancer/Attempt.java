@@ -212,7 +212,7 @@ public final class Attempt implements AutoCloseable {
 		this.instance = chosen;
 		this.call = begun;
 		this.begunAt = System.nanoTime();
-		this.observation = Observation.createNotStarted(OBSERVATION, Context::new, registry)
+		this.observation = Observation.createNotStarted(OBSERVATION, registry)
 			.contextualName("attempt " + chosen.getServiceId())
 			.lowCardinalityKeyValue("service", Lanes.serviceOf(chosen.getServiceId()))
 			.lowCardinalityKeyValue("lane", Objects.requireNonNullElse(Lanes.laneOf(chosen.getServiceId()), ""))
@@ -398,11 +398,6 @@ public final class Attempt implements AutoCloseable {
 			}
 			this.observation.stop();
 		}
-	}
-
-	/** Identifies the observation of an attempt, even if a filter renames it. */
-	public static final class Context extends Observation.Context {
-
 	}
 
 	/**

@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.actuate;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.spring.CoordinationAutoConfiguration;
@@ -69,20 +68,10 @@ class RosterActuatorAutoConfigurationTests {
 				(context) -> assertThat(context).hasBean("rosterHealthIndicator")
 					.hasSingleBean(RosterEndpoint.class)
 					.hasSingleBean(DiscoveryMetrics.class)
-					.hasSingleBean(AttemptTimers.class)
 					.hasSingleBean(MeterRegistry.class)
 					.satisfies((each) -> assertThat(
 							each.getBean(MeterRegistry.class).get("roster.discovery.connected").gauge().value())
 						.isZero()));
-	}
-
-	@Test
-	void aMeterHandlerOfTheApplicationKeepsTheAttempts() {
-		this.runner
-			.withBean("own", DefaultMeterObservationHandler.class,
-					() -> new DefaultMeterObservationHandler(new SimpleMeterRegistry()),
-					(definition) -> definition.setPrimary(true))
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(AttemptTimers.class));
 	}
 
 	@Test
