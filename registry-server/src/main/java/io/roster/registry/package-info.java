@@ -1,7 +1,8 @@
 /**
  * The registry server: shows the registered instances and the ensemble. This package
- * starts the server. Services are in {@code catalog} and {@code instance}, the ensemble
- * is in {@code ensemble}. Begin with {@code RegistryServerApplication}.
+ * starts the server. Its features are in {@code instances}, {@code compat},
+ * {@code ensemble}, {@code access}, {@code config} and {@code console}, and their common
+ * code is in {@code shared}. Begin with {@code RegistryServerApplication}.
  */
 @NullMarked
 package io.roster.registry;

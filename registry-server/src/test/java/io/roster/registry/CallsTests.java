@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.function.Predicate;
 
 import io.roster.http.stream.EventReader;
-import io.roster.registry.reports.ReportNodes;
+import io.roster.registry.shared.reports.ReportNodes;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

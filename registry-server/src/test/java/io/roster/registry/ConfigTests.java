@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import io.roster.registry.appconfig.ConfigTree;
-import io.roster.registry.appconfig.OldVersions;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.OldVersions;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

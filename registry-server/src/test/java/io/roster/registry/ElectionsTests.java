@@ -8,10 +8,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.roster.ensemble.LocalEnsemble;
-import io.roster.registry.ensemble.ElectionView;
-import io.roster.registry.ensemble.EnsembleMonitor;
-import io.roster.registry.ensemble.EnsembleView;
-import io.roster.registry.ensemble.MemberChange;
+import io.roster.registry.ensemble.members.ElectionView;
+import io.roster.registry.ensemble.members.EnsembleMonitor;
+import io.roster.registry.ensemble.members.EnsembleView;
+import io.roster.registry.ensemble.members.MemberChange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
-import io.roster.registry.instance.RegistrationProperties;
+import io.roster.registry.instances.registration.RegistrationProperties;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import io.roster.registry.history.HistoryEvent;
-import io.roster.registry.history.InstanceHistory;
+import io.roster.registry.instances.history.HistoryEvent;
+import io.roster.registry.instances.history.InstanceHistory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

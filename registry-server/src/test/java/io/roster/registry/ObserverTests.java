@@ -3,8 +3,8 @@ package io.roster.registry;
 import java.time.Duration;
 
 import io.roster.ensemble.LocalEnsemble;
-import io.roster.registry.ensemble.EnsembleMonitor;
-import io.roster.registry.ensemble.MemberChange;
+import io.roster.registry.ensemble.members.EnsembleMonitor;
+import io.roster.registry.ensemble.members.MemberChange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

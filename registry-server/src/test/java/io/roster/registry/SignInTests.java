@@ -83,7 +83,7 @@ class SignInTests {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);
 		List<Logger> loggers = List.of((Logger) LoggerFactory.getLogger("io.roster.audit"),
-				(Logger) LoggerFactory.getLogger("io.roster.registry.signin"));
+				(Logger) LoggerFactory.getLogger("io.roster.registry.access.signin"));
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				ConfigurableApplicationContext app = run(ensemble, company)) {
 			this.log.start();

@@ -30,6 +30,7 @@ import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.replica.LockLimits;
 import io.roster.locks.replica.LockOptions;
 import io.roster.locks.replica.ZooKeeperLocks;
+import io.roster.registry.shared.ZnodeRoots;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.data.ACL;

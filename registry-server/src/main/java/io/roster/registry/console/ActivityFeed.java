@@ -11,17 +11,17 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.appconfig.ConfigChange;
-import io.roster.registry.appconfig.ConfigTree;
-import io.roster.registry.changes.Change;
-import io.roster.registry.changes.Change.Area;
-import io.roster.registry.changes.ChangeLog;
-import io.roster.registry.changes.ChangeView;
-import io.roster.registry.ensemble.ElectionView;
-import io.roster.registry.ensemble.EnsembleMonitor;
-import io.roster.registry.ensemble.MemberChange;
-import io.roster.registry.history.HistoryEvent;
-import io.roster.registry.history.InstanceHistory;
+import io.roster.registry.config.ConfigChange;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.ensemble.members.ElectionView;
+import io.roster.registry.ensemble.members.EnsembleMonitor;
+import io.roster.registry.ensemble.members.MemberChange;
+import io.roster.registry.instances.history.HistoryEvent;
+import io.roster.registry.instances.history.InstanceHistory;
+import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.Change.Area;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeView;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;

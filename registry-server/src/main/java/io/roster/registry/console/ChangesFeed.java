@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.changes.Change.Area;
-import io.roster.registry.changes.ChangeLog;
-import io.roster.registry.changes.ChangeView;
+import io.roster.registry.shared.changes.Change.Area;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeView;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.appconfig.ConfigTree;
-import io.roster.registry.appconfig.ConfigViews;
-import io.roster.registry.appconfig.usage.Reports;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.ConfigViews;
+import io.roster.registry.config.usage.Reports;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.ensemble.ElectionsView;
-import io.roster.registry.ensemble.EnsembleMonitor;
-import io.roster.registry.ensemble.EnsembleView;
+import io.roster.registry.ensemble.members.ElectionsView;
+import io.roster.registry.ensemble.members.EnsembleMonitor;
+import io.roster.registry.ensemble.members.EnsembleView;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

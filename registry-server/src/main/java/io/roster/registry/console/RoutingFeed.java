@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.lane.Shares;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.calls.Calls;
-import io.roster.registry.imports.ImportedServices;
-import io.roster.registry.lane.LaneShares;
+import io.roster.registry.instances.calls.Calls;
+import io.roster.registry.instances.imports.ImportedServices;
+import io.roster.registry.instances.lane.LaneShares;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 /**
- * The ensemble over HTTP: its members, elections and settings. Begin with
- * {@code EnsembleController}. {@code Diagnosis} decides what is wrong with the members.
+ * The operation of ZooKeeper: the state of its members, the embedded member, the znode
+ * browser and backups. Begin with the package {@code members}.
  */
 @NullMarked
 package io.roster.registry.ensemble;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import io.roster.http.client.BundleHttpClient;
-import io.roster.registry.BoundedBody;
+import io.roster.registry.shared.BoundedBody;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.problem.Problem;
+import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;

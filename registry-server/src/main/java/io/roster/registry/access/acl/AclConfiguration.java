@@ -1,0 +1,78 @@
+package io.roster.registry.access.acl;
+
+import java.util.List;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.acl.AclKeeper;
+import io.roster.coordination.acl.AclPlan;
+import io.roster.discovery.ReportNode;
+import io.roster.discovery.lane.Shares;
+import io.roster.discovery.reserve.ReserveFormat;
+import io.roster.registry.shared.ZnodeRoots;
+import org.apache.zookeeper.common.PathUtils;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.Assert;
+
+/**
+ * What stands where, and who may use it: the roots, the services of Curator's layout and
+ * the locks have exactly the planned ACL, so that a user that was replaced is gone from
+ * them; instances and places belong to whoever created them.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty("roster.zookeeper.username")
+class AclConfiguration {
+
+	private static final int CHILDREN = 1;
+
+	@Bean
+	AclKeeper aclKeeper(Coordination coordination, AclProperties properties, ZnodeRoots roots) {
+		AclPlan plan = AclPlan.of(coordination.access())
+			.withTree(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE, AclPlan.ALL)
+			.withTree(ZnodeRoots.REFUSALS, ZnodeGrant.SHARED, 0)
+			.withNode(ReportNode.ROOT, ZnodeGrant.READABLE)
+			.withNode(Shares.PATH, ZnodeGrant.READABLE)
+			.withTree(ReserveFormat.ROOT, ZnodeGrant.READABLE, AclPlan.ALL)
+			.withTree(ZnodeRoots.CONFIG_HISTORY, ZnodeGrant.READABLE, AclPlan.ALL)
+			.withTree(roots.config(), ZnodeGrant.READABLE, AclPlan.ALL)
+			.withTree(roots.instances(), ZnodeGrant.SHARED, 0)
+			.withTree(roots.services(), ZnodeGrant.SHARED, CHILDREN)
+			.withTree(roots.locks(), ZnodeGrant.SHARED, CHILDREN);
+		for (String bucket : ReportNode.BUCKETS) {
+			plan = plan.withTree(bucket, ZnodeGrant.SHARED, 0);
+		}
+		for (String root : properties.sharedRoots()) {
+			plan = plan.withTree(ZnodeRoots.absolute(root), ZnodeGrant.SHARED, 0);
+		}
+		ReservedPaths reserved = ReservedPaths.of(roots, properties);
+		for (int i = 0; i < properties.teams().size(); i++) {
+			AclProperties.Team team = properties.teams().get(i);
+			plan = withTeam(plan, "roster.zookeeper.teams[" + i + "]", team, reserved);
+			reserved = reserved.with(List.of(team.strippedPath()));
+		}
+		if (properties.ownEnsemble()) {
+			plan = plan.withNode("/", ZnodeGrant.READABLE)
+				.withNode("/zookeeper", ZnodeGrant.READABLE)
+				.withTree("/zookeeper/quota", ZnodeGrant.READABLE, AclPlan.ALL);
+		}
+		return new AclKeeper(coordination, plan);
+	}
+
+	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, ReservedPaths reserved) {
+		String path = team.strippedPath();
+		try {
+			PathUtils.validatePath(path);
+			Assert.isTrue(!path.equals("/") && reserved.overlap(path).isEmpty(),
+					"Roster or another team has its data there");
+			return plan.withOwner(path, team.user());
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidConfigurationPropertyValueException(property, team, ex.getMessage() + ".");
+		}
+	}
+
+}

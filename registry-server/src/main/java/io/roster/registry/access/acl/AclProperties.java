@@ -1,0 +1,57 @@
+package io.roster.registry.access.acl;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+import io.roster.coordination.DigestCredentials;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Which znodes registry-server protects with ACLs. These settings have no effect if
+ * {@code roster.zookeeper.username} is not set.
+ *
+ * @param ownEnsemble whether only Roster uses this ensemble. If true, / and /zookeeper
+ * are protected too, so that no other program can create znodes there
+ * @param sharedRoots further root znodes that applications use, for example /root.
+ * registry-server creates missing ones and protects them
+ * @param teams the teams that have a part of this ensemble for themselves, each with
+ * path, username and password. A team uses the path as the chroot of its connect string,
+ * and the user for its own Roster servers
+ * @param aclInterval the pause between two checks of all ACLs
+ */
+@ConfigurationProperties("roster.zookeeper")
+public record AclProperties(@DefaultValue("false") boolean ownEnsemble, @DefaultValue List<String> sharedRoots,
+		@DefaultValue List<Team> teams, @DefaultValue("10m") Duration aclInterval) {
+
+	/**
+	 * A team.
+	 *
+	 * @param path the znode of the team, for example /team-a
+	 * @param username the ZooKeeper user of the team's own Roster servers
+	 * @param password the password of this user
+	 */
+	public record Team(@Nullable String path, @Nullable String username, @Nullable String password) {
+
+		/** The path without surrounding blanks; empty if no path is set. */
+		public String strippedPath() {
+			return (this.path != null) ? this.path.strip() : "";
+		}
+
+		/** The user of the team's own Roster servers. */
+		public DigestCredentials user() {
+			return new DigestCredentials(Objects.toString(this.username, ""), Objects.toString(this.password, ""));
+		}
+
+		/** Without the password. */
+		@Override
+		public String toString() {
+			return "Team[path=" + this.path + ", username=" + this.username + "]";
+		}
+
+	}
+
+}

@@ -1,0 +1,26 @@
+package io.roster.registry.access.review;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Shows the findings. They tell how to get in, so only operators see them.
+ */
+@Tag(name = "Console")
+@RestController
+@RequiredArgsConstructor
+class AccessController {
+
+	private final AccessReview review;
+
+	@Operation(summary = "List what is open", description = "Checks this replica's settings, and the root znodes.")
+	@GetMapping("/api/v1/access")
+	Finding.All findings() {
+		return new Finding.All(this.review.findings());
+	}
+
+}

@@ -1,0 +1,87 @@
+package io.roster.registry.access.review;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.http.access.Sessions;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+
+/**
+ * What the settings of this server leave open at its HTTP port.
+ *
+ * @param isOpen whether the server asks for no credentials
+ * @param server where the server listens
+ * @param settings all properties
+ */
+record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
+
+	static final String SESSION_KEY = "session-key";
+
+	static final String NO_AUDIENCE = "no-audience";
+
+	private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
+
+	/** The hash of {@code rk_demo} in compose.yaml. */
+	private static final String DEMO_HASH = "c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d";
+
+	List<Finding> findings() {
+		if (this.isOpen) {
+			// Without credentials, the server starts on loopback only.
+			return List.of(Finding.note("http-open", "Everybody on the server's machine may do everything over HTTP.",
+					"Set roster.access.api-keys."));
+		}
+		List<Finding> found = new ArrayList<>();
+		if (list("roster.access.api-keys", ApiKey.class).stream().map(ApiKey::hash).anyMatch(DEMO_HASH::equals)) {
+			found
+				.add(Finding.warning("demo-key", "Everybody who reaches the server can use the public API key rk_demo.",
+						"Replace its hash in roster.access.api-keys."));
+		}
+		if (isSet("roster.access.session.key") && Sessions.isGuessable(text("roster.access.session.key"))) {
+			found.add(Finding.warning(SESSION_KEY, "Everybody who guesses the weak session key is an operator.",
+					"Set roster.access.session.key to the output of: openssl rand -hex 32"));
+		}
+		if (acceptsTokens() && list(JWT + "audiences", String.class).isEmpty()) {
+			found.add(Finding.warning(NO_AUDIENCE, "Tokens that the issuer made for other services are accepted.",
+					"Set " + JWT + "audiences."));
+		}
+		if (isOnNetwork() && (!Ssl.isEnabled(this.server.getSsl()) || isSet("roster.access.plain-port"))) {
+			found.add(Finding.note("http-plain", "HTTP accepts keys and tokens as plain text.",
+					Ssl.isEnabled(this.server.getSsl()) ? "Remove roster.access.plain-port."
+							: "Set server.ssl.bundle (Helm: tls.mode), unless a proxy encrypts all calls."));
+		}
+		return found;
+	}
+
+	private boolean acceptsTokens() {
+		return Stream.of("issuer-uri", "jwk-set-uri", "public-key-location").anyMatch((name) -> isSet(JWT + name));
+	}
+
+	private boolean isOnNetwork() {
+		InetAddress address = this.server.getAddress();
+		return address == null || !address.isLoopbackAddress();
+	}
+
+	private boolean isSet(String property) {
+		return !text(property).isBlank();
+	}
+
+	private String text(String property) {
+		return this.settings.bind(property, String.class).orElseGet(() -> "");
+	}
+
+	private <T> List<T> list(String property, Class<T> type) {
+		return this.settings.bind(property, Bindable.listOf(type)).orElseGet(List::of);
+	}
+
+	/** A list is bound only with all parts of its elements. */
+	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash) {
+	}
+
+}

@@ -1,0 +1,115 @@
+package io.roster.registry.access.review;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.znode.Znodes;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+
+/**
+ * What the ACLs of {@code /} and of Roster's root znodes leave open now. ZooKeeper is
+ * asked, because an operator may have closed {@code /} by hand, and a stranger may have
+ * replaced a root while it was open.
+ *
+ * @param coordination the connection
+ * @param roots the root znodes of Roster
+ */
+record ZnodeReview(Coordination coordination, List<String> roots) {
+
+	static final Finding UNKNOWN = Finding.note("acls-unknown", "The ACLs are unknown: ZooKeeper does not answer.",
+			"Check again when ZooKeeper answers.");
+
+	/** Does not block. Completes on ZooKeeper's event thread. */
+	CompletableFuture<List<Finding>> findings() {
+		if (!this.coordination.access().closed()) {
+			return CompletableFuture.completedFuture(List.of());
+		}
+		Znodes znodes = Znodes.of(this.coordination);
+		Map<String, State> states = new ConcurrentSkipListMap<>();
+		CompletableFuture<?>[] reads = Stream.concat(Stream.of("/"), this.roots.stream())
+			.map((path) -> read(znodes, path).thenAccept((state) -> states.put(path, state)))
+			.toArray(CompletableFuture[]::new);
+		return CompletableFuture.allOf(reads).thenApply((done) -> findings(states));
+	}
+
+	private CompletableFuture<State> read(Znodes znodes, String path) {
+		List<ACL> acl = new ArrayList<>();
+		return znodes.readAcl(path, acl::addAll).thenApply((reply) -> switch (reply.outcome()) {
+			case LOST -> State.UNKNOWN;
+			case NO_NODE -> State.CLOSED;
+			default -> path.equals("/") ? stateOfTop(acl) : stateOfRoot(acl);
+		});
+	}
+
+	/** The names below / are no secret. */
+	private static State stateOfTop(List<ACL> acl) {
+		return acl.stream().anyMatch((entry) -> isWorld(entry) && entry.getPerms() != Perms.READ) ? State.TOP_OPEN
+				: State.CLOSED;
+	}
+
+	/** An ACL that may not be read is empty. */
+	private State stateOfRoot(List<ACL> acl) {
+		if (acl.stream().noneMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && isOfThisServer(entry))) {
+			return State.FOREIGN;
+		}
+		return acl.stream().anyMatch(ZnodeReview::isWorld) ? State.OPEN : State.CLOSED;
+	}
+
+	private boolean isOfThisServer(ACL entry) {
+		ZnodeAccess access = this.coordination.access();
+		return isWorld(entry) || Stream.concat(access.own().stream(), access.clients().stream())
+			.map(DigestCredentials::id)
+			.anyMatch(entry.getId()::equals);
+	}
+
+	private static boolean isWorld(ACL entry) {
+		return entry.getId().equals(Ids.ANYONE_ID_UNSAFE);
+	}
+
+	private List<Finding> findings(Map<String, State> states) {
+		List<Finding> found = new ArrayList<>();
+		if (states.containsValue(State.TOP_OPEN)) {
+			found.add(Finding.warning("root-open",
+					"The znode / is open: everybody who reaches ZooKeeper can create znodes there, and replace "
+							+ "empty ones, such as /config or a new team.",
+					"Set roster.zookeeper.own-ensemble=true. If other programs use the ensemble, give / an ACL with "
+							+ "their users and Roster's."));
+		}
+		if (states.containsValue(State.OPEN)) {
+			found.add(Finding.warning("znodes-open",
+					"Everybody who reaches ZooKeeper has access to " + paths(states, State.OPEN) + ".",
+					this.coordination.access().others().stream().anyMatch(ZnodeReview::isWorld)
+							? "Remove world:anyone from roster.zookeeper.acl."
+							: "Wait for roster.zookeeper.acl-interval, or restart registry-server."));
+		}
+		if (states.containsValue(State.FOREIGN)) {
+			found.add(Finding.warning("znodes-foreign",
+					"Another ZooKeeper user owns " + paths(states, State.FOREIGN) + ". Roster cannot change the ACL.",
+					"Check roster.zookeeper.password. If it is right, check the data there, and replace the znode."));
+		}
+		if (states.containsValue(State.UNKNOWN)) {
+			found.add(UNKNOWN);
+		}
+		return found;
+	}
+
+	private static String paths(Map<String, State> states, State state) {
+		return String.join(", ", states.keySet().stream().filter((path) -> states.get(path) == state).toList());
+	}
+
+	private enum State {
+
+		CLOSED, TOP_OPEN, OPEN, FOREIGN, UNKNOWN
+
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.roster.registry.access.signin;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs failed sign-ins, one line each. Everybody can cause them, so their number is
+ * limited.
+ */
+final class FailureLog {
+
+	private static final Logger log = LoggerFactory.getLogger(SignIn.class);
+
+	private static final int IN_A_MINUTE = 10;
+
+	private static final int LONGEST = 500;
+
+	private final LongSupplier ticker;
+
+	private long minuteBegan;
+
+	private int count;
+
+	FailureLog(LongSupplier ticker) {
+		this.ticker = ticker;
+		this.minuteBegan = ticker.getAsLong();
+	}
+
+	synchronized void write(String reason) {
+		long now = this.ticker.getAsLong();
+		if (now - this.minuteBegan >= TimeUnit.MINUTES.toNanos(1)) {
+			this.minuteBegan = now;
+			this.count = 0;
+		}
+		if (++this.count <= IN_A_MINUTE) {
+			log.warn("A sign-in has failed: {}{}",
+					reason.substring(0, Math.min(reason.length(), LONGEST)).replaceAll("\\p{Cc}", " "),
+					(this.count == IN_A_MINUTE) ? ". No further ones are logged in this minute" : "");
+		}
+	}
+
+}

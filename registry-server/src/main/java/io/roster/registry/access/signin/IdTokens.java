@@ -1,0 +1,67 @@
+package io.roster.registry.access.signin;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import io.roster.http.client.IssuerConnection;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenDecoderFactory;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenValidator;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtDecoderFactory;
+import org.springframework.security.oauth2.jwt.JwtValidators;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+
+/**
+ * Checks ID tokens as {@link OidcIdTokenDecoderFactory} does. That class accepts one
+ * algorithm, and trusts only the JVM's certificates.
+ */
+@RequiredArgsConstructor
+final class IdTokens implements JwtDecoderFactory<ClientRegistration> {
+
+	private final IssuerConnection issuer;
+
+	/** A decoder keeps the issuer's keys. */
+	private final Map<String, JwtDecoder> decoders = new ConcurrentHashMap<>();
+
+	@Override
+	public JwtDecoder createDecoder(ClientRegistration registration) {
+		return this.decoders.computeIfAbsent(registration.getRegistrationId(), (id) -> decoder(registration));
+	}
+
+	@SuppressWarnings("removal")
+	private JwtDecoder decoder(ClientRegistration registration) {
+		NimbusJwtDecoder.JwkSetUriJwtDecoderBuilder builder = NimbusJwtDecoder
+			.withJwkSetUri(Objects.requireNonNull(registration.getProviderDetails().getJwkSetUri(),
+					"The issuer has no jwk-set-uri"))
+			.jwsAlgorithms((accepted) -> accepted.addAll(algorithms(registration)));
+		NimbusJwtDecoder decoder = (this.issuer.hasBundle() ? builder.restOperations(this.issuer.restTemplate())
+				: builder)
+			.build();
+		decoder.setJwtValidator(JwtValidators.createDefaultWithValidators(new OidcIdTokenValidator(registration)));
+		decoder.setClaimSetConverter(OidcIdTokenDecoderFactory.createDefaultClaimTypeConverter());
+		return decoder;
+	}
+
+	/**
+	 * Those with a public key that the issuer announces, and RS256, which each must have.
+	 */
+	private static Set<SignatureAlgorithm> algorithms(ClientRegistration registration) {
+		Object announced = registration.getProviderDetails()
+			.getConfigurationMetadata()
+			.get("id_token_signing_alg_values_supported");
+		return Set.of(SignatureAlgorithm.values())
+			.stream()
+			.filter((algorithm) -> algorithm == SignatureAlgorithm.RS256 || (announced instanceof Collection<?> names
+					&& names.stream().map(String::valueOf).anyMatch(algorithm.getName()::equals)))
+			.collect(Collectors.toSet());
+	}
+
+}

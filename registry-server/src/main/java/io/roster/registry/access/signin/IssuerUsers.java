@@ -1,0 +1,138 @@
+package io.roster.registry.access.signin;
+
+import java.util.Map;
+import java.util.Objects;
+
+import io.roster.http.access.Sessions;
+import io.roster.http.client.IssuerConnection;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.oauth2.client.authentication.OAuth2LoginAuthenticationToken;
+import org.springframework.security.oauth2.client.endpoint.OAuth2RefreshTokenGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
+import org.springframework.security.oauth2.client.endpoint.RestClientRefreshTokenTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcAuthorizationCodeAuthenticationProvider;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserRequest;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserService;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.client.userinfo.DefaultOAuth2UserService;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
+import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationExchange;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResponse;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.security.oauth2.core.oidc.OidcIdToken;
+import org.springframework.security.oauth2.core.oidc.endpoint.OidcParameterNames;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.util.StringUtils;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
+
+/**
+ * Asks the issuer about a person, with Spring Security's client: first for the code of a
+ * sign-in, and then for the refresh token. Both calls block, and throw
+ * {@link AuthenticationException}, {@link OAuth2AuthorizationException} or
+ * {@link JwtException}.
+ */
+final class IssuerUsers {
+
+	/** The same in the request and in the answer, which Spring Security compares. */
+	private static final String STATE = "compared";
+
+	private final OidcAuthorizationCodeAuthenticationProvider codes;
+
+	private final RestClientRefreshTokenTokenResponseClient refreshes = new RestClientRefreshTokenTokenResponseClient();
+
+	private final OidcUserService users = new OidcUserService();
+
+	private final IdTokens idTokens;
+
+	/**
+	 * Spring Security would wait for the issuer without an end. To set its timeouts, it
+	 * takes only what Spring is about to remove.
+	 */
+	@SuppressWarnings("removal")
+	IssuerUsers(IssuerConnection issuer, Sessions sessions) {
+		RestClient tokenEndpoint = RestClient.builder()
+			.requestFactory(issuer.requests())
+			.configureMessageConverters((converters) -> converters.disableDefaults()
+				.addCustomConverter(new FormHttpMessageConverter())
+				.addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+			.defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+			.build();
+		RestClientAuthorizationCodeTokenResponseClient tokens = new RestClientAuthorizationCodeTokenResponseClient();
+		tokens.setRestClient(tokenEndpoint);
+		this.refreshes.setRestClient(tokenEndpoint);
+		RestTemplate userInfo = issuer.restTemplate();
+		userInfo.setErrorHandler(new OAuth2ErrorResponseErrorHandler());
+		DefaultOAuth2UserService attributes = new DefaultOAuth2UserService();
+		attributes.setRestOperations(userInfo);
+		this.users.setOauth2UserService(attributes);
+		this.users.setRetrieveUserInfo((request) -> !sessions.hasAllClaims(request.getIdToken().getClaims())
+				&& hasUserInfo(request.getClientRegistration()));
+		this.idTokens = new IdTokens(issuer);
+		this.codes = new OidcAuthorizationCodeAuthenticationProvider(tokens, this.users);
+		this.codes.setJwtDecoderFactory(this.idTokens);
+	}
+
+	private static boolean hasUserInfo(ClientRegistration registration) {
+		return StringUtils.hasText(registration.getProviderDetails().getUserInfoEndpoint().getUri());
+	}
+
+	/**
+	 * Exchanges the code of a sign-in.
+	 * @param secrets the nonce and the code verifier of the attempt
+	 */
+	Answer byCode(ClientRegistration registration, String code, String page, Map<String, Object> secrets) {
+		OAuth2AuthorizationRequest request = OAuth2AuthorizationRequest.authorizationCode()
+			.authorizationUri(Objects.requireNonNull(registration.getProviderDetails().getAuthorizationUri()))
+			.clientId(registration.getClientId())
+			.redirectUri(page)
+			.scopes(registration.getScopes())
+			.state(STATE)
+			.attributes(secrets)
+			.build();
+		OAuth2AuthorizationResponse response = OAuth2AuthorizationResponse.success(code)
+			.redirectUri(page)
+			.state(STATE)
+			.build();
+		OAuth2LoginAuthenticationToken done = (OAuth2LoginAuthenticationToken) Objects
+			.requireNonNull(this.codes.authenticate(new OAuth2LoginAuthenticationToken(registration,
+					new OAuth2AuthorizationExchange(request, response))));
+		return new Answer((OidcUser) done.getPrincipal(), done.getRefreshToken());
+	}
+
+	/** Asks whether the issuer still knows a person. */
+	Answer byRefreshToken(ClientRegistration registration, String refreshToken) {
+		// Spring Security wants the last access token, and does not send it.
+		OAuth2AccessToken unused = new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "none", null, null);
+		OAuth2AccessTokenResponse response = this.refreshes.getTokenResponse(
+				new OAuth2RefreshTokenGrantRequest(registration, unused, new OAuth2RefreshToken(refreshToken, null)));
+		if (!(response.getAdditionalParameters().get(OidcParameterNames.ID_TOKEN) instanceof String text)) {
+			// OpenID Connect Core 1.0, 12.2 allows this.
+			return new Answer(null, response.getRefreshToken());
+		}
+		Jwt jwt = this.idTokens.createDecoder(registration).decode(text);
+		OidcIdToken idToken = new OidcIdToken(text, jwt.getIssuedAt(), jwt.getExpiresAt(), jwt.getClaims());
+		return new Answer(this.users.loadUser(new OidcUserRequest(registration, response.getAccessToken(), idToken)),
+				response.getRefreshToken());
+	}
+
+	/**
+	 * What the issuer says.
+	 *
+	 * @param user the person; {@code null} only if a refresh brings no ID token
+	 * @param refreshToken for the next question; {@code null} if the issuer gives none
+	 */
+	record Answer(@Nullable OidcUser user, @Nullable OAuth2RefreshToken refreshToken) {
+	}
+
+}

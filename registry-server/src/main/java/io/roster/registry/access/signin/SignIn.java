@@ -1,0 +1,211 @@
+package io.roster.registry.access.signin;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import io.roster.http.access.AuditLog;
+import io.roster.http.access.Session;
+import io.roster.http.access.Sessions;
+import io.roster.http.access.SignOuts;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.shared.problem.Problem;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.extern.slf4j.Slf4j;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.client.registration.SupplierClientRegistrationRepository;
+import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
+import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestCustomizers;
+import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
+import org.springframework.security.oauth2.core.endpoint.PkceParameterNames;
+import org.springframework.security.oauth2.core.oidc.endpoint.OidcParameterNames;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.web.client.HttpServerErrorException;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/**
+ * Signs people in at the issuer: the authorization code flow of OpenID Connect, with
+ * PKCE. It keeps nothing between the calls. The console has compared the state before it
+ * sends the code.
+ */
+@Slf4j
+final class SignIn {
+
+	private static final String SUBJECT = "sub";
+
+	private static final String REFRESH_TOKEN = "refresh";
+
+	private final SupplierClientRegistrationRepository registrations;
+
+	private final IssuerUsers users;
+
+	private final SignOuts signOuts;
+
+	private final Sessions sessions;
+
+	private final DefaultOAuth2AuthorizationRequestResolver requests;
+
+	private final FailureLog failures = new FailureLog(System::nanoTime);
+
+	/** Whether the issuer could not be asked the last time. */
+	private final AtomicBoolean away = new AtomicBoolean();
+
+	private final AtomicBoolean warnedOfNoRefresh = new AtomicBoolean();
+
+	SignIn(SupplierClientRegistrationRepository registrations, IssuerUsers users, Sessions sessions,
+			SignOuts signOuts) {
+		this.registrations = registrations;
+		this.users = users;
+		this.signOuts = signOuts;
+		this.sessions = sessions;
+		this.requests = new DefaultOAuth2AuthorizationRequestResolver(registrations);
+		this.requests.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
+	}
+
+	/**
+	 * Begins.
+	 * @param page where the issuer is to send the browser back to. The issuer checks it
+	 */
+	SignInOffer begin(String page, HttpServletRequest http) {
+		ClientRegistration registration = registration();
+		OAuth2AuthorizationRequest request = OAuth2AuthorizationRequest
+			.from(Objects.requireNonNull(this.requests.resolve(http, registration.getRegistrationId())))
+			.redirectUri(page)
+			.build();
+		return new SignInOffer(registration.getClientName(), request.getAuthorizationRequestUri(), request.getState(),
+				request.getAttribute(OidcParameterNames.NONCE), request.getAttribute(PkceParameterNames.CODE_VERIFIER));
+	}
+
+	/**
+	 * Ends.
+	 * @param code from the issuer
+	 */
+	SignedIn end(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
+		ClientRegistration registration = registration();
+		IssuerUsers.Answer answer = ask(() -> this.users.byCode(registration, code, page,
+				Map.of(OidcParameterNames.NONCE, nonce, PkceParameterNames.CODE_VERIFIER, codeVerifier)));
+		OidcUser user = Objects.requireNonNull(answer.user());
+		Session session = withRole(() -> this.sessions.begin(user.getClaims()));
+		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
+		log.info("{} has signed in", session.name());
+		if (answer.refreshToken() == null && this.warnedOfNoRefresh.compareAndSet(false, true)) {
+			log.warn("The issuer gives no refresh token, so a disabled person keeps access until the session ends. "
+					+ "Allow refresh tokens for the client, or add the scope offline_access");
+		}
+		return new SignedIn(tokens(session, String.valueOf(user.getSubject()), answer),
+				signOutPage(registration, user, page));
+	}
+
+	/** Continues a session if the issuer still knows the person, with today's role. */
+	SignedIn renew(String text, HttpServletRequest http) {
+		Sessions.Renewal renewal;
+		try {
+			renewal = this.sessions.open(text);
+		}
+		catch (IllegalArgumentException ex) {
+			throw Problem.SIGN_IN_REFUSED.exception(reason(ex) + ".");
+		}
+		http.setAttribute(AuditLog.SIGNED_IN, renewal.session().caller());
+		String subject = Objects.requireNonNull(renewal.issuerData().get(SUBJECT));
+		ClientRegistration registration = registration();
+		IssuerUsers.Answer answer = ask(() -> this.users.byRefreshToken(registration,
+				Objects.requireNonNull(renewal.issuerData().get(REFRESH_TOKEN))));
+		OidcUser user = answer.user();
+		if (user != null && !subject.equals(user.getSubject())) {
+			throw Problem.SIGN_IN_REFUSED.exception("The issuer names another person than at the sign-in.");
+		}
+		Session session = (user != null) ? withRole(() -> this.sessions.update(renewal.session(), user.getClaims()))
+				: renewal.session();
+		return new SignedIn(tokens(session, subject, answer), null);
+	}
+
+	private Sessions.Tokens tokens(Session session, String subject, IssuerUsers.Answer answer) {
+		OAuth2RefreshToken refresh = answer.refreshToken();
+		return this.sessions.tokens(session,
+				(refresh != null) ? Map.of(SUBJECT, subject, REFRESH_TOKEN, refresh.getTokenValue()) : null);
+	}
+
+	/**
+	 * Ends a session at all replicas.
+	 * @param token a bearer token of the session, expired or not
+	 */
+	CompletableFuture<Void> signOut(String token, HttpServletRequest http) {
+		Session session = this.sessions.find(token);
+		if (session == null) {
+			throw new InvalidRequestException("token", "token is no session of this service.");
+		}
+		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
+		return this.signOuts.add(session).thenRun(() -> log.info("{} has signed out", session.name()));
+	}
+
+	private ClientRegistration registration() {
+		try {
+			ClientRegistration first = this.registrations.iterator().next();
+			if (this.away.compareAndSet(true, false)) {
+				log.info("The description of the issuer can be read again.");
+			}
+			return first;
+		}
+		catch (IllegalArgumentException | IllegalStateException ex) {
+			if (this.away.compareAndSet(false, true)) {
+				log.warn("The description of the issuer cannot be read, so nobody can sign in to the console", ex);
+			}
+			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+			throw Problem.ISSUER_AWAY.exception("The description of the issuer cannot be read: " + reason(cause)
+					+ (cause.toString().contains("CertPath") ? ". Set roster.access.issuer-ssl-bundle" : ""));
+		}
+	}
+
+	private static String reason(Throwable cause) {
+		return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+	}
+
+	private IssuerUsers.Answer ask(Supplier<IssuerUsers.Answer> question) {
+		try {
+			return question.get();
+		}
+		catch (AuthenticationException | OAuth2AuthorizationException | JwtException ex) {
+			this.failures.write(reason(ex));
+			for (Throwable cause = ex; cause != null; cause = cause.getCause()) {
+				if (cause instanceof ResourceAccessException || cause instanceof HttpServerErrorException) {
+					throw Problem.ISSUER_AWAY.exception("The issuer cannot be reached: "
+							+ reason(NestedExceptionUtils.getMostSpecificCause(cause)));
+				}
+			}
+			throw Problem.SIGN_IN_REFUSED.exception("The issuer says: " + reason(ex));
+		}
+	}
+
+	private static Session withRole(Supplier<Session> session) {
+		try {
+			return session.get();
+		}
+		catch (IllegalArgumentException ex) {
+			log.warn("A sign-in was refused: {}", reason(ex));
+			throw Problem.SIGN_IN_REFUSED.exception(reason(ex));
+		}
+	}
+
+	private static @Nullable String signOutPage(ClientRegistration registration, OidcUser user, String page) {
+		Object endpoint = registration.getProviderDetails().getConfigurationMetadata().get("end_session_endpoint");
+		return (endpoint == null) ? null
+				: UriComponentsBuilder.fromUriString(endpoint.toString())
+					.queryParam("id_token_hint", "{token}")
+					.queryParam("client_id", "{client}")
+					.queryParam("post_logout_redirect_uri", "{page}")
+					.encode()
+					.buildAndExpand(user.getIdToken().getTokenValue(), registration.getClientId(), page)
+					.toUriString();
+	}
+
+}

@@ -1,0 +1,48 @@
+package io.roster.registry.access.signin;
+
+import io.roster.http.access.Sessions;
+import io.roster.http.access.SignOuts;
+import io.roster.http.client.IssuerConnection;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.security.oauth2.client.autoconfigure.ConditionalOnOAuth2ClientRegistrationProperties;
+import org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
+import org.springframework.security.oauth2.client.registration.SupplierClientRegistrationRepository;
+import org.springframework.util.Assert;
+
+/**
+ * Takes the issuer from Spring Boot's properties {@code spring.security.oauth2.client.*}.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnOAuth2ClientRegistrationProperties
+@EnableConfigurationProperties(OAuth2ClientProperties.class)
+class SignInConfiguration {
+
+	/**
+	 * Asks the issuer when somebody first signs in. Spring Boot does so at the start,
+	 * which then fails if the issuer is away.
+	 */
+	@Bean
+	SupplierClientRegistrationRepository clientRegistrations(OAuth2ClientProperties properties,
+			IssuerConnection issuer) {
+		Assert.state(properties.getRegistration().size() <= 1,
+				"The console has one sign-in, and spring.security.oauth2.client.registration has "
+						+ properties.getRegistration().keySet());
+		return new SupplierClientRegistrationRepository(
+				() -> new InMemoryClientRegistrationRepository(IssuerDescription.read(properties, issuer)));
+	}
+
+	@Bean
+	SignIn signIn(SupplierClientRegistrationRepository registrations, IssuerConnection issuer,
+			ObjectProvider<Sessions> configured, ObjectProvider<SignOuts> signOuts) {
+		Sessions sessions = configured.getIfAvailable(() -> {
+			throw Sessions.noKey();
+		});
+		return new SignIn(registrations, new IssuerUsers(issuer, sessions), sessions, signOuts.getObject());
+	}
+
+}

@@ -1,0 +1,69 @@
+package io.roster.registry.access.signin;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The calls with which the console signs somebody in and out. Only the console makes
+ * them.
+ */
+@Hidden
+@RestController
+@RequestMapping("/api/v1")
+@RequiredArgsConstructor
+class SignInController {
+
+	private final ObjectProvider<SignIn> signIn;
+
+	@GetMapping("/sign-in")
+	SignInOffer begin(@RequestParam String page, HttpServletRequest request) {
+		SignIn configured = this.signIn.getIfAvailable();
+		return (configured != null) ? configured.begin(page, request) : SignInOffer.NONE;
+	}
+
+	@PostMapping("/sign-in")
+	SignedIn end(@RequestBody SignInBody body, HttpServletRequest request) {
+		String code = SignInBody.require("code", body.code());
+		String page = SignInBody.require("page", body.page());
+		String nonce = SignInBody.require("nonce", body.nonce());
+		String codeVerifier = SignInBody.require("codeVerifier", body.codeVerifier());
+		return configured().end(code, page, nonce, codeVerifier, request);
+	}
+
+	@PostMapping("/sign-in/renew")
+	SignedIn renew(@RequestBody TokenBody body, HttpServletRequest request) {
+		String token = SignInBody.require("token", body.token());
+		return configured().renew(token, request);
+	}
+
+	@PostMapping("/sign-out")
+	CompletableFuture<ResponseEntity<Void>> signOut(@RequestBody TokenBody body, HttpServletRequest request) {
+		String token = SignInBody.require("token", body.token());
+		return configured().signOut(token, request).thenApply((done) -> ResponseEntity.noContent().build());
+	}
+
+	private SignIn configured() {
+		return this.signIn.getIfAvailable(() -> {
+			throw Problem.SIGN_IN_REFUSED.exception("No issuer is configured.");
+		});
+	}
+
+	/** The token stands in the body, because an expired one in the header is refused. */
+	record TokenBody(@Nullable String token) {
+	}
+
+}

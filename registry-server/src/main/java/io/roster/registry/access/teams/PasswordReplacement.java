@@ -1,0 +1,163 @@
+package io.roster.registry.access.teams;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Node;
+import io.roster.coordination.znode.SeparateSession;
+import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.shared.problem.Problem;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+
+/**
+ * Replaces both passwords of a team, in two steps. Between the steps, the old and the new
+ * passwords are valid, and the team restarts its processes. Any replica can repeat a step
+ * that was interrupted. All methods block.
+ */
+@RequiredArgsConstructor
+final class PasswordReplacement {
+
+	/** The names below one znode may need more than ZooKeeper's default of 1 MB. */
+	private static final int LARGEST_LIST = 64 << 20;
+
+	private final Coordination coordination;
+
+	private final Stored team;
+
+	/** Records a step in the change log. */
+	private final Supplier<Op> change;
+
+	/**
+	 * Returns the same users until {@link #finish}, so that a lost answer does no harm.
+	 */
+	TeamUsers begin() throws KeeperException, InterruptedException {
+		try (SeparateSession session = open()) {
+			TeamStore store = lock(session);
+			TeamRecord record = this.team.record();
+			TeamUsers users = newUsers().orElse(null);
+			if (users == null) {
+				users = TeamUsers.random(this.team.name());
+				record = record.withNext(TeamRecord.of(users, keys()));
+				store.commit(this.team.replaceWith(record), this.change.get());
+			}
+			session.setAcl(path(), record.acl(this.coordination.access()));
+			return users;
+		}
+	}
+
+	/**
+	 * Puts the new users in the place of the old ones, in all ACLs of the team.
+	 * @param force whether to do so while processes use an old password
+	 */
+	void finish(boolean force) throws KeeperException, InterruptedException {
+		TeamUsers users = newUsers().orElseThrow(() -> Problem.TEAM_REFUSED
+			.exception("The team '%s' has no new passwords. Make them first.".formatted(this.team.name().text())));
+		try (SeparateSession session = open()) {
+			TeamStore store = lock(session);
+			check(session, users, force);
+			new AclWalk(session.znodes()).visit(path(), (path, acl) -> replace(session, path, acl, users));
+			store.commit(this.team.replaceWith(TeamRecord.of(users, keys())), this.change.get());
+		}
+	}
+
+	private SeparateSession open() throws KeeperException, InterruptedException {
+		return SeparateSession.open(this.coordination, this.team.record().users(this.team.name(), keys()),
+				LARGEST_LIST);
+	}
+
+	private TeamStore lock(SeparateSession session) throws KeeperException, InterruptedException {
+		TeamStore store = TeamLock.acquire(session.znodes(), this.team);
+		List<ACL> acl = new AclWalk(session.znodes()).acls(List.of(path())).getOrDefault(path(), List.of());
+		if (!this.team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList())) {
+			throw Problem.TEAM_REFUSED.exception(("'%s' is gone, or its ACL does not name the user of the team. "
+					+ "Correct the ACL, or remove the team.")
+				.formatted(path()));
+		}
+		return store;
+	}
+
+	/** Refuses before anything is changed. */
+	private void check(SeparateSession session, TeamUsers users, boolean force)
+			throws KeeperException, InterruptedException {
+		try {
+			new AclWalk(session.znodes()).visit(path(), (path, acl) -> {
+				// ZooKeeper shows this hash to a user who may not change the ACL.
+				if (acl.stream().anyMatch((entry) -> isOld(entry, users) && entry.getId().getId().endsWith(":x"))) {
+					throw KeeperException.create(KeeperException.Code.NOAUTH, path);
+				}
+				if (!force && acl.stream().anyMatch((entry) -> isOld(entry, users)) && isEphemeral(session, path)) {
+					throw Problem.TEAM_REFUSED.exception(("Processes of the team still use an old password: '%s' "
+							+ "belongs to a session. Restart them without the old passwords, or force the end.")
+						.formatted(path));
+				}
+			});
+		}
+		catch (NoAuthException ex) {
+			throw Problem.TEAM_REFUSED.exception(("The ZooKeeper users that this server knows may not change the ACL "
+					+ "of '%s'. Give the team's new user all rights there, and repeat the call.")
+				.formatted(ex.getPath()));
+		}
+	}
+
+	private static boolean isEphemeral(SeparateSession session, String path)
+			throws KeeperException, InterruptedException {
+		List<Node> found = TeamStore.decided(session.stat(path)).nodes();
+		return found.stream().map(Node::stat).anyMatch((stat) -> stat != null && stat.getEphemeralOwner() != 0);
+	}
+
+	private void replace(SeparateSession session, String path, List<ACL> acl, TeamUsers users)
+			throws KeeperException, InterruptedException {
+		if (acl.stream().noneMatch((entry) -> isOld(entry, users))) {
+			return;
+		}
+		try {
+			Stream<ACL> next = acl.stream().map((entry) -> new ACL(entry.getPerms(), successor(entry.getId(), users)));
+			session.setAcl(path, new ArrayList<>(next.distinct().toList()));
+		}
+		catch (NoNodeException ex) {
+			// A znode may go at any time, with its session.
+		}
+	}
+
+	private boolean isOld(ACL entry, TeamUsers users) {
+		return !successor(entry.getId(), users).equals(entry.getId());
+	}
+
+	/** By the name of the user, so that no earlier password stays either. */
+	private Id successor(Id id, TeamUsers users) {
+		if (!id.getScheme().equals("digest") || keys().stream().map(DigestCredentials::id).anyMatch(id::equals)) {
+			return id;
+		}
+		return users.both()
+			.stream()
+			.filter((user) -> id.getId().startsWith(user.username() + ":"))
+			.map(DigestCredentials::id)
+			.findFirst()
+			.orElse(id);
+	}
+
+	private Optional<TeamUsers> newUsers() {
+		return Optional.ofNullable(this.team.record().next())
+			.flatMap((next) -> TeamUsers.decrypt(this.team.name(), next.passwords(), keys()));
+	}
+
+	private List<DigestCredentials> keys() {
+		return TeamUsers.keys(this.coordination.access().own());
+	}
+
+	private String path() {
+		return this.team.name().path();
+	}
+
+}

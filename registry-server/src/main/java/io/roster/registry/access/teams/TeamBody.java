@@ -1,0 +1,36 @@
+package io.roster.registry.access.teams;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.apache.zookeeper.StatsTrack;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A team to be added.
+ */
+@Schema(name = "NewTeam", description = "The team to add.")
+record TeamBody(
+		@Schema(description = "Up to 40 characters of a-z, 0-9 and -. The team gets the znode with this name.",
+				example = "team-a") @Nullable String name,
+		@Schema(description = "The quota of znodes, at least 100. By default 100000.",
+				example = "100000") @Nullable Long maxZnodes,
+		@Schema(description = "The quota of data in bytes, at least 100000. By default 100000000.",
+				example = "100000000") @Nullable Long maxBytes,
+		@Schema(description = "Why. The change log keeps it.", example = "new team") @Nullable String reason) {
+
+	StatsTrack quota() {
+		StatsTrack quota = new StatsTrack();
+		quota.setCountHardLimit(limit("maxZnodes", this.maxZnodes, 100, 100_000));
+		quota.setByteHardLimit(limit("maxBytes", this.maxBytes, 100_000, 100_000_000));
+		return quota;
+	}
+
+	/** With less than the least, the servers of the team have no room for their own. */
+	private static long limit(String field, @Nullable Long value, long least, long usual) {
+		if (value != null && value < least) {
+			throw new InvalidRequestException(field, "%s is at least %d, and not %d.".formatted(field, least, value));
+		}
+		return (value != null) ? value : usual;
+	}
+
+}

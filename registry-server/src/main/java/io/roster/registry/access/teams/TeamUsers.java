@@ -1,0 +1,110 @@
+package io.roster.registry.access.teams;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+import io.roster.coordination.DigestCredentials;
+
+import org.springframework.security.crypto.keygen.KeyGenerators;
+
+/**
+ * The two ZooKeeper users of a team. Only they can delete the znodes of the team, so
+ * their passwords are kept for the removal. They are encrypted by AES-GCM, with a key
+ * that is derived from the ZooKeeper password of this server.
+ *
+ * @param servers the user of the team's Roster servers
+ * @param applications the user of its applications
+ */
+record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
+
+	private static final int PASSWORD_BYTES = 20;
+
+	private static final int NONCE_BYTES = 12;
+
+	private static final int TAG_BYTES = 16;
+
+	private static final int ENCRYPTED_BYTES = NONCE_BYTES + 2 * PASSWORD_BYTES + TAG_BYTES;
+
+	static TeamUsers random(TeamName team) {
+		return of(team, KeyGenerators.secureRandom(2 * PASSWORD_BYTES).generateKey());
+	}
+
+	private static TeamUsers of(TeamName team, byte[] passwords) {
+		HexFormat hex = HexFormat.of();
+		return new TeamUsers(new DigestCredentials(team.text(), hex.formatHex(passwords, 0, PASSWORD_BYTES)),
+				new DigestCredentials(team.text() + "-apps",
+						hex.formatHex(passwords, PASSWORD_BYTES, passwords.length)));
+	}
+
+	/** Those of the users of this server that have a password. */
+	static List<DigestCredentials> keys(List<DigestCredentials> own) {
+		return own.stream().filter((user) -> !user.isCertificate()).toList();
+	}
+
+	/** Encrypts the passwords, once for each key. */
+	List<String> encrypt(List<DigestCredentials> keys) {
+		return keys.stream().map(this::encryptFor).toList();
+	}
+
+	private String encryptFor(DigestCredentials key) {
+		byte[] nonce = KeyGenerators.secureRandom(NONCE_BYTES).generateKey();
+		byte[] passwords = HexFormat.of().parseHex(this.servers.password() + this.applications.password());
+		try {
+			byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, this.servers.username(), key, nonce).doFinal(passwords);
+			return Base64.getEncoder()
+				.encodeToString(ByteBuffer.allocate(ENCRYPTED_BYTES).put(nonce).put(encrypted).array());
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException("This JVM cannot encrypt by AES-GCM", ex);
+		}
+	}
+
+	/** The users, if one of the keys fits one of the texts. */
+	static Optional<TeamUsers> decrypt(TeamName team, List<String> texts, List<DigestCredentials> keys) {
+		return keys.stream()
+			.flatMap((key) -> texts.stream().flatMap((text) -> decryptOne(team, text, key).stream()))
+			.findFirst();
+	}
+
+	private static Optional<TeamUsers> decryptOne(TeamName team, String text, DigestCredentials key) {
+		try {
+			byte[] bytes = Base64.getDecoder().decode(text);
+			return (bytes.length != ENCRYPTED_BYTES) ? Optional.empty()
+					: Optional.of(of(team, cipher(Cipher.DECRYPT_MODE, team.text(), key, bytes).doFinal(bytes,
+							NONCE_BYTES, bytes.length - NONCE_BYTES)));
+		}
+		catch (AEADBadTagException | IllegalArgumentException ex) {
+			return Optional.empty();
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException("This JVM cannot decrypt by AES-GCM", ex);
+		}
+	}
+
+	private static Cipher cipher(int mode, String team, DigestCredentials key, byte[] nonce)
+			throws GeneralSecurityException {
+		Mac derivation = Mac.getInstance("HmacSHA256");
+		derivation.init(new SecretKeySpec(key.password().getBytes(StandardCharsets.UTF_8), derivation.getAlgorithm()));
+		byte[] derived = derivation.doFinal(("Roster team " + team).getBytes(StandardCharsets.UTF_8));
+		Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+		cipher.init(mode, new SecretKeySpec(derived, "AES"),
+				new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
+		return cipher;
+	}
+
+	List<DigestCredentials> both() {
+		return List.of(this.servers, this.applications);
+	}
+
+}

@@ -1,0 +1,256 @@
+package io.roster.registry.access.teams;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Znodes;
+import io.roster.locks.queue.FencingFloor;
+import io.roster.registry.access.acl.AclProperties;
+import io.roster.registry.access.acl.ReservedPaths;
+import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.access.teams.TeamView.State;
+import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.problem.Problem;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Quotas;
+import org.apache.zookeeper.StatsTrack;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Lists, adds and removes teams, and replaces their passwords. All methods block.
+ */
+@Slf4j
+@Component
+@RequiredArgsConstructor
+class Teams {
+
+	private static final byte[] EMPTY = {};
+
+	private final Coordination coordination;
+
+	private final ChangeLog changes;
+
+	private final AclProperties properties;
+
+	private final ZnodeRoots roots;
+
+	/** The paths in roster.zookeeper.teams. */
+	private List<String> configured() {
+		return this.properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
+	}
+
+	List<TeamView> list() throws KeeperException, InterruptedException {
+		TeamStore store = TeamStore.of(this.coordination);
+		List<TeamView> teams = new ArrayList<>();
+		for (String path : configured()) {
+			teams.add(view(store, path, null));
+		}
+		for (Stored team : store.all()) {
+			teams.add(view(store, team.name().path(), team));
+		}
+		teams.sort(Comparator.comparing(TeamView::name));
+		return teams;
+	}
+
+	/** A team in the properties has no record. */
+	private static TeamView view(TeamStore store, String path, @Nullable Stored team)
+			throws KeeperException, InterruptedException {
+		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
+		StatsTrack quota = numbers(store.read(Quotas.limitPath(path)));
+		State state = (team == null) ? State.CONFIGURED
+				: (team.record().removing() != null) ? State.REMOVING : State.ADDED;
+		Boolean replacing = (team != null && team.record().next() != null) ? Boolean.TRUE : null;
+		return new TeamView(path.substring(1), path, (team != null) ? team.id() : null, state, replacing,
+				known(used.getCount()), known(quota.getCountHardLimit()), known(used.getBytes()),
+				known(quota.getByteHardLimit()));
+	}
+
+	private static StatsTrack numbers(@Nullable Node node) {
+		byte[] data = (node != null) ? node.data() : null;
+		try {
+			return (data != null) ? new StatsTrack(new String(data, StandardCharsets.UTF_8)) : new StatsTrack();
+		}
+		catch (IllegalArgumentException ex) {
+			// Somebody has written it by hand. The other teams are still listed.
+			return new StatsTrack();
+		}
+	}
+
+	private static @Nullable Long known(long number) {
+		return (number >= 0) ? number : null;
+	}
+
+	/** One transaction, which takes over nothing that exists. */
+	AddedTeam add(TeamName name, StatsTrack quota, Author author) throws KeeperException, InterruptedException {
+		List<DigestCredentials> keys = TeamUsers.keys(this.coordination.access().own());
+		requirePossible(keys);
+		requireNotReserved(name);
+		requireNotLikeZookeeper(name);
+		TeamStore store = TeamStore.of(this.coordination);
+		Stored existing = store.find(name);
+		if (existing != null) {
+			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text())
+					+ ((existing.record().removing() != null) ? " Its removal has not ended: repeat it first." : ""));
+		}
+		TeamUsers users = TeamUsers.random(name);
+		List<Op> creation = creation(store.znodes(), name, TeamRecord.of(users, keys), quota);
+		creation.addAll(floor(store, name, users));
+		creation.add(change(Change.Action.CREATED, name, author).get());
+		Reply reply = TeamStore.decided(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
+		KeeperException failure = reply.failure();
+		if (failure != null && reply.outcome() == Outcome.EXISTS) {
+			throw Problem.TEAM_REFUSED
+				.exception("The znode '%s' exists already. Choose another name.".formatted(failure.getPath()));
+		}
+		if (failure != null) {
+			throw failure;
+		}
+		log.info("The team {} was added by {}", name.text(), author.by());
+		return new AddedTeam(name.text(), connectString() + name.path(), this.coordination.tls() != null,
+				users.servers().username(), users.servers().password(), users.applications().username(),
+				users.applications().password(), quota.getCountHardLimit(), quota.getByteHardLimit());
+	}
+
+	/**
+	 * A team that was lost with the ensemble, and is in no backup, is added again. So a
+	 * team's tokens begin at the ensemble's floor.
+	 */
+	private List<Op> floor(TeamStore store, TeamName name, TeamUsers users)
+			throws KeeperException, InterruptedException {
+		List<ACL> acl = new ZnodeAccess(List.of(users.servers()), List.of(users.applications()),
+				List.of(new ACL(Perms.CREATE, store.znodes().access().own().get(0).id())))
+			.acl(ZnodeGrant.SHARED);
+		String root = name.path() + TeamRoots.DEFAULT.locks();
+		List<String> paths = store.floor(this.roots.locks(), Long.MAX_VALUE).paths(root);
+		return paths.isEmpty() ? List.of() : List.of(Op.create(root, EMPTY, acl, CreateMode.PERSISTENT),
+				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
+	}
+
+	private void requirePossible(List<DigestCredentials> keys) {
+		if (keys.isEmpty()) {
+			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user with a password. "
+					+ "Set roster.zookeeper.username and roster.zookeeper.password.");
+		}
+		if (connectString().contains("/")) {
+			throw Problem.TEAM_REFUSED.exception("This server has only a part of the ensemble (" + connectString()
+					+ "), and cannot set quotas. Call a registry-server whose connect string has no path.");
+		}
+	}
+
+	private void requireNotReserved(TeamName name) {
+		ReservedPaths.of(this.roots, this.properties).with(configured()).overlap(name.path()).ifPresent((root) -> {
+			throw Problem.TEAM_REFUSED.exception(configured().contains(root)
+					? "'%s' belongs to a team in roster.zookeeper.teams.".formatted(root)
+					: "'%s' belongs to Roster or to ZooKeeper, and cannot be the znode of a team.".formatted(root));
+		});
+	}
+
+	/**
+	 * ZooKeeper's {@code DataTree.deleteNode} takes all paths that begin like its own for
+	 * those of quotas. A delete below such a team could end the quota of another team.
+	 */
+	private static void requireNotLikeZookeeper(TeamName name) {
+		if (name.path().startsWith(Quotas.procZookeeper)) {
+			throw Problem.TEAM_REFUSED.exception(
+					"ZooKeeper takes '%s' for a znode of its own. Choose a name that does not begin with 'zookeeper'."
+						.formatted(name.path()));
+		}
+	}
+
+	private String connectString() {
+		return this.coordination.client().getZookeeperClient().getCurrentConnectionString().replaceFirst("/$", "");
+	}
+
+	/** ZooKeeper counts the use when the znode with the statistics is created. */
+	private static List<Op> creation(Znodes znodes, TeamName name, TeamRecord record, StatsTrack quota) {
+		String path = name.path();
+		StatsTrack used = new StatsTrack();
+		used.setCount(0);
+		used.setBytes(0);
+		CreateMode mode = CreateMode.PERSISTENT;
+		return new ArrayList<>(List.of(Op.create(path, EMPTY, record.acl(znodes.access()), mode),
+				znodes.creation(Quotas.quotaPath(path), EMPTY, ZnodeGrant.READABLE, mode),
+				znodes.creation(Quotas.limitPath(path), quota.getStatsBytes(), ZnodeGrant.READABLE, mode),
+				znodes.creation(Quotas.statPath(path), used.getStatsBytes(), ZnodeGrant.READABLE, mode),
+				znodes.creation(name.recordPath(), record.bytes(), ZnodeGrant.PRIVATE, mode)));
+	}
+
+	/** Gives a team new passwords. The old ones stay valid. */
+	NewPasswords addPasswords(TeamName name, Author author) throws KeeperException, InterruptedException {
+		TeamUsers users = replacement(name, author).begin();
+		log.info("The new passwords of the team {} were given to {}", name.text(), author.by());
+		return NewPasswords.of(users);
+	}
+
+	/**
+	 * Ends the old passwords of a team.
+	 * @param force whether to do so while processes use them
+	 */
+	void removeOldPasswords(TeamName name, boolean force, Author author) throws KeeperException, InterruptedException {
+		replacement(name, author).finish(force);
+		log.info("The old passwords of the team {} were removed by {}", name.text(), author.by());
+	}
+
+	private PasswordReplacement replacement(TeamName name, Author author) throws KeeperException, InterruptedException {
+		Stored team = existing(name);
+		requirePossible(TeamUsers.keys(this.coordination.access().own()));
+		if (team.record().removing() != null) {
+			throw Problem.TEAM_REFUSED.exception("The removal of the team '%s' has begun.".formatted(name.text()));
+		}
+		return new PasswordReplacement(this.coordination, team, change(Change.Action.CHANGED, name, author));
+	}
+
+	/**
+	 * Removes a team, or ends a removal that was interrupted.
+	 * @param id the id that the caller has seen; {@code null} for any team of this name
+	 * @param force whether to remove a team whose processes still run
+	 */
+	void remove(TeamName name, @Nullable String id, boolean force, Author author)
+			throws KeeperException, TimeoutException, InterruptedException {
+		Stored team = existing(name);
+		if (id != null && !id.equals(team.id())) {
+			throw Problem.TEAM_REFUSED.exception(("The team '%s' was removed and added again: its id is %s. "
+					+ "Read the list of the teams before you repeat the removal.")
+				.formatted(name.text(), team.id()));
+		}
+		new TeamRemoval(this.coordination, team).run(force, change(Change.Action.DELETED, name, author));
+		log.info("The team {} was removed by {}", name.text(), author.by());
+	}
+
+	private Stored existing(TeamName name) throws KeeperException, InterruptedException {
+		requireNotReserved(name);
+		Stored team = TeamStore.of(this.coordination).find(name);
+		if (team == null) {
+			throw Problem.NO_SUCH_TEAM.exception("There is no team '%s'.".formatted(name.text()));
+		}
+		return team;
+	}
+
+	private Supplier<Op> change(Change.Action action, TeamName name, Author author) {
+		return () -> this.changes.toOperation(Change.ofZnode(action, name.path(), author));
+	}
+
+}

@@ -1,8 +1,0 @@
-/**
- * Who may use which znodes. {@code AclConfiguration} keeps the ACLs of the ensemble
- * closed where this server has credentials.
- */
-@NullMarked
-package io.roster.registry.acl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Reads YAML and properties files with the loaders of Spring Boot. Nothing here knows
- * ZooKeeper. Begin with {@code ConfigFile}.
- */
-@NullMarked
-package io.roster.registry.appconfig.file;
-
-import org.jspecify.annotations.NullMarked;

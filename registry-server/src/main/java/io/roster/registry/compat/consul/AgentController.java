@@ -1,0 +1,252 @@
+package io.roster.registry.compat.consul;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.roster.discovery.InstanceStatus;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.compat.consul.ConsulRegistration.Field;
+import io.roster.registry.instances.registration.ClientStates.ClientState;
+import io.roster.registry.instances.registration.HealthCheck;
+import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.registration.RegistrationOwner;
+import io.roster.registry.instances.registration.Registrations;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The calls of Consul's clients to their agent. A real agent runs on the machine of its
+ * clients. Here, the clients of one address have an agent of their own: they see and
+ * change what was registered from this address.
+ */
+@Slf4j
+@Hidden
+@RestController
+@RequestMapping("/v1/agent")
+@RequiredArgsConstructor
+class AgentController extends ConsulErrors {
+
+	private static final String CHECK = "service:";
+
+	private static final int LONGEST_REASON = 200;
+
+	private final Registrations registrations;
+
+	private final ConsulClients clients;
+
+	private final ConsulViews views;
+
+	private final ConsulProperties properties;
+
+	@PutMapping("/service/register")
+	CompletableFuture<Void> register(@RequestBody(required = false) byte @Nullable [] body,
+			@RequestParam(name = "replace-existing-checks", required = false) @Nullable String replace,
+			HttpServletRequest request) {
+		ConsulRegistration read = ConsulRegistration.read(ConsulBody.parse(body), request.getRemoteAddr(),
+				this.properties);
+		List<HealthCheck> checks = read.registration().checks();
+		ClientState known = this.clients.state(read.key().registrationId());
+		return this.registrations
+			.register(read.key(), read.registration(),
+					(before) -> ConsulRegistration.merge(before, checks, ConsulQueries.isSet(replace)),
+					RegistrationOwner.of(request))
+			.thenRun(() -> warnOfAnotherAddress(known, read));
+	}
+
+	/** Two instances with the same id overwrite each other. */
+	private static void warnOfAnotherAddress(@Nullable ClientState known, ConsulRegistration read) {
+		String now = read.registration().fields().path(Field.ADDRESS.key).asString("");
+		String before = (known != null) ? Field.ADDRESS.of(known) : now;
+		if (!now.equals(before)) {
+			log.warn(
+					"The Consul service '{}' has moved from {} to {}. If both addresses have an instance, "
+							+ "give each instance an id of its own",
+					read.key().id().replaceAll("\\p{Cntrl}", "?"), before, now);
+		}
+	}
+
+	@PutMapping("/service/deregister/{*id}")
+	CompletableFuture<Void> deregister(@PathVariable String id, HttpServletRequest request) {
+		return this.registrations.deregister(key(id, request), RegistrationOwner.of(request)).thenAccept((there) -> {
+			if (!there) {
+				throw unknown("service", withoutSlash(id));
+			}
+		});
+	}
+
+	@PutMapping("/service/maintenance/{*id}")
+	CompletableFuture<Void> maintain(@PathVariable String id, @RequestParam String enable,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
+		return this.registrations.overrideStatus(key(id, request),
+				ConsulQueries.isSet(enable) ? InstanceStatus.OUT_OF_SERVICE : null, null, line(reason),
+				RegistrationOwner.of(request));
+	}
+
+	/** The console shows it in one line. */
+	private static @Nullable String line(@Nullable String reason) {
+		String text = (reason != null) ? reason.replaceAll("\\p{Cntrl}", " ").strip() : "";
+		int[] first = text.codePoints().limit(LONGEST_REASON).toArray();
+		return text.isEmpty() ? null : new String(first, 0, first.length);
+	}
+
+	private RegistrationKey key(String path, HttpServletRequest request) {
+		return ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), withoutSlash(path));
+	}
+
+	/** An id is the rest of a path: it may have slashes of its own, as in Consul. */
+	private static String withoutSlash(String path) {
+		return path.startsWith("/") ? path.substring(1) : path;
+	}
+
+	/** Adds a check to a service that is there. */
+	@PutMapping("/check/register")
+	CompletableFuture<Void> addCheck(@RequestBody(required = false) byte @Nullable [] body,
+			HttpServletRequest request) {
+		ConsulBody check = ConsulBody.parse(body);
+		String service = check.text("ServiceID");
+		if (service.isEmpty()) {
+			throw new InvalidRequestException("ServiceID",
+					"ServiceID is missing: Roster checks services, and no machines.");
+		}
+		String id = ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), service).registrationId();
+		String address = Optional.ofNullable(this.clients.state(id))
+			.map(Field.ADDRESS::of)
+			.orElseThrow(() -> unknown("service", service));
+		HealthCheck read = ConsulCheck.read(check, check.text("Name", CHECK + service), check.text("Name"), address);
+		return this.registrations.addChecks(id, service,
+				(before) -> ConsulRegistration.merge(before, List.of(read), false), RegistrationOwner.of(request));
+	}
+
+	@PutMapping("/check/deregister/{*check}")
+	CompletableFuture<Void> removeCheck(@PathVariable String check, HttpServletRequest request) {
+		return change(check, (found) -> null, request);
+	}
+
+	@PutMapping("/check/pass/{*check}")
+	CompletableFuture<Void> pass(@PathVariable String check, @RequestParam(defaultValue = "") String note,
+			HttpServletRequest request) {
+		return report(check, "passing", note, request);
+	}
+
+	@PutMapping("/check/warn/{*check}")
+	CompletableFuture<Void> warn(@PathVariable String check, @RequestParam(defaultValue = "") String note,
+			HttpServletRequest request) {
+		return report(check, "warning", note, request);
+	}
+
+	@PutMapping("/check/fail/{*check}")
+	CompletableFuture<Void> fail(@PathVariable String check, @RequestParam(defaultValue = "") String note,
+			HttpServletRequest request) {
+		return report(check, "critical", note, request);
+	}
+
+	@PutMapping("/check/update/{*check}")
+	CompletableFuture<Void> update(@PathVariable String check, @RequestBody(required = false) byte @Nullable [] body,
+			HttpServletRequest request) {
+		ConsulBody report = ConsulBody.parse(body);
+		return report(check, report.text("Status"), report.text("Output"), request);
+	}
+
+	private CompletableFuture<Void> report(String check, String word, String output, HttpServletRequest request) {
+		HealthCheck.State state = ConsulRegistration.state(word);
+		if (state == null) {
+			throw new InvalidRequestException("Status",
+					"Status is passing, warning or critical, and not '" + word + "'.");
+		}
+		return change(check, (found) -> {
+			if (found.ttlMs() == 0) {
+				throw new InvalidRequestException("CheckID",
+						"Check '" + found.id() + "' has no TTL: Roster makes it itself.");
+			}
+			return found.reported(state, output);
+		}, request);
+	}
+
+	/** Changes one check, or removes it. */
+	private CompletableFuture<Void> change(String path, Function<HealthCheck, @Nullable HealthCheck> change,
+			HttpServletRequest request) {
+		String check = withoutSlash(path);
+		String scope = this.properties.scope(request.getRemoteAddr());
+		String usual = ConsulRegistration.key(scope, check.startsWith(CHECK) ? check.substring(CHECK.length()) : check)
+			.registrationId();
+		// Every replica finds the usual id at once, also when it has not heard of it yet.
+		String id = ConsulClients.hasCheck(this.clients.state(usual), check) ? usual
+				: this.clients.withCheck(scope, check, request.getRemoteAddr()).orElse(usual);
+		UnaryOperator<List<HealthCheck>> changes = (before) -> {
+			if (before.stream().noneMatch((each) -> each.id().equals(check))) {
+				throw unknown("check", check);
+			}
+			return before.stream()
+				.flatMap((each) -> Stream.ofNullable(each.id().equals(check) ? change.apply(each) : each))
+				.toList();
+		};
+		return this.registrations.changeChecks(id, check, changes, RegistrationOwner.of(request));
+	}
+
+	private static RuntimeException unknown(String kind, String id) {
+		return Problem.INSTANCE_GONE.exception("Unknown " + kind + " ID '" + id + "' at the address of this client.");
+	}
+
+	@GetMapping("/services")
+	JsonNode services(HttpServletRequest request) {
+		ObjectNode services = JsonNodeFactory.instance.objectNode();
+		own(request).forEach((entry) -> services.set(entry.id(), this.views.service(entry)));
+		return services;
+	}
+
+	@GetMapping("/service/{*id}")
+	JsonNode service(@PathVariable String id, HttpServletRequest request) {
+		return own(request).stream()
+			.filter((entry) -> entry.id().equals(withoutSlash(id)))
+			.findFirst()
+			.map(this.views::service)
+			.orElseThrow(() -> unknown("service", withoutSlash(id)));
+	}
+
+	@GetMapping("/checks")
+	JsonNode checks(HttpServletRequest request) {
+		ObjectNode checks = JsonNodeFactory.instance.objectNode();
+		own(request).forEach((entry) -> entry.checks().forEach((check) -> {
+			ObjectNode shown = this.views.check(entry, check);
+			checks.set(shown.get("CheckID").asString(), shown);
+		}));
+		return checks;
+	}
+
+	/** Programs that clean up end what they see here: they see their own alone. */
+	private List<ConsulViews.Entry> own(HttpServletRequest request) {
+		ConsulQueries.requireKnown(request);
+		return this.views.entriesOfAgent(request.getRemoteAddr());
+	}
+
+	@GetMapping("/self")
+	JsonNode self(HttpServletRequest request) {
+		ObjectNode self = JsonNodeFactory.instance.objectNode();
+		self.putObject("Config")
+			.put("Datacenter", this.properties.datacenter())
+			.put("NodeName", request.getRemoteAddr())
+			.put("Server", false);
+		self.putObject("Member").put("Name", request.getRemoteAddr()).put("Addr", request.getRemoteAddr());
+		return self;
+	}
+
+}

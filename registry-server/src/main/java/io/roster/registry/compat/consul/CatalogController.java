@@ -1,0 +1,151 @@
+package io.roster.registry.compat.consul;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.roster.discovery.directory.Directory;
+import io.roster.http.access.Caller;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.compat.consul.ConsulAnswers.Question;
+import io.roster.registry.compat.consul.ConsulViews.Entry;
+import io.roster.registry.instances.registration.HealthCheck;
+import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * What Consul's clients ask about all services: the catalog, and their health.
+ */
+@Hidden
+@RestController
+@RequestMapping("/v1")
+@RequiredArgsConstructor
+class CatalogController extends ConsulErrors {
+
+	private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+	private final Directory directory;
+
+	private final ConsulQueries queries;
+
+	private final ConsulViews views;
+
+	private final ConsulOverview overview;
+
+	private final ConsulProperties properties;
+
+	/**
+	 * Without credentials there are no services, and no error: the health of a Spring
+	 * application asks so, although the application has a token.
+	 */
+	@GetMapping("/catalog/services")
+	Object services(HttpServletRequest request) {
+		if (Caller.of(request).map(Caller::role).isEmpty()) {
+			return ConsulQueries.answerWithoutToken(request);
+		}
+		return this.queries.answer(ConsulIndex.ALL, new Question<>("services", false,
+				() -> List.of(this.views.tagsOfServices()), (services) -> services, (all) -> true), request);
+	}
+
+	@GetMapping("/catalog/service/{name}")
+	Object service(@PathVariable String name, HttpServletRequest request) {
+		return this.queries.answer(name, new Question<>("catalog", true, () -> this.views.entriesInAnyCase(name),
+				this.views::catalog, hasTags(request)), request);
+	}
+
+	@GetMapping("/catalog/nodes")
+	Object nodes(HttpServletRequest request) {
+		return this.queries.answer(ConsulIndex.ALL,
+				new Question<>("nodes", true, this.overview::nodes, this.views::node, (all) -> true), request);
+	}
+
+	@GetMapping("/catalog/datacenters")
+	JsonNode datacenters() {
+		return JSON.arrayNode().add(this.properties.datacenter());
+	}
+
+	@GetMapping("/health/service/{name}")
+	Object health(@PathVariable String name, @RequestParam(required = false) @Nullable String passing,
+			HttpServletRequest request) {
+		boolean passingOnly = ConsulQueries.isSet(passing);
+		Predicate<Entry> hasTags = hasTags(request);
+		return this.queries.answer(name, new Question<>("health", true, () -> this.views.entriesInAnyCase(name),
+				this.views::health, (entry) -> hasTags.test(entry) && (!passingOnly || entry.passes())), request);
+	}
+
+	@GetMapping("/health/checks/{name}")
+	Object checks(@PathVariable String name, HttpServletRequest request) {
+		return this.queries.answer(name, checks(() -> this.views.entriesInAnyCase(name), null), request);
+	}
+
+	@GetMapping("/health/state/{state}")
+	Object state(@PathVariable String state, HttpServletRequest request) {
+		HealthCheck.State only = ConsulRegistration.state(state);
+		if (only == null && !state.equals("any")) {
+			throw new InvalidRequestException("state",
+					"The state is any, passing, warning or critical, and not '" + state + "'.");
+		}
+		return this.queries.answer(ConsulIndex.ALL, checks(() -> this.overview.withCheck(only), only), request);
+	}
+
+	/** Writes only the checks in the state: few of all checks are critical. */
+	private Question<CheckOf> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State only) {
+		Supplier<List<CheckOf>> found = () -> entries.get()
+			.stream()
+			.flatMap((entry) -> entry.checks().stream().map((check) -> new CheckOf(entry, check)))
+			.filter((each) -> only == null || each.check().state() == only)
+			.toList();
+		return new Question<>("checks " + only, true, found, (each) -> this.views.check(each.entry(), each.check()),
+				(all) -> true);
+	}
+
+	/**
+	 * Reads the tags from the request, because Spring would split a tag at its commas.
+	 */
+	private static Predicate<Entry> hasTags(HttpServletRequest request) {
+		String[] tags = request.getParameterValues("tag");
+		List<String> wanted = (tags != null) ? Stream.of(tags).filter((tag) -> !tag.isEmpty()).toList() : List.of();
+		return (entry) -> wanted.stream().allMatch((tag) -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase));
+	}
+
+	/** Clients look only whether there is one. */
+	@GetMapping("/status/leader")
+	JsonNode leader(HttpServletRequest request) {
+		boolean known = this.directory.loaded() && !this.directory.stale();
+		return JSON.stringNode(known ? request.getLocalAddr() + ":8300" : "");
+	}
+
+	/** An error, because 404 means to clients that there is no such key. */
+	@RequestMapping(
+			path = { "/kv/**", "/session/**", "/txn", "/event/**", "/query/**", "/acl/**", "/connect/**", "/config/**",
+					"/agent/connect/**", "/agent/force-leave/**", "/agent/health/**", "/agent/host", "/agent/join/**",
+					"/agent/leave", "/agent/maintenance", "/agent/members", "/agent/metrics/**", "/agent/monitor",
+					"/agent/reload", "/agent/token/**", "/agent/version", "/catalog/connect/**", "/catalog/deregister",
+					"/catalog/gateway-services/**", "/catalog/node/**", "/catalog/node-services/**",
+					"/catalog/register", "/coordinate/**", "/discovery-chain/**", "/exported-services",
+					"/health/connect/**", "/health/ingress/**", "/health/node/**", "/imported-services", "/internal/**",
+					"/operator/**", "/peering/**", "/peerings", "/snapshot", "/status/peers" },
+			method = { RequestMethod.GET, RequestMethod.PUT, RequestMethod.POST, RequestMethod.DELETE })
+	ResponseEntity<String> others(HttpServletRequest request) {
+		return answer(HttpStatus.NOT_IMPLEMENTED, "Roster does not offer " + request.getRequestURI()
+				+ ": it has services and their health, and no key-value store, sessions, ACLs, events or service mesh.");
+	}
+
+	private record CheckOf(Entry entry, HealthCheck check) {
+	}
+
+}

@@ -1,0 +1,157 @@
+package io.roster.registry.compat.consul;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.instances.registration.HealthCheck;
+import io.roster.registry.instances.registration.HealthCheck.State;
+import io.roster.registry.instances.registration.Probe;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.util.UriUtils;
+
+/**
+ * Reads the definition of a check: by heartbeats, by HTTP or by TCP.
+ */
+final class ConsulCheck {
+
+	private static final List<String> OTHERS = List.of("Args", "Script", "DockerContainerID", "GRPC", "H2PING", "UDP",
+			"OSService", "AliasNode", "AliasService");
+
+	private static final Set<String> METHODS = Set.of("GET", "HEAD");
+
+	/** Consul's own limit. */
+	private static final Duration SHORTEST_REMOVAL = Duration.ofMinutes(1);
+
+	/** A Consul agent keeps it for ever. */
+	private static final Duration REMOVAL = Duration.ofDays(3);
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
+
+	private static final int HTTP_PORT = 80;
+
+	private static final int HTTPS_PORT = 443;
+
+	private ConsulCheck() {
+	}
+
+	/**
+	 * Reads a check.
+	 * @param check what the client says
+	 * @param id the id, if the client gives none
+	 * @param name the name, if the client gives none
+	 * @param address the address of the instance. No other one is called
+	 * @return the check
+	 * @throws InvalidRequestException if it is none, or one that Roster does not make
+	 */
+	static HealthCheck read(ConsulBody check, String id, String name, String address) {
+		for (String other : OTHERS) {
+			if (check.has(other)) {
+				throw new InvalidRequestException(other,
+						"Roster makes checks by TTL, HTTP and TCP, and not by " + other + ".");
+			}
+		}
+		Duration ttl = check.duration("TTL", Duration.ZERO);
+		Probe probe = check.has("HTTP") ? http(check, address) : check.has("TCP") ? tcp(check, address) : null;
+		if (ttl.isZero() == (probe == null)) {
+			throw new InvalidRequestException("Check", "A check has one of TTL, HTTP and TCP.");
+		}
+		State state = ConsulRegistration.state(check.text("Status", "critical"));
+		Duration removal = check.duration("DeregisterCriticalServiceAfter", REMOVAL);
+		return new HealthCheck(check.text("CheckID", check.text("ID", id)), check.text("Name", name),
+				(state != null) ? state : State.CRITICAL, "", 0,
+				(probe == null) ? Math.max(ttl.toMillis(), Probe.SHORTEST.toMillis()) : 0,
+				Math.max(removal.toMillis(), SHORTEST_REMOVAL.toMillis()), probe);
+	}
+
+	/** The host of the URL is the instance, whatever its name: often it is localhost. */
+	private static Probe http(ConsulBody check, String address) {
+		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);
+		if (!METHODS.contains(method)) {
+			throw new InvalidRequestException("Method",
+					"Roster checks with GET and HEAD, and not with " + method + ".");
+		}
+		URI uri = uri(check.text("HTTP"));
+		String scheme = (uri != null && uri.getScheme() != null) ? uri.getScheme().toLowerCase(Locale.ROOT) : "";
+		boolean secure = scheme.equals("https");
+		if (uri == null || uri.getRawAuthority() == null || !(secure || scheme.equals("http"))) {
+			// The log has this message, and the URL can contain a password.
+			throw new InvalidRequestException("HTTP", "HTTP is not a valid URL with http or https.");
+		}
+		String path = (uri.getRawPath() == null || uri.getRawPath().isEmpty()) ? "/" : uri.getRawPath();
+		String query = (uri.getRawQuery() != null) ? "?" + uri.getRawQuery() : "";
+		String authority = uri.getRawAuthority();
+		int at = authority.lastIndexOf('@');
+		String host = authority.substring(at + 1);
+		int port = port(host, secure ? HTTPS_PORT : HTTP_PORT);
+		Map<String, String> fromUrl = new HashMap<>();
+		if (!host.equals(address + ":" + port)) {
+			fromUrl.put("Host", host);
+		}
+		if (at >= 0) {
+			fromUrl.put("Authorization", basicAuthorization(authority.substring(0, at)));
+		}
+		// As in Consul, the check's own headers take precedence.
+		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		headers.putAll(Probe.requireHeaders(fromUrl));
+		headers.putAll(Probe.requireHeaders(check.map("Header")));
+		return probe(check, address, port, secure, path + query, method, Map.copyOf(headers));
+	}
+
+	/** Encodes the credentials of a URL. ISO 8859-1 keeps each escaped byte unchanged. */
+	private static String basicAuthorization(String rawUserInfo) {
+		String credentials = rawUserInfo.contains(":") ? rawUserInfo : rawUserInfo + ":";
+		byte[] bytes = UriUtils.decode(credentials, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+		return "Basic " + Base64.getEncoder().encodeToString(bytes);
+	}
+
+	private static @Nullable URI uri(String text) {
+		try {
+			return URI.create(URI.create(text).toASCIIString());
+		}
+		catch (IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+	private static Probe tcp(ConsulBody check, String address) {
+		return probe(check, address, port(check.text("TCP"), 0), check.has("TCPUseTLS"), null, "GET", Map.of());
+	}
+
+	/** The number behind the last colon, which is not one of an IPv6 address. */
+	private static int port(String authority, int byDefault) {
+		String text = authority.substring(authority.lastIndexOf(':') + 1);
+		boolean none = authority.indexOf(':') < 0 || text.indexOf(']') >= 0 || text.isEmpty();
+		int port = none ? byDefault : (text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0);
+		if (port < 1 || port > 65_535) {
+			throw new InvalidRequestException("Check", "'" + authority + "' has no port from 1 to 65535.");
+		}
+		return port;
+	}
+
+	private static Probe probe(ConsulBody check, String address, int port, boolean secure, @Nullable String path,
+			String method, Map<String, String> headers) {
+		Duration interval = check.duration("Interval", Duration.ZERO);
+		if (interval.isZero()) {
+			throw new InvalidRequestException("Interval", "A check by HTTP or TCP needs an Interval.");
+		}
+		Duration timeout = check.duration("Timeout", TIMEOUT);
+		return new Probe(address, port, secure, path, method, headers,
+				Math.max(interval.toMillis(), Probe.SHORTEST.toMillis()),
+				Math.min(Math.max(timeout.toMillis(), 1), LONGEST_TIMEOUT.toMillis()),
+				Math.max(1, check.number("SuccessBeforePassing", 0)),
+				Math.max(1, check.number("FailuresBeforeCritical", 0)));
+	}
+
+}

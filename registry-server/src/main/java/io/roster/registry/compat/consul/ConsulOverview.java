@@ -1,0 +1,100 @@
+package io.roster.registry.compat.consul;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.roster.discovery.Instance;
+import io.roster.discovery.lane.Lanes;
+import io.roster.registry.compat.consul.ConsulViews.Entry;
+import io.roster.registry.instances.registration.HealthCheck;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * An index of the nodes and the checks of all services outside lanes. A query reads only
+ * the services that have changed since the last query. Thread-safe.
+ */
+@Component
+@RequiredArgsConstructor
+class ConsulOverview {
+
+	private final ConsulIndex index;
+
+	private final ConsulViews views;
+
+	private final Map<String, List<String>> nodesByService = new HashMap<>();
+
+	private final Map<String, Integer> instancesPerNode = new TreeMap<>();
+
+	/** By state and service, the instances that have a check in this state. */
+	private final Map<HealthCheck.State, Map<String, List<Instance>>> byState = new EnumMap<>(HealthCheck.State.class);
+
+	/** By service, the instances that have any check. */
+	private final Map<String, List<Instance>> checked = new TreeMap<>();
+
+	/** Returns the names of all nodes, sorted. */
+	synchronized List<String> nodes() {
+		update();
+		return List.copyOf(this.instancesPerNode.keySet());
+	}
+
+	/**
+	 * Returns the instances that have a check in a state. The entries are not cached,
+	 * because a new output of a check does not count as a change.
+	 * @param state the state, or {@code null} for any state
+	 */
+	synchronized List<Entry> withCheck(HealthCheck.@Nullable State state) {
+		update();
+		Map<String, List<Instance>> found = (state != null) ? inState(state) : this.checked;
+		return found.values().stream().flatMap(List::stream).map(this.views::entry).filter(Objects::nonNull).toList();
+	}
+
+	private Map<String, List<Instance>> inState(HealthCheck.State state) {
+		return this.byState.computeIfAbsent(state, (key) -> new TreeMap<>());
+	}
+
+	private void update() {
+		Set<String> changed = this.index.takeChangedServices();
+		if (changed == null) {
+			changed = new HashSet<>(this.nodesByService.keySet());
+			this.views.services().forEach(changed::add);
+		}
+		changed.stream().filter((service) -> Lanes.laneOf(service) == null).forEach(this::read);
+	}
+
+	private void read(String service) {
+		List<Entry> entries = this.views.entries(Stream.of(service));
+		for (String node : this.nodesByService.getOrDefault(service, List.of())) {
+			this.instancesPerNode.computeIfPresent(node, (key, count) -> (count > 1) ? count - 1 : null);
+		}
+		List<String> nodes = entries.stream().map(Entry::node).toList();
+		nodes.forEach((node) -> this.instancesPerNode.merge(node, 1, Integer::sum));
+		putOrRemove(this.nodesByService, service, nodes);
+		putOrRemove(this.checked, service, instancesWith(entries, (check) -> true));
+		for (HealthCheck.State state : HealthCheck.State.values()) {
+			putOrRemove(inState(state), service, instancesWith(entries, (check) -> check.state() == state));
+		}
+	}
+
+	private static List<Instance> instancesWith(List<Entry> entries, Predicate<HealthCheck> wanted) {
+		return entries.stream()
+			.filter((entry) -> entry.checks().stream().anyMatch(wanted))
+			.map(Entry::instance)
+			.toList();
+	}
+
+	private static <T> void putOrRemove(Map<String, List<T>> byService, String service, List<T> values) {
+		byService.compute(service, (key, before) -> values.isEmpty() ? null : values);
+	}
+
+}

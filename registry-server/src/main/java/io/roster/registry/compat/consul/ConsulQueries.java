@@ -1,0 +1,160 @@
+package io.roster.registry.compat.consul;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+
+import io.roster.coordination.Subscription;
+import io.roster.discovery.directory.Directory;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.compat.consul.ConsulAnswers.Question;
+import io.roster.registry.instances.catalog.LongPolls;
+import io.roster.registry.shared.problem.Problem;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.io.Resource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/**
+ * Answers questions about instances, at once or when something has changed. No thread
+ * waits.
+ */
+@Component
+@RequiredArgsConstructor
+class ConsulQueries {
+
+	private static final Duration WAIT = Duration.ofMinutes(5);
+
+	private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+	/** For how long a replica may be behind another one that the client has asked. */
+	private static final Duration BEHIND = Duration.ofSeconds(1);
+
+	/** Lists without them would have wrong entries. */
+	private static final List<String> UNKNOWN = List.of("filter", "node-meta", "ns", "partition", "peer");
+
+	private final Directory directory;
+
+	private final ConsulIndex index;
+
+	private final ConsulProperties properties;
+
+	private final LongPolls longPolls;
+
+	private final ConsulAnswers answers;
+
+	/**
+	 * Answers a question.
+	 * @param name about which service, in upper or lower case, or {@link ConsulIndex#ALL}
+	 * @param question what is asked about the service
+	 * @param request the request
+	 * @return a {@code ResponseEntity}, or a {@code DeferredResult} of it if the client
+	 * waits
+	 */
+	Object answer(String name, Question<?> question, HttpServletRequest request) {
+		String service = name.toLowerCase(Locale.ROOT);
+		requireKnown(request);
+		requireDatacenter(request);
+		long asked = index(request);
+		Duration wait = wait(request);
+		if (asked == 0 || this.index.of(service) > asked) {
+			return now(service, question, asked);
+		}
+		Duration bound = (asked > this.index.newest() && wait.compareTo(BEHIND) > 0) ? BEHIND : wait;
+		return this.longPolls.answer(request, bound, (changed) -> {
+			Subscription subscription = this.index.subscribe(service, changed);
+			if (this.index.of(service) > asked) {
+				changed.run();
+			}
+			return subscription;
+		}, () -> now(service, question, asked));
+	}
+
+	/** The number first: the list is at least as new. */
+	private ResponseEntity<Resource> now(String service, Question<?> question, long asked) {
+		long changed = this.index.of(service);
+		long number = Math.max(changed, Math.min(asked, this.index.newest()));
+		Problem.requireLoaded(this.directory.loaded(), this.directory::refusal);
+		return ResponseEntity.ok()
+			.contentType(MediaType.APPLICATION_JSON)
+			.header("X-Consul-Index", Long.toString(number))
+			.header("X-Consul-KnownLeader", Boolean.toString(!this.directory.stale()))
+			.header("X-Consul-LastContact", Long.toString(Math.max(0, this.directory.age().toMillis())))
+			.body(this.answers.get(service, question, changed, number));
+	}
+
+	/**
+	 * Returns an empty catalog, or rejects a watch: anonymous callers must not use up the
+	 * limit of open requests. The catalog has an index, because a client without an index
+	 * repeats its request without a pause.
+	 */
+	static ResponseEntity<String> answerWithoutToken(HttpServletRequest request) {
+		if (index(request) > 0) {
+			return ResponseEntity.status(HttpStatus.UNAUTHORIZED)
+				.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
+				.contentType(MediaType.TEXT_PLAIN)
+				.body("Watching the catalog needs a token. Set an API key of Roster as the client's token.\n");
+		}
+		return ResponseEntity.ok()
+			.contentType(MediaType.APPLICATION_JSON)
+			.header("X-Consul-Index", "1")
+			.header("X-Consul-KnownLeader", "true")
+			.header("X-Consul-LastContact", "0")
+			.body("{}");
+	}
+
+	static void requireKnown(HttpServletRequest request) {
+		for (String parameter : UNKNOWN) {
+			if (StringUtils.hasLength(request.getParameter(parameter))) {
+				throw new InvalidRequestException(parameter, "Roster does not know the parameter '" + parameter + "'.");
+			}
+		}
+	}
+
+	private void requireDatacenter(HttpServletRequest request) {
+		String datacenter = request.getParameter("dc");
+		if (StringUtils.hasLength(datacenter) && !datacenter.equals(this.properties.datacenter())) {
+			throw new InvalidRequestException("dc", "There is no datacenter '" + datacenter + "', only '"
+					+ this.properties.datacenter() + "': roster.consul.datacenter names it.");
+		}
+	}
+
+	/**
+	 * Whether a parameter is set: without a value, or not to {@code false} as Go writes
+	 * it.
+	 */
+	static boolean isSet(@Nullable String value) {
+		return value != null && !Set.of("false", "f", "0").contains(value.toLowerCase(Locale.ROOT));
+	}
+
+	private static long index(HttpServletRequest request) {
+		String text = Objects.requireNonNullElse(request.getParameter("index"), "");
+		if (!text.matches("\\d{0,18}")) {
+			throw new InvalidRequestException("index", "index is a number, and not '" + text + "'.");
+		}
+		return text.isEmpty() ? 0 : Long.parseLong(text);
+	}
+
+	/** As in Consul: 0 is the usual time, and any other number needs a unit. */
+	private static Duration wait(HttpServletRequest request) {
+		String text = Objects.requireNonNullElse(request.getParameter("wait"), "");
+		if (text.matches("0*[1-9]\\d*")) {
+			throw new InvalidRequestException("wait", "wait needs a unit, such as 60s, and is '" + text + "'.");
+		}
+		Duration wait = text.isEmpty() ? WAIT : GoDuration.parse("wait", text);
+		if (wait.isZero()) {
+			return WAIT;
+		}
+		return (wait.compareTo(LONGEST_WAIT) > 0) ? LONGEST_WAIT : wait;
+	}
+
+}

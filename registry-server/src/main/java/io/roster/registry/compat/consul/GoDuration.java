@@ -1,0 +1,54 @@
+package io.roster.registry.compat.consul;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.roster.http.problem.InvalidRequestException;
+
+import org.springframework.boot.convert.DurationStyle;
+
+/**
+ * Durations as programs in Go write them: {@code 1m30s}, {@code 1.5h}, or a number of
+ * nanoseconds.
+ */
+final class GoDuration {
+
+	/** Each part begins where the last one has ended. */
+	private static final Pattern PART = Pattern.compile("\\G(\\d{1,18}(?:\\.\\d{0,9})?)(ns|us|µs|ms|s|m|h)");
+
+	private static final Pattern NANOS = Pattern.compile("\\d{1,18}");
+
+	private static final BigDecimal LONGEST = BigDecimal.valueOf(Duration.ofDays(36_500).toNanos());
+
+	private GoDuration() {
+	}
+
+	/**
+	 * Reads a duration.
+	 * @param field the field or the parameter that it is
+	 * @param text what was sent
+	 * @return the duration, up to a hundred years
+	 * @throws InvalidRequestException if it is none
+	 */
+	static Duration parse(String field, String text) {
+		if (NANOS.matcher(text).matches()) {
+			return Duration.ofNanos(Math.min(Long.parseLong(text), LONGEST.longValue()));
+		}
+		BigDecimal nanos = BigDecimal.ZERO;
+		Matcher part = PART.matcher(text);
+		int end = 0;
+		while (part.find()) {
+			Duration unit = DurationStyle.SIMPLE.parse("1" + part.group(2).replace('µ', 'u'));
+			nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.toNanos())));
+			end = part.end();
+		}
+		if (end == 0 || end < text.length()) {
+			throw new InvalidRequestException(field,
+					field + " is a duration such as 10s or 1m30s, and not '" + text + "'.");
+		}
+		return Duration.ofNanos(nanos.min(LONGEST).longValue());
+	}
+
+}

@@ -1,0 +1,201 @@
+package io.roster.registry.compat.dns;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+
+import io.roster.discovery.directory.Directory;
+import jakarta.annotation.PostConstruct;
+import lombok.extern.slf4j.Slf4j;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Takes queries by UDP on one thread, and by TCP on one for each connection, up to a
+ * bound. A connection that is silent for too long is closed. A further one takes the
+ * place of another: that of the address with the most connections whose last query is the
+ * oldest. So nobody can hold all places, whether by silence, by slow queries or by never
+ * reading an answer.
+ */
+@Slf4j
+@Component
+@ConditionalOnProperty("roster.dns.port")
+final class DnsServer implements AutoCloseable {
+
+	private static final int TRIES = 20;
+
+	private final DnsAnswers answers;
+
+	private final DnsProperties properties;
+
+	private final ExecutorService threads;
+
+	/** Each with the time of its last query, by {@link System#nanoTime}. */
+	private final Map<Socket, Long> connections = new ConcurrentHashMap<>();
+
+	private @Nullable DnsDatagrams udp;
+
+	private @Nullable ServerSocket tcp;
+
+	private volatile boolean closed;
+
+	DnsServer(Directory directory, DnsProperties properties) {
+		this.answers = new DnsAnswers(directory, properties);
+		this.properties = properties;
+		CustomizableThreadFactory factory = new CustomizableThreadFactory("roster-dns-");
+		factory.setDaemon(true);
+		this.threads = Executors.newCachedThreadPool(factory);
+	}
+
+	/**
+	 * Binds both ports, which have the same number. The port -1 turns the server off.
+	 * @throws IllegalStateException if they cannot be bound
+	 */
+	@PostConstruct
+	void start() {
+		if (this.properties.port() >= 0) {
+			bind(TRIES);
+			log.info("DNS for {} on {}, port {}, UDP and TCP", this.properties.zone(), this.properties.address(),
+					port());
+		}
+	}
+
+	private void bind(int tries) {
+		try {
+			InetAddress address = InetAddress.getByName(this.properties.address());
+			ServerSocket listening = new ServerSocket();
+			this.tcp = listening;
+			listening.setReuseAddress(true);
+			listening.bind(new InetSocketAddress(address, this.properties.port()));
+			this.udp = new DnsDatagrams(this.answers, new InetSocketAddress(address, listening.getLocalPort()));
+			this.threads.execute(this.udp::run);
+			this.threads.execute(() -> accept(listening));
+		}
+		catch (IOException ex) {
+			close(this.tcp);
+			if (this.properties.port() == 0 && tries > 1) {
+				// Free for TCP, and not for UDP.
+				bind(tries - 1);
+				return;
+			}
+			throw new IllegalStateException("The DNS server cannot listen on " + this.properties.address() + ", port "
+					+ this.properties.port() + ", UDP and TCP: " + ex.getMessage()
+					+ ". Set roster.dns.port to a free one, or leave it out for no DNS server", ex);
+		}
+	}
+
+	int port() {
+		ServerSocket socket = this.tcp;
+		return (socket != null) ? socket.getLocalPort() : -1;
+	}
+
+	private void failed(String what, Throwable ex) {
+		if (!this.closed) {
+			log.warn("{} failed", what, ex);
+		}
+	}
+
+	private void accept(ServerSocket listening) {
+		while (!this.closed) {
+			try {
+				Socket connection = listening.accept();
+				if (this.connections.size() >= this.properties.maxTcpConnections()) {
+					makeRoom();
+				}
+				this.connections.put(connection, System.nanoTime());
+				serveLater(connection);
+			}
+			catch (IOException | RuntimeException | Error ex) {
+				failed("a connection by TCP", ex);
+			}
+		}
+	}
+
+	private void serveLater(Socket connection) {
+		try {
+			this.threads.execute(() -> serve(connection));
+		}
+		catch (RuntimeException | Error ex) {
+			// There may be no thread for it.
+			this.connections.remove(connection);
+			close(connection);
+			throw ex;
+		}
+	}
+
+	private void makeRoom() {
+		Map<InetAddress, Long> counts = this.connections.keySet()
+			.stream()
+			.collect(Collectors.groupingBy(Socket::getInetAddress, Collectors.counting()));
+		long now = System.nanoTime();
+		Comparator<Map.Entry<Socket, Long>> byClient = Comparator
+			.comparing((each) -> counts.getOrDefault(each.getKey().getInetAddress(), 0L));
+		Comparator<Map.Entry<Socket, Long>> bySilence = Comparator.comparing((each) -> now - each.getValue());
+		this.connections.entrySet().stream().max(byClient.thenComparing(bySilence)).ifPresent((each) -> {
+			this.connections.remove(each.getKey());
+			close(each.getKey());
+		});
+	}
+
+	private void serve(Socket connection) {
+		try (connection) {
+			connection.setSoTimeout(Math.toIntExact(this.properties.tcpIdle().toMillis()));
+			DataInputStream queries = new DataInputStream(connection.getInputStream());
+			OutputStream out = connection.getOutputStream();
+			for (int length = queries.read(); length >= 0 && !this.closed; length = queries.read()) {
+				byte[] query = new byte[(length << 8) | queries.readUnsignedByte()];
+				queries.readFully(query);
+				this.connections.replace(connection, System.nanoTime());
+				byte[] answer = this.answers.tcp(query);
+				if (answer == null) {
+					return;
+				}
+				out.write(ByteBuffer.allocate(answer.length + 2).putShort((short) answer.length).put(answer).array());
+			}
+		}
+		catch (IOException ex) {
+			log.debug("a connection has ended, or was silent for too long", ex);
+		}
+		catch (RuntimeException | Error ex) {
+			failed("a query by TCP", ex);
+		}
+		finally {
+			this.connections.remove(connection);
+		}
+	}
+
+	@Override
+	public void close() {
+		this.closed = true;
+		close(this.tcp);
+		close(this.udp);
+		this.connections.keySet().forEach(DnsServer::close);
+		this.threads.shutdownNow();
+	}
+
+	private static void close(@Nullable AutoCloseable socket) {
+		try {
+			if (socket != null) {
+				socket.close();
+			}
+		}
+		catch (Exception ex) {
+			log.debug("a socket did not close", ex);
+		}
+	}
+
+}

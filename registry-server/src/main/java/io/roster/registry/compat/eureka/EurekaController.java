@@ -1,0 +1,246 @@
+package io.roster.registry.compat.eureka;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.InstanceTooLargeException;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.compat.eureka.EurekaDocument.Format;
+import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.registration.RegistrationOwner;
+import io.roster.registry.instances.registration.RegistrationProperties;
+import io.roster.registry.instances.registration.Registrations;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.CookieValue;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The calls of Eureka's clients. An answer that says only whether something worked has no
+ * body: clients would read it as an instance. A 404 makes a client register again.
+ */
+@Hidden
+@RestController
+@RequestMapping({ "/eureka", "/eureka/v2" })
+@RequiredArgsConstructor
+class EurekaController {
+
+	/** To a Eureka client both mean: register again. */
+	private static final Set<HttpStatus> MISSING = Set.of(HttpStatus.GONE, HttpStatus.CONFLICT);
+
+	/** In the place of an application's name, it asks for the latest changes. */
+	private static final String DELTA = "delta";
+
+	/**
+	 * The cookie that says when the list of a client was right. Spring Cloud's client
+	 * keeps cookies. So a client that could not ask for some minutes fetches the whole
+	 * list, also if the hash code has not changed: one instance may have replaced
+	 * another.
+	 */
+	private static final String AS_OF = "roster-eureka-as-of";
+
+	private static final Duration MOMENT = Duration.ofMillis(50);
+
+	private final EurekaApplications applications;
+
+	private final Registrations registrations;
+
+	private final RegistrationProperties properties;
+
+	@GetMapping({ "/apps", "/apps/" })
+	void all(HttpServletRequest request, HttpServletResponse response) throws IOException {
+		EurekaDocument all = this.applications.list().all();
+		response.addCookie(asOf());
+		answer(all, request, response);
+	}
+
+	/** For an answer with which the client has the present list. */
+	private Cookie asOf() {
+		Cookie cookie = new Cookie(AS_OF, String.valueOf(this.applications.asOf()));
+		cookie.setPath("/eureka");
+		cookie.setHttpOnly(true);
+		return cookie;
+	}
+
+	@GetMapping("/apps/{app}")
+	void application(@PathVariable String app, @CookieValue(name = AS_OF, required = false) @Nullable Long asOf,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		EurekaDocument document = app.equals(DELTA) ? this.applications.changes(asOf)
+				: this.applications.list().application(app);
+		if (app.equals(DELTA) && document != EurekaList.UNKNOWN_CHANGES) {
+			response.addCookie(asOf());
+		}
+		answer(document, request, response);
+	}
+
+	@GetMapping({ "/apps/{app}/{id}", "/instances/{id}" })
+	void instance(@PathVariable(required = false) @Nullable String app, @PathVariable String id,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		answer(this.applications.instance(app, id), request, response);
+	}
+
+	@GetMapping("/vips/{address}")
+	void withAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		answer(this.applications.list().withAddress("vipAddress", address), request, response);
+	}
+
+	@GetMapping("/svips/{address}")
+	void withSecureAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		answer(this.applications.list().withAddress("secureVipAddress", address), request, response);
+	}
+
+	/**
+	 * A client that does not ask for JSON gets XML. The bytes are ready, and need no
+	 * converter.
+	 */
+	private static void answer(@Nullable EurekaDocument document, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		if (document == null) {
+			response.setStatus(HttpStatus.NOT_FOUND.value());
+			return;
+		}
+		boolean json = Objects.toString(request.getHeader(HttpHeaders.ACCEPT), "").contains("json");
+		boolean gzip = Objects.toString(request.getHeader(HttpHeaders.ACCEPT_ENCODING), "").contains("gzip");
+		byte[] body = document.bytes(json ? Format.JSON : Format.XML, gzip);
+		if (gzip) {
+			response.setHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+		}
+		response.addHeader(HttpHeaders.VARY, "Accept, Accept-Encoding");
+		response.setContentType(json ? MediaType.APPLICATION_JSON_VALUE : MediaType.APPLICATION_XML_VALUE);
+		response.setContentLength(body.length);
+		response.getOutputStream().write(body);
+	}
+
+	/** The client itself takes the place of what a Eureka server has said of it. */
+	@PostMapping("/apps/{app}")
+	CompletableFuture<ResponseEntity<@Nullable Void>> register(@PathVariable String app, @RequestBody byte[] body,
+			HttpServletRequest request) {
+		EurekaRegistration registration = EurekaRegistration.read(app, EurekaRegistration.parse(body).path("instance"),
+				this.properties);
+		return this.registrations
+			.registerUnlessOlder(registration.key(), registration.registration(),
+					(fields) -> registration.isOlderThan(fields) && !EurekaRegistration.isReplicated(fields),
+					RegistrationOwner.of(request))
+			.thenApply((done) -> ResponseEntity.noContent().build());
+	}
+
+	/**
+	 * A client whose instance has changed sends the time of the change. If that is newer
+	 * than what was registered, its registration was lost. An instance that came here by
+	 * a Eureka server has not registered itself yet.
+	 */
+	@PutMapping("/apps/{app}/{id}")
+	@ResponseStatus(HttpStatus.OK)
+	@Nullable CompletableFuture<Void> heartbeat(@PathVariable String app, @PathVariable String id,
+			@RequestParam(defaultValue = "0") long lastDirtyTimestamp, HttpServletRequest request) {
+		Predicate<JsonNode> isCurrent = (fields) -> EurekaRegistration.changedAt(fields) >= lastDirtyTimestamp
+				&& !EurekaRegistration.isReplicated(fields);
+		RegistrationKey key = EurekaRegistration.key(app, id);
+		return promptly(this.registrations.heartbeat(key, isCurrent, RegistrationOwner.of(request)));
+	}
+
+	/**
+	 * Half of all calls are heartbeats, and most are answered within milliseconds. To
+	 * wait for that on the thread of the call costs less than to go through the filters
+	 * and Spring MVC a second time.
+	 * @return {@code null} if it is done; the future if it takes longer or fails
+	 */
+	private static @Nullable CompletableFuture<Void> promptly(CompletableFuture<Void> answer) {
+		try {
+			answer.get(MOMENT.toNanos(), TimeUnit.NANOSECONDS);
+			return null;
+		}
+		catch (TimeoutException | ExecutionException ex) {
+			return answer;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return answer;
+		}
+	}
+
+	@DeleteMapping("/apps/{app}/{id}")
+	CompletableFuture<ResponseEntity<@Nullable Void>> cancel(@PathVariable String app, @PathVariable String id,
+			HttpServletRequest request) {
+		return this.registrations.deregister(EurekaRegistration.key(app, id), RegistrationOwner.of(request))
+			.thenApply((there) -> (there ? ResponseEntity.ok() : ResponseEntity.notFound()).build());
+	}
+
+	@PutMapping("/apps/{app}/{id}/status")
+	CompletableFuture<Void> override(@PathVariable String app, @PathVariable String id, @RequestParam String value,
+			HttpServletRequest request) {
+		if (!EurekaRegistration.STATUSES.contains(value)) {
+			throw new InvalidRequestException("value",
+					"value is UP, OUT_OF_SERVICE, DOWN, STARTING or UNKNOWN, and not '" + value + "'.");
+		}
+		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), EurekaRegistration.status(value),
+				EurekaRegistration.overrideText(value), null, RegistrationOwner.of(request));
+	}
+
+	@DeleteMapping("/apps/{app}/{id}/status")
+	CompletableFuture<Void> endOverride(@PathVariable String app, @PathVariable String id, HttpServletRequest request) {
+		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), null, RegistrationOwner.of(request));
+	}
+
+	@PutMapping("/apps/{app}/{id}/metadata")
+	CompletableFuture<Void> describe(@PathVariable String app, @PathVariable String id,
+			@RequestParam Map<String, String> metadata, HttpServletRequest request) {
+		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
+			throw new InvalidRequestException(InstanceData.STATUS_KEY,
+					InstanceData.STATUS_KEY + " is no entry of metadata: PUT …/status changes the status.");
+		}
+		return this.registrations.addMetadata(EurekaRegistration.key(app, id), metadata, RegistrationOwner.of(request));
+	}
+
+	@ExceptionHandler
+	ResponseEntity<@Nullable ProblemDetail> onProblem(ProblemException ex) {
+		boolean gone = MISSING.contains(HttpStatus.valueOf(ex.getStatusCode().value()));
+		return gone ? ResponseEntity.notFound().build()
+				: ResponseEntity.status(ex.getStatusCode())
+					.headers(ex.getHeaders())
+					.contentType(MediaType.APPLICATION_PROBLEM_JSON)
+					.body(ex.getBody());
+	}
+
+	@ExceptionHandler
+	ResponseEntity<ProblemDetail> onTooLarge(InstanceTooLargeException ex) {
+		ProblemDetail problem = Problem.INVALID_REQUEST.because("This cannot be: " + ex.getMessage() + ".");
+		problem.setProperty("field", "metadata");
+		return ResponseEntity.badRequest().contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
+	}
+
+}

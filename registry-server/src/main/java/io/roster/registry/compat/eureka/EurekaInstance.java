@@ -1,0 +1,134 @@
+package io.roster.registry.compat.eureka;
+
+import java.util.Locale;
+
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.registration.StatusSetting;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An instance as Eureka's clients see it.
+ *
+ * @param instance the instance in the directory
+ * @param version the version of the fields
+ * @param fields what its client has registered, or would have registered
+ * @param shown what Eureka's clients see; not to be changed
+ */
+record EurekaInstance(Instance instance, long version, ObjectNode fields, ObjectNode shown) {
+
+	static final String ADDED = "ADDED";
+
+	static final String MODIFIED = "MODIFIED";
+
+	private static final String ACTION = "actionType";
+
+	private static final String RENEWED_AT = "lastRenewalTimestamp";
+
+	private static final int USUAL_PORT = 80;
+
+	private static final int USUAL_SECURE_PORT = 443;
+
+	static EurekaInstance of(Instance instance, long version, ObjectNode fields, @Nullable String overrideText,
+			String action) {
+		return new EurekaInstance(instance, version, fields, show(instance, fields, overrideText).put(ACTION, action));
+	}
+
+	EurekaInstance deleted() {
+		return new EurekaInstance(this.instance, this.version, this.fields,
+				this.shown.deepCopy().put(ACTION, "DELETED"));
+	}
+
+	/**
+	 * What clients see who ask for this instance alone. A list is made once for all who
+	 * ask, and no heartbeat changes it.
+	 * @param renewedAt when the last heartbeat came, in milliseconds
+	 */
+	ObjectNode renewed(long renewedAt) {
+		ObjectNode renewed = this.shown.deepCopy();
+		((ObjectNode) renewed.get("leaseInfo")).put(RENEWED_AT, renewedAt);
+		return renewed;
+	}
+
+	String app() {
+		return this.shown.get("app").asString();
+	}
+
+	String id() {
+		return this.shown.get("instanceId").asString();
+	}
+
+	/** What Eureka calls the instance: {@code APP/id}. */
+	String name() {
+		return app() + "/" + id();
+	}
+
+	String status() {
+		return this.shown.get("status").asString();
+	}
+
+	/** What a client would have registered for an instance that came by another way. */
+	static ObjectNode fieldsOf(Instance instance, String address, int port) {
+		String host = (address.indexOf(':') >= 0) ? "[" + address + "]" : address;
+		String app = instance.name().toUpperCase(Locale.ROOT);
+		ObjectNode fields = JsonNodeFactory.instance.objectNode();
+		fields.put("instanceId", instance.id()).put("hostName", host).put("app", app);
+		fields.put("ipAddr", address).put("status", "UP");
+		boolean secure = instance.secure();
+		fields.set("port", EurekaRegistration.port(secure ? USUAL_PORT : port, !secure));
+		fields.set("securePort", EurekaRegistration.port(secure ? port : USUAL_SECURE_PORT, secure));
+		fields.set("dataCenterInfo", EurekaRegistration.dataCenter(MissingNode.getInstance()));
+		fields.put("homePageUrl", (secure ? "https" : "http") + "://" + host + ":" + port + "/");
+		ActuatorUrls actuator = ActuatorUrls.of(instance, host, port);
+		fields.put("statusPageUrl", actuator.info()).put("healthCheckUrl", actuator.health());
+		if (actuator.secure()) {
+			fields.put("secureHealthCheckUrl", actuator.health());
+		}
+		fields.put("vipAddress", instance.name()).put("secureVipAddress", instance.name());
+		return fields;
+	}
+
+	private static ObjectNode show(Instance instance, ObjectNode fields, @Nullable String overrideText) {
+		ObjectNode shown = fields.deepCopy();
+		shown.remove(EurekaRegistration.REPLICATED);
+		String own = fields.get("status").asString();
+		String status = status(instance.status(), own, overrideText);
+		long since = (instance.registeredAt() != null) ? instance.registeredAt().toEpochMilli() : 0;
+		shown.put("status", status).put("overriddenStatus", status.equals(own) ? "UNKNOWN" : status);
+		shown.put("countryId", 1);
+		((shown.get("leaseInfo") instanceof ObjectNode lease) ? lease : shown.putObject("leaseInfo"))
+			.put("registrationTimestamp", since)
+			.put(RENEWED_AT, since)
+			.put("evictionTimestamp", 0)
+			.put("serviceUpTimestamp", since);
+		ObjectNode metadata = shown.putObject("metadata");
+		StatusSetting.metadataOf(instance).forEach((key, value) -> {
+			// To clients these are no keys, but say how to read the rest.
+			if (!key.isEmpty() && !key.startsWith("@") && !key.equals("$")) {
+				metadata.put(key, value);
+			}
+		});
+		shown.put("isCoordinatingDiscoveryServer", "false").put("lastUpdatedTimestamp", String.valueOf(since));
+		shown.put("lastDirtyTimestamp", fields.path("lastDirtyTimestamp").asString(String.valueOf(since)));
+		return shown;
+	}
+
+	/**
+	 * Clients do not know DRAINING, and reject a list that has it. If the instance itself
+	 * says that it is down or starting, that counts more than what an operator says, as
+	 * in Eureka's {@code DownOrStartingRule}.
+	 */
+	private static String status(InstanceStatus status, String own, @Nullable String overrideText) {
+		if (status == InstanceStatus.UP) {
+			return "UP";
+		}
+		if (!own.equals("UP") && !own.equals("OUT_OF_SERVICE")) {
+			return own;
+		}
+		return (overrideText != null) ? overrideText : "OUT_OF_SERVICE";
+	}
+
+}

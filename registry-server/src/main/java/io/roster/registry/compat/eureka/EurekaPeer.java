@@ -1,0 +1,160 @@
+package io.roster.registry.compat.eureka;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.roster.registry.shared.BoundedCall;
+import lombok.extern.slf4j.Slf4j;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.http.HttpStatus;
+
+/**
+ * One Eureka server, which takes this process for another Eureka server. Confined to one
+ * thread.
+ */
+@Slf4j
+final class EurekaPeer {
+
+	private static final Duration BOUND = Duration.ofSeconds(10);
+
+	/** A Eureka server keeps an instance for 90 seconds by default. */
+	private static final long RENEWAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+	/** As many as a Eureka server sends at once. */
+	private static final int BATCH = 250;
+
+	private final URI address;
+
+	private final @Nullable String credentials;
+
+	private final HttpClient http = BoundedCall.client(BOUND);
+
+	/** What the server knows, by name. */
+	private final Map<String, JsonNode> told = new HashMap<>();
+
+	private long renewed;
+
+	private boolean failing;
+
+	EurekaPeer(URI url) {
+		String user = url.getUserInfo();
+		this.credentials = (user == null) ? null
+				: "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
+		String text = url.toString().replaceFirst("//[^/@]*@", "//");
+		this.address = URI.create(text + (text.endsWith("/") ? "" : "/") + "peerreplication/batch/");
+	}
+
+	/**
+	 * Tells what has changed since the last time.
+	 * @param instances all instances that are to be told
+	 * @param others the names of those that the server has told
+	 */
+	void tell(Map<String, JsonNode> instances, Set<String> others) {
+		boolean renews = System.nanoTime() - this.renewed >= RENEWAL_NANOS;
+		List<ObjectNode> changes = new ArrayList<>();
+		instances.forEach((name, instance) -> {
+			// After a failure the server may know nothing.
+			if (this.failing || !instance.equals(this.told.get(name))) {
+				changes.add(change("Register", instance));
+			}
+			else if (renews) {
+				changes.add(change("Heartbeat", instance));
+			}
+		});
+		this.told.forEach((name, instance) -> {
+			// One that went back to the server is the server's again.
+			if (!instances.containsKey(name) && !others.contains(name)) {
+				changes.add(change("Cancel", instance));
+			}
+		});
+		if (renews) {
+			this.renewed = System.nanoTime();
+		}
+		this.told.keySet().removeIf((name) -> others.contains(name) && !instances.containsKey(name));
+		for (int from = 0; from < changes.size(); from += BATCH) {
+			if (!send(changes.subList(from, Math.min(from + BATCH, changes.size())), instances)) {
+				return;
+			}
+		}
+	}
+
+	private static ObjectNode change(String action, JsonNode instance) {
+		ObjectNode change = JsonNodeFactory.instance.objectNode();
+		change.put("appName", instance.get("app").asString()).put("id", instance.get("instanceId").asString());
+		change.put("lastDirtyTimestamp", instance.get("lastDirtyTimestamp").asLong(0));
+		change.put("status", instance.get("status").asString()).put("action", action);
+		if (action.equals("Register")) {
+			// The server would keep an override, also when the instance is UP again.
+			change.set("instanceInfo", ((ObjectNode) instance.deepCopy()).put("overriddenStatus", "UNKNOWN"));
+		}
+		return change;
+	}
+
+	private boolean send(List<ObjectNode> changes, Map<String, JsonNode> instances) {
+		ObjectNode body = JsonNodeFactory.instance.objectNode();
+		body.putArray("replicationList").addAll(changes);
+		try {
+			HttpRequest.Builder request = HttpRequest.newBuilder(this.address)
+				.timeout(BOUND)
+				.header("Content-Type", "application/json")
+				.header("Accept", "application/json")
+				.POST(HttpRequest.BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body)));
+			if (this.credentials != null) {
+				request.header("Authorization", this.credentials);
+			}
+			HttpResponse<byte[]> response = BoundedCall.send(this.http, request.build(), BOUND);
+			if (response.statusCode() != HttpStatus.OK.value()) {
+				throw new IOException("it answers " + response.statusCode());
+			}
+			JsonNode answers = EurekaRegistration.parse(response.body()).path("responseList");
+			for (int i = 0; i < changes.size(); i++) {
+				took(changes.get(i), answers.path(i).path("statusCode").asInt(0), instances);
+			}
+			if (this.failing) {
+				this.failing = false;
+				log.info("The Eureka server at {} learns of the instances here again", this.address);
+			}
+			return true;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (IOException | RuntimeException ex) {
+			if (!this.failing) {
+				this.failing = true;
+				log.warn("The Eureka server at {} does not learn of the instances here: {}", this.address,
+						String.valueOf(ex.getMessage()));
+			}
+		}
+		return false;
+	}
+
+	/** What the server does not know is registered the next time. */
+	private void took(ObjectNode change, int status, Map<String, JsonNode> instances) {
+		String name = change.get("appName").asString() + "/" + change.get("id").asString();
+		JsonNode instance = instances.get(name);
+		if (instance != null && HttpStatus.Series.resolve(status) == HttpStatus.Series.SUCCESSFUL) {
+			this.told.put(name, instance);
+		}
+		else {
+			this.told.remove(name);
+		}
+	}
+
+}

@@ -1,0 +1,116 @@
+package io.roster.registry.compat.eureka;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.InstanceTooLargeException;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.registration.RegistrationOwner;
+import io.roster.registry.instances.registration.RegistrationProperties;
+import io.roster.registry.instances.registration.Registrations;
+import io.swagger.v3.oas.annotations.Hidden;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.KeeperException.QuotaExceededException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Takes in what a Eureka server tells its peers. So the instances of that server are
+ * here, too, while applications move.
+ */
+@Slf4j
+@Hidden
+@RestController
+@RequestMapping({ "/eureka/peerreplication", "/eureka/v2/peerreplication" })
+@RequiredArgsConstructor
+class EurekaPeerController {
+
+	private final Registrations registrations;
+
+	private final RegistrationProperties properties;
+
+	@PostMapping({ "/batch", "/batch/" })
+	CompletableFuture<ResponseEntity<byte[]>> replicate(@RequestBody byte[] body) {
+		JsonNode changes = EurekaRegistration.parse(body).path("replicationList");
+		if (!changes.isArray()) {
+			throw new InvalidRequestException("replicationList", "The body has no array 'replicationList'.");
+		}
+		List<CompletableFuture<Integer>> answers = changes.valueStream().map(this::answer).toList();
+		return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply((done) -> {
+			List<?> list = answers.stream().map((each) -> Map.of("statusCode", each.join())).toList();
+			return ResponseEntity.ok()
+				.contentType(MediaType.APPLICATION_JSON)
+				.body(JsonMapper.shared().writeValueAsBytes(Map.of("responseList", list)));
+		});
+	}
+
+	/** One change that cannot be made must not keep the others. */
+	private CompletableFuture<Integer> answer(JsonNode change) {
+		try {
+			return apply(change).handle((done, failure) -> (failure != null) ? status(failure) : HttpStatus.OK.value());
+		}
+		catch (InvalidRequestException | InstanceTooLargeException ex) {
+			log.warn("A Eureka server has sent an instance that cannot be registered here: {}", ex.getMessage());
+			return CompletableFuture.completedFuture(HttpStatus.BAD_REQUEST.value());
+		}
+	}
+
+	private CompletableFuture<?> apply(JsonNode change) {
+		String app = change.path("appName").asString("");
+		RegistrationKey key = EurekaRegistration.key(app, change.path("id").asString(""));
+		return switch (change.path("action").asString("")) {
+			case "Register" -> {
+				EurekaRegistration registration = EurekaRegistration
+					.read(app, change.path("instanceInfo"), this.properties)
+					.replicated();
+				// Changes may arrive late, and from several servers.
+				yield this.registrations.registerUnlessOlder(registration.key(), registration.registration(),
+						registration::isOlderThan, RegistrationOwner.SERVER);
+			}
+			case "Heartbeat" -> {
+				long told = EurekaRegistration.changedAt(change);
+				yield this.registrations.heartbeat(key, (fields) -> EurekaRegistration.changedAt(fields) >= told,
+						RegistrationOwner.SERVER);
+			}
+			case "Cancel" -> this.registrations.deregister(key, RegistrationOwner.SERVER);
+			case "StatusUpdate" -> {
+				String status = change.path("status").asString("");
+				yield this.registrations.overrideStatus(key, EurekaRegistration.status(status),
+						EurekaRegistration.overrideText(status), null, RegistrationOwner.SERVER);
+			}
+			// Eureka's servers register an instance with the status that stands above its
+			// own, and say here which status it has without that.
+			case "DeleteStatusOverride" -> this.registrations.overrideStatus(key,
+					change.path("status").asString("").equals("UP") ? InstanceStatus.UP : null,
+					RegistrationOwner.SERVER);
+			default -> throw new InvalidRequestException("action", "'" + change.path("action") + "' is no action.");
+		};
+	}
+
+	/**
+	 * After 404, the Eureka server sends the whole instance. That helps only if the
+	 * instance is missing here, or has changed.
+	 */
+	private static int status(Throwable failure) {
+		if (failure instanceof QuotaExceededException || failure.getCause() instanceof QuotaExceededException) {
+			return HttpStatus.TOO_MANY_REQUESTS.value();
+		}
+		boolean missing = failure instanceof ProblemException problem
+				&& !problem.getStatusCode().isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS);
+		return (missing ? HttpStatus.NOT_FOUND : HttpStatus.SERVICE_UNAVAILABLE).value();
+	}
+
+}

@@ -1,0 +1,70 @@
+package io.roster.registry.compat.eureka;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.roster.coordination.znode.TaskThread;
+import io.roster.http.problem.ProblemException;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/**
+ * Tells Eureka servers which instances are here, while applications move. Their own
+ * instances are not told back. All replicas do it: a change that was told twice is the
+ * same change.
+ */
+@Slf4j
+@Component
+@RequiredArgsConstructor
+class EurekaPeers implements AutoCloseable {
+
+	private static final Duration PAUSE = Duration.ofMillis(500);
+
+	private final EurekaApplications applications;
+
+	private final EurekaProperties properties;
+
+	private final TaskThread thread = new TaskThread("roster-eureka-peers");
+
+	@EventListener(ApplicationReadyEvent.class)
+	void start() {
+		List<EurekaPeer> peers = this.properties.peers().stream().map(EurekaPeer::new).toList();
+		if (!peers.isEmpty()) {
+			this.thread.repeat(() -> tell(peers), PAUSE);
+		}
+	}
+
+	private void tell(List<EurekaPeer> peers) {
+		try {
+			Map<String, JsonNode> instances = new HashMap<>();
+			Set<String> replicated = new HashSet<>();
+			for (EurekaInstance each : this.applications.list().instances(null)) {
+				if (EurekaRegistration.isReplicated(each.fields())) {
+					replicated.add(each.name());
+				}
+				else {
+					instances.put(each.name(), each.shown());
+				}
+			}
+			peers.forEach((peer) -> peer.tell(instances, replicated));
+		}
+		catch (ProblemException ex) {
+			log.debug("nothing is known yet", ex);
+		}
+	}
+
+	@Override
+	public void close() {
+		this.thread.close();
+	}
+
+}

@@ -1,0 +1,135 @@
+package io.roster.registry.config;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import io.roster.http.stream.WriterThreads;
+import io.roster.registry.shared.changes.Author;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.CacheControl;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The configuration of applications.
+ */
+@Tag(name = "Configuration",
+		description = "Configuration that running applications receive immediately, in the layout of "
+				+ "spring-cloud-zookeeper-config. Do not store secrets: every viewer can read the values.")
+@RestController
+@RequestMapping("/api/v1/config")
+@RequiredArgsConstructor
+class ConfigController {
+
+	private static final Duration BOUND = Duration.ofSeconds(2);
+
+	private final ConfigTree tree;
+
+	private final ConfigWriter writer;
+
+	private final ValueRules rules;
+
+	private final ConfigViews views;
+
+	private final WriterThreads threads;
+
+	@Operation(summary = "List the configured applications, and what instances refuse")
+	@GetMapping
+	CompletableFuture<ResponseEntity<ApplicationsView>> applications(
+			@Parameter(description = "Also return the properties of this application.",
+					example = "bikesvc") @RequestParam(required = false) @Nullable String selected) {
+		String valid = (selected != null) ? PropertyKey.validApplication(selected) : null;
+		return caughtUp((isBehind) -> this.views.applications(valid, isBehind));
+	}
+
+	@Operation(summary = "Get the configuration of an application",
+			description = "The field usage says which instances use a value, and why others do not. "
+					+ "Its warnings name side effects, such as a stored list that hides the application's own list.")
+	@GetMapping("/{application}")
+	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
+		String valid = PropertyKey.validApplication(application);
+		return caughtUp((isBehind) -> this.views.application(valid, isBehind));
+	}
+
+	@Operation(summary = "List the versions of a property",
+			description = "The latest comes first. roster.config.versions versions are kept, until 30 days after a "
+					+ "deletion. To roll back, write an old value again.")
+	@ApiResponse(responseCode = "404", description = "The property has no versions.")
+	@GetMapping("/{application}/{key}/versions")
+	CompletableFuture<ResponseEntity<VersionsView>> versions(@PathVariable String application,
+			@PathVariable String key) {
+		PropertyKey valid = PropertyKey.valid(application, key);
+		return caughtUp((isBehind) -> this.tree.versions(valid, isBehind));
+	}
+
+	@Operation(summary = "Write a property",
+			description = "Rejected are whole files, encrypted values that cannot be decrypted, and placeholders "
+					+ "that refer to the property itself.")
+	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
+	@PutMapping("/{application}/{key}")
+	CompletableFuture<ResponseEntity<PropertyView>> write(@PathVariable String application, @PathVariable String key,
+			@RequestBody ValueBody body,
+			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
+			HttpServletRequest request) {
+		PropertyKey valid = PropertyKey.valid(application, key);
+		Precondition condition = Precondition.of(ifMatch, ifNoneMatch);
+		String value = body.required();
+		List<Edit> edits = List.of(new Edit(valid, value, condition));
+		this.rules.require(edits);
+		this.rules.requireNoFile(valid, value);
+		Author author = Author.of(request, body.reason());
+		return this.writer.write(edits, author).thenApply((step) -> {
+			var view = new PropertyView(value, step.version(), author.by(), author.reason(), step.at(), null, null);
+			return ResponseEntity.ok().eTag("\"" + step.version() + "\"").body(view);
+		});
+	}
+
+	@Operation(summary = "Delete a property", description = "Running applications return to their own value.")
+	@ApiResponse(responseCode = "404", description = "The property does not exist.")
+	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
+	@ResponseStatus(HttpStatus.NO_CONTENT)
+	@DeleteMapping("/{application}/{key}")
+	CompletableFuture<ResponseEntity<@Nullable Void>> delete(@PathVariable String application, @PathVariable String key,
+			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
+		Edit deletion = new Edit(PropertyKey.valid(application, key), null, Precondition.of(ifMatch, null));
+		return this.writer.write(List.of(deletion), Author.of(request, reason))
+			.thenApply((written) -> ResponseEntity.noContent().build());
+	}
+
+	/**
+	 * During an outage the last known is answered, and says that it is stale. The mirrors
+	 * notice a silent ensemble only later, so the view learns whether the wait has
+	 * failed.
+	 */
+	private <T> CompletableFuture<ResponseEntity<T>> caughtUp(Function<Boolean, T> view) {
+		return this.tree.caughtUp()
+			.orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS)
+			.handleAsync((done, failure) -> ResponseEntity.ok()
+				.cacheControl(CacheControl.noCache())
+				.body(view.apply(failure != null)), this.threads::execute);
+	}
+
+}

@@ -1,0 +1,27 @@
+package io.roster.registry.config;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Limits of the configuration that applications read from ZooKeeper.
+ *
+ * @param maxValueSize the maximum size of a value in UTF-8, up to 256KB
+ * @param versions the number of versions that are kept of each value, including the
+ * current one
+ */
+@ConfigurationProperties("roster.config")
+record ConfigProperties(@DefaultValue("64KB") DataSize maxValueSize, @DefaultValue("20") int versions) {
+
+	/** Two of them, with names and the rest, fit into one transaction. */
+	private static final DataSize MOST = DataSize.ofKilobytes(256);
+
+	ConfigProperties {
+		Assert.isTrue(maxValueSize.toBytes() >= 1 && maxValueSize.compareTo(MOST) <= 0,
+				"roster.config.max-value-size must be from 1B to " + MOST + ", but is " + maxValueSize);
+		Assert.isTrue(versions >= 1, "roster.config.versions must be at least 1, but is " + versions);
+	}
+
+}

@@ -1,0 +1,99 @@
+package io.roster.registry.config;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import io.roster.coordination.Snapshot;
+import io.roster.registry.config.usage.ContextUsage;
+import io.roster.registry.config.usage.RefusedValue;
+import io.roster.registry.config.usage.Reports;
+import io.roster.registry.config.usage.Usage;
+import io.roster.registry.config.usage.UsageView;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Puts the stored values together with what the instances report about them.
+ */
+@Component
+@RequiredArgsConstructor
+public class ConfigViews {
+
+	private static final int MOST_REFUSED = 20;
+
+	/** Of the deleted properties that only reports name. */
+	private static final int MOST_KEPT = 100;
+
+	private final ConfigTree tree;
+
+	private final Usage usage;
+
+	private final Reports reports;
+
+	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
+		Snapshot snapshot = this.tree.loaded();
+		List<ApplicationsView.Application> applications = snapshot.children(this.tree.root())
+			.stream()
+			.map((node) -> new ApplicationsView.Application(node.name(),
+					PropertyNodes.below(snapshot, node.path()).size()))
+			.filter((application) -> application.properties() > 0)
+			.toList();
+		return new ApplicationsView(Long.toString(snapshot.revision()), isBehind || this.tree.stale(), this.tree.age(),
+				applications, refusals(), (selected != null) ? application(selected, isBehind) : null);
+	}
+
+	ApplicationView application(String application, boolean isBehind) {
+		String revision = Long.toString(this.tree.loaded().revision());
+		ContextUsage used = this.usage.of(application);
+		SortedMap<String, PropertyView> properties = new TreeMap<>();
+		this.tree.nodes(application).forEach((key, nodes) -> {
+			PropertyVersion current = this.tree.current(new PropertyKey(application, key), nodes);
+			long version = Long.parseLong(current.version());
+			properties.put(key, new PropertyView(nodes.value(), current.version(), current.by(), current.reason(),
+					current.at(), used.refusal(key, version), used.of(key, version)));
+		});
+		return new ApplicationView(revision, isBehind || this.tree.stale(), this.tree.age(), application, properties,
+				deleted(application, properties.keySet(), used), used.instances(),
+				(used.instances() == 0) ? this.usage.nearest(application) : null);
+	}
+
+	private SortedMap<String, UsageView> deleted(String application, Set<String> stored, ContextUsage used) {
+		SortedMap<String, UsageView> deleted = new TreeMap<>();
+		used.keptKeys()
+			.filter((key) -> !stored.contains(key))
+			.limit(MOST_KEPT)
+			.forEach((key) -> deleted.put(key, used.of(key, 0)));
+		this.tree.recordedKeys(application).filter((key) -> !stored.contains(key.key())).forEach((key) -> {
+			PropertyVersion last = this.tree.lastRecorded(key);
+			// The version of a deletion is known only if Roster has made it.
+			if (last != null && last.value() == null && last.by() != null) {
+				deleted.put(key.key(), used.of(key.key(), Long.parseLong(last.version())));
+			}
+		});
+		return deleted;
+	}
+
+	/**
+	 * What running instances refuse. Do not call it on ZooKeeper's event thread.
+	 * @return the first ones by application and name, and the number of all
+	 */
+	public RefusalsView refusals() {
+		Snapshot snapshot = this.tree.values();
+		List<RefusedValue> all = snapshot.loaded() ? this.reports.refused() : List.of();
+		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
+		return new RefusalsView(all.size(), all.stream().limit(MOST_REFUSED).map((value) -> {
+			boolean isStored = stored
+				.computeIfAbsent(this.tree.pathOf(value.application()), (path) -> PropertyNodes.below(snapshot, path))
+				.containsKey(value.key());
+			return new RefusalsView.Refused(value.application(), value.key(), !isStored, value.instances(),
+					value.reason());
+		}).toList());
+	}
+
+}

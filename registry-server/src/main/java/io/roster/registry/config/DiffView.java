@@ -1,0 +1,96 @@
+package io.roster.registry.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.config.file.ConfigFile;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a file would change.
+ */
+@Schema(name = "ConfigurationDiff", description = "What a file would change.")
+record DiffView(@Schema(description = "What differs") List<Line> changes,
+		@Schema(description = "What is stored as it is in the file") List<Line> unchanged,
+		@Schema(description = "What acts differently than in Spring Cloud Config Server",
+				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings) {
+
+	/**
+	 * A stored property that the file does not name stays, unless the file replaces it.
+	 */
+	static DiffView of(String application, ConfigFile file, ConfigTree tree) {
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
+		file.profiles().forEach((name, values) -> {
+			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
+			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
+			Set<String> keys = new TreeSet<>(values.keySet());
+			stored.keySet().stream().filter(file.replacedBy(values.keySet())).forEach(keys::add);
+			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
+		});
+		return diff;
+	}
+
+	/** Deletes each stored property that the file does not name, in all profiles. */
+	static DiffView pruning(String application, ConfigFile file, ConfigTree tree) {
+		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
+		profiles.add(ConfigFile.NO_PROFILE);
+		profiles.addAll(storedProfiles(application, tree));
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
+		for (String name : profiles) {
+			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
+			Map<String, String> values = file.profiles().getOrDefault(name, Map.of());
+			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
+			Set<String> keys = new TreeSet<>(values.keySet());
+			keys.addAll(stored.keySet());
+			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
+		}
+		return diff;
+	}
+
+	private static List<String> storedProfiles(String application, ConfigTree tree) {
+		return tree.loaded()
+			.children(tree.root())
+			.stream()
+			.map((node) -> node.name().split(",", -1))
+			.filter((parts) -> parts.length == 2 && parts[0].equals(application))
+			.map((parts) -> parts[1])
+			.toList();
+	}
+
+	DiffView withWarnings(List<String> messages) {
+		return new DiffView(this.changes, this.unchanged, messages);
+	}
+
+	private void add(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
+		Line line = (stored != null) ? new Line(profile, key, stored.value(), value, stored.version())
+				: new Line(profile, key, null, value, Precondition.NO_VERSION);
+		(Objects.equals(line.before(), value) ? this.unchanged : this.changes).add(line);
+	}
+
+	/** The edits, without conditions. */
+	List<Edit> edits(String application) {
+		return this.changes.stream()
+			.map((line) -> new Edit(PropertyKey.valid(PropertyKey.withProfile(application, line.profile()), line.key()),
+					line.value(), new Precondition(null)))
+			.toList();
+	}
+
+	/**
+	 * One property.
+	 */
+	@Schema(name = "ConfigurationDiffLine", description = "A property, as it is stored and as the file has it.")
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Line(@Schema(description = "Missing without a profile", example = "dev") @Nullable String profile,
+			@Schema(example = "ride.price") String key,
+			@Schema(description = "Missing for a new property", example = "2.50") @Nullable String before,
+			@Schema(description = "Missing for a deletion", example = "2.75") @Nullable String value,
+			@Schema(description = "The current version, 0 for none", example = "4294967311") String version) {
+	}
+
+}

@@ -1,0 +1,23 @@
+package io.roster.registry.config;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.config.file.ConfigFile;
+import io.roster.registry.config.file.FileFormat;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file to be compared with the stored values.
+ */
+@Schema(name = "ConfigurationFile", description = "A YAML or properties file.")
+record FileBody(@Schema(description = "The file.", example = "ride.price: 2.75") @Nullable String text,
+		@Schema(description = "YAML or PROPERTIES. By default detected.") @Nullable FileFormat format) {
+
+	ConfigFile read() {
+		if (this.text == null) {
+			throw new InvalidRequestException("text", "text is missing: the content of a YAML or properties file.");
+		}
+		return ConfigFile.read(this.text, this.format);
+	}
+
+}

@@ -1,0 +1,26 @@
+package io.roster.registry.config;
+
+import java.util.Map;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.config.file.RepositoryFiles;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Files of a repository, to be compared with the stored values of one application.
+ */
+@Schema(name = "ConfigurationFiles", description = "The files of one application.")
+record FilesBody(
+		@Schema(description = "The text of each file, by a name such as bikesvc.yml or bikesvc-dev.properties.",
+				example = "{\"bikesvc.yml\": \"ride.price: 2.75\"}") @Nullable Map<String, String> files,
+		@Schema(description = "Whether stored values that the files lack are listed as deletions, in all profiles.") @Nullable Boolean prune) {
+
+	RepositoryFiles read(String application) {
+		if (this.files == null || this.files.containsValue(null)) {
+			throw new InvalidRequestException("files", "files needs the text of each file, by the file's name.");
+		}
+		return new RepositoryFiles(application, this.files);
+	}
+
+}

@@ -1,0 +1,25 @@
+package io.roster.registry.config;
+
+import java.time.Instant;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.config.usage.RefusalView;
+import io.roster.registry.config.usage.UsageView;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value that stands there.
+ */
+@Schema(name = "Property", description = "A value, and who has written it when.")
+@JsonInclude(JsonInclude.Include.ALWAYS)
+record PropertyView(@Schema(description = "The value", example = "2.50") String value,
+		@Schema(description = "Names the version, for If-Match: the transaction that wrote it",
+				example = "4294967311") String version,
+		@Schema(description = "Who wrote it, null for another program than Roster",
+				example = "ann") @Nullable String by,
+		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
+		@Schema(description = "When, by the ensemble's clock") Instant at,
+		@Schema(description = "Missing if no running instance refuses the value") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RefusalView refused,
+		@Schema(description = "Missing in the answer to a write") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UsageView usage) {
+}

@@ -1,0 +1,51 @@
+package io.roster.registry.config;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Several changes, to be made together.
+ */
+@Schema(name = "ConfigurationStep", description = "Changes that are made together.")
+record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nullable Item> changes,
+		@Schema(description = "Why.", example = "new tariff") @Nullable String reason) {
+
+	List<Edit> edits(String application) {
+		if (this.changes == null || this.changes.isEmpty()) {
+			throw new InvalidRequestException("changes", "changes is a list of at least one change.");
+		}
+		List<Edit> edits = new ArrayList<>();
+		Set<PropertyKey> keys = new HashSet<>();
+		for (Item item : this.changes) {
+			String field = "changes[" + edits.size() + "]";
+			if (item == null || item.key() == null || (item.value() == null) != Boolean.TRUE.equals(item.delete())) {
+				throw new InvalidRequestException(field, field + " needs a key, and either a value or delete: true.");
+			}
+			PropertyKey key = PropertyKey.valid(PropertyKey.withProfile(application, item.profile()), item.key());
+			if (!keys.add(key)) {
+				throw new InvalidRequestException(field, key + " is changed twice. Name each property once.");
+			}
+			edits.add(new Edit(key, item.value(), Precondition.ofVersion(field + ".version", item.version())));
+		}
+		return edits;
+	}
+
+	/**
+	 * One of the changes.
+	 */
+	@Schema(name = "ConfigurationStepChange", description = "A new value, or a deletion.")
+	record Item(@Schema(description = "The property.", example = "ride.price") @Nullable String key,
+			@Schema(description = "Its new value.", example = "2.75") @Nullable String value,
+			@Schema(description = "Instead of a value.") @Nullable Boolean delete,
+			@Schema(description = "By default none.", example = "dev") @Nullable String profile,
+			@Schema(description = "The version that must be current, 0 for none.",
+					example = "4294967311") @Nullable String version) {
+	}
+
+}

@@ -1,0 +1,13 @@
+package io.roster.registry.config;
+
+import java.time.Instant;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+
+/**
+ * A step that was written.
+ */
+@Schema(name = "ConfigurationStepResult", description = "The transaction that has changed the properties.")
+record StepView(@Schema(description = "The version of all changed properties", example = "4294967320") String version,
+		@Schema(description = "When, by the ensemble's clock") Instant at) {
+}

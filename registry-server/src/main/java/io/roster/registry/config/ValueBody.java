@@ -1,0 +1,24 @@
+package io.roster.registry.config;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value to be written.
+ */
+@Schema(name = "PropertyValue", description = "The value to write.")
+record ValueBody(
+		@Schema(description = "At most roster.config.max-value-size in UTF-8.",
+				example = "2.75") @Nullable String value,
+		@Schema(description = "Why, for the versions and the change log.",
+				example = "new tariff") @Nullable String reason) {
+
+	String required() {
+		if (this.value == null) {
+			throw new InvalidRequestException("value", "value is missing; DELETE takes a property away.");
+		}
+		return this.value;
+	}
+
+}

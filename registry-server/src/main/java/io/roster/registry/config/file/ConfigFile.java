@@ -1,0 +1,232 @@
+package io.roster.registry.config.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.roster.http.problem.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * The values of a configuration file, as Spring Boot reads them.
+ *
+ * @param profiles the values by profile. Those without a profile have the name
+ * {@link #NO_PROFILE}
+ * @param maps the settings that YAML writes as maps. Spring Boot names an entry with a
+ * number as it names an element of a list
+ * @param respelled the names that a later document replaced, each with its new spelling
+ */
+public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps, Map<String, String> respelled) {
+
+	/** Stands for the documents that are always active. */
+	public static final String NO_PROFILE = "";
+
+	private static final String ACTIVATE = "spring.config.activate.";
+
+	private static final String ON_PROFILE = ACTIVATE + "onprofile";
+
+	private static final Pattern PROFILE = Pattern.compile("[\\p{L}\\p{N}._-]+");
+
+	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
+	/**
+	 * Reads a file.
+	 * @param text its text
+	 * @param format its format; {@code null} to recognize it by the text
+	 * @return its values
+	 * @throws InvalidRequestException if the text cannot be read, or Roster cannot store
+	 * what it means
+	 */
+	public static ConfigFile read(String text, @Nullable FileFormat format) {
+		ConfigFile file = empty();
+		file.append(text, format, NO_PROFILE);
+		return file;
+	}
+
+	static ConfigFile empty() {
+		return new ConfigFile(new TreeMap<>(), new HashSet<>(), new TreeMap<>());
+	}
+
+	/**
+	 * Adds the documents of a file, which take priority over the earlier documents.
+	 * @param fileProfile the profile in the name of the file, or {@link #NO_PROFILE}
+	 */
+	void append(String text, @Nullable FileFormat format, String fileProfile) {
+		if (text.indexOf('\0') >= 0) {
+			throw invalid("The file is no text, or has an unknown encoding. Save it as UTF-8.");
+		}
+		// Files that were joined have a byte order mark in the middle.
+		String plain = text.replaceAll("(?m)^\ufeff", "");
+		load(plain, (format != null) ? format : FileFormat.of(plain))
+			.forEach((document) -> add(values(document), fileProfile));
+	}
+
+	/**
+	 * Finds the maps that an application may get differently from Roster than from the
+	 * file.
+	 * @param application the name of the application, for the messages
+	 * @return a message for each difference
+	 */
+	public List<String> warnings(String application) {
+		List<String> warnings = new ArrayList<>();
+		this.profiles.forEach((profile, values) -> {
+			String context = profile.equals(NO_PROFILE) ? application : application + "," + profile;
+			for (String map : PatternOrder.reorderedMaps(values.keySet())) {
+				warnings.add(
+						"%s: the order of the map '%s' changes, because Roster sorts its keys. If the order of its patterns matters, use a list, or keep the map in the application."
+							.formatted(context, map));
+			}
+		});
+		this.respelled.forEach((earlier, later) -> warnings.add(
+				"%s: %s is left out, because a later document has %s. If these are different keys of a map, write the keys in brackets."
+					.formatted(application, earlier, later)));
+		return warnings;
+	}
+
+	Map<String, String> valuesOf(String profile) {
+		return this.profiles.getOrDefault(profile, Map.of());
+	}
+
+	/**
+	 * Which properties are replaced by others from a source with priority. Spring Boot
+	 * takes a list from one source, and {@code maxWait} is the same as {@code max-wait}.
+	 * @param keys the names in the source with priority
+	 * @return tests the name of a property
+	 */
+	public Predicate<String> replacedBy(Collection<String> keys) {
+		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toCollection(HashSet::new));
+		Map<String, Set<String>> indexes = new HashMap<>();
+		settings.forEach((name) -> INDEX.matcher(name)
+			.results()
+			.forEach((index) -> indexes.computeIfAbsent(name.substring(0, index.start()), (list) -> new HashSet<>())
+				.add(index.group())));
+		indexes.forEach((list, found) -> {
+			if (IntStream.range(0, found.size()).allMatch((i) -> found.contains("[" + i + "]"))) {
+				settings.add(list);
+			}
+		});
+		return (key) -> {
+			String name = setting(key);
+			return settings.contains(name) || INDEX.matcher(name)
+				.results()
+				.map((index) -> name.substring(0, index.start()))
+				.anyMatch((list) -> settings.contains(list) && !this.maps.contains(list));
+		};
+	}
+
+	/** The name without its spelling. */
+	private static String setting(String name) {
+		// The key of a map in brackets is taken literally.
+		int literal = name.contains("[") ? name.indexOf('[') : name.length();
+		return name.substring(0, literal).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "")
+				+ name.substring(literal);
+	}
+
+	private List<PropertySource<?>> load(String text, FileFormat format) {
+		try {
+			return format.load(text, (map) -> this.maps.add(setting(map)));
+		}
+		catch (IOException | RuntimeException ex) {
+			// The loaders throw many kinds, and a message of SnakeYAML has several lines.
+			String why = String.valueOf(ex.getMessage()).replaceAll("in '\\w+', |\\^", "").replaceAll("\\s+", " ");
+			throw invalid("The file cannot be read as %s: %s.".formatted(format, why.strip()));
+		}
+	}
+
+	private static Map<String, String> values(PropertySource<?> document) {
+		Map<String, String> values = new LinkedHashMap<>();
+		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
+			Object value = document.getProperty(key);
+			if (!(value instanceof CharSequence || value instanceof Number || value instanceof Boolean)) {
+				throw invalid("The value of '%s' is no text. Write it in quotes, without a tag.".formatted(key));
+			}
+			values.put(key, value.toString());
+		}
+		return values;
+	}
+
+	/** A later document has priority, also over an earlier one for a profile. */
+	private void add(Map<String, String> document, String fileProfile) {
+		List<String> active = within(fileProfile, takeProfiles(document));
+		Predicate<String> replaced = replacedBy(document.keySet());
+		this.profiles.forEach((profile, values) -> {
+			if (active.isEmpty() || active.contains(profile)) {
+				noteRespelled(values.keySet(), document.keySet());
+				values.keySet().removeIf(replaced);
+			}
+		});
+		for (String profile : active.isEmpty() ? List.of(NO_PROFILE) : active) {
+			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
+		}
+	}
+
+	private void noteRespelled(Set<String> earlier, Set<String> later) {
+		Map<String, String> spellings = new HashMap<>();
+		later.forEach((key) -> spellings.put(setting(key), key));
+		for (String key : earlier) {
+			String spelling = spellings.get(setting(key));
+			if (spelling != null && !later.contains(key)) {
+				this.respelled.put(key, spelling);
+			}
+		}
+	}
+
+	private static List<String> within(String fileProfile, List<String> documentProfiles) {
+		if (fileProfile.equals(NO_PROFILE)) {
+			return documentProfiles;
+		}
+		if (!documentProfiles.isEmpty() && !documentProfiles.contains(fileProfile)) {
+			throw invalid("The file is for the profile '%s', and has a document for '%s'. ".formatted(fileProfile,
+					String.join(", ", documentProfiles))
+					+ "Roster cannot store values that need two profiles at once.");
+		}
+		return List.of(requireName(fileProfile));
+	}
+
+	private static List<String> takeProfiles(Map<String, String> document) {
+		List<String> profiles = new ArrayList<>();
+		for (String key : List.copyOf(document.keySet())) {
+			String setting = setting(INDEX.split(key, 2)[0]);
+			if (setting.equals(ON_PROFILE)) {
+				Stream.of(String.valueOf(document.remove(key)).split("[,|]", -1))
+					.map(String::strip)
+					.filter((profile) -> !profile.isEmpty())
+					.forEach((profile) -> profiles.add(requireName(profile)));
+			}
+			else if (setting.startsWith(ACTIVATE) || setting.equals("spring.profiles")) {
+				throw invalid("Roster cannot store the condition '%s'. Use spring.config.activate.on-profile."
+					.formatted(key));
+			}
+		}
+		return profiles;
+	}
+
+	private static String requireName(String profile) {
+		if (!PROFILE.matcher(profile).matches()) {
+			throw invalid("Roster stores values for the name of a profile, such as dev, and not for '%s'."
+				.formatted(profile));
+		}
+		return profile;
+	}
+
+	private static InvalidRequestException invalid(String fact) {
+		return new InvalidRequestException("text", fact);
+	}
+
+}

@@ -1,0 +1,107 @@
+package io.roster.registry.config.file;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+import org.springframework.boot.env.PropertiesPropertySourceLoader;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.util.Assert;
+
+/**
+ * The formats of configuration files.
+ */
+public enum FileFormat {
+
+	/** As {@code application.yaml}. */
+	YAML,
+
+	/** As {@code application.properties}. */
+	PROPERTIES;
+
+	private static final Pattern ASSIGNMENT = Pattern.compile("[^\\s:=]++\\s*+=|!");
+
+	private static final int MOST_NODES = 100_000;
+
+	private static final int DEEPEST = 50;
+
+	/** No longer name is stored. */
+	private static final int LONGEST_NAME = 200;
+
+	/** The first line that is no comment decides. */
+	static FileFormat of(String text) {
+		return text.lines()
+			.map(String::strip)
+			.filter((line) -> !line.isEmpty() && !line.startsWith("#"))
+			.limit(1)
+			.anyMatch((line) -> ASSIGNMENT.matcher(line).lookingAt()) ? PROPERTIES : YAML;
+	}
+
+	/** Returns a source for each document, and tells the name of each map of YAML. */
+	List<PropertySource<?>> load(String text, Consumer<String> maps) throws IOException {
+		ByteArrayResource bytes = new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8));
+		if (this == PROPERTIES) {
+			return new PropertiesPropertySourceLoader().load("file", bytes, StandardCharsets.UTF_8);
+		}
+		requireMappings(text, maps);
+		return new YamlPropertySourceLoader().load("file", bytes);
+	}
+
+	/**
+	 * Spring Boot reads any other text as the property {@code document}, and follows
+	 * aliases without a limit.
+	 */
+	private static void requireMappings(String text, Consumer<String> maps) {
+		LoaderOptions options = new LoaderOptions();
+		options.setMaxAliasesForCollections(MOST_NODES);
+		int room = MOST_NODES;
+		for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+			boolean isEmpty = document instanceof ScalarNode scalar && scalar.getValue().isEmpty();
+			Assert.isTrue(isEmpty || document instanceof MappingNode,
+					() -> "line %d is not of the form 'name: value'".formatted(document.getStartMark().getLine() + 1));
+			room = roomAfter(document, room, 0, "", maps);
+		}
+	}
+
+	private static int roomAfter(Node node, int room, int depth, String name, Consumer<String> maps) {
+		Assert.isTrue(room > 0 && depth <= DEEPEST, "it has too many values, or an alias that refers to itself");
+		int left = room - 1;
+		if (node instanceof MappingNode mapping) {
+			maps.accept(name);
+			for (NodeTuple entry : mapping.getValue()) {
+				left = roomAfter(entry.getKeyNode(), left, depth + 1, name, maps);
+				left = roomAfter(entry.getValueNode(), left, depth + 1, below(name, entry.getKeyNode()), maps);
+			}
+		}
+		else if (node instanceof SequenceNode sequence) {
+			for (Node element : sequence.getValue()) {
+				left = roomAfter(element, left, depth + 1, name + "[]", maps);
+			}
+		}
+		return left;
+	}
+
+	private static String below(String name, Node key) {
+		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)
+				|| name.length() + scalar.getValue().length() > LONGEST_NAME) {
+			return name;
+		}
+		String element = key.getTag().equals(Tag.STR) ? scalar.getValue() : "[" + scalar.getValue() + "]";
+		return name + ((name.isEmpty() || element.startsWith("[")) ? "" : ".") + element;
+	}
+
+}

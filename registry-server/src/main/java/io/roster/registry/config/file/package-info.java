@@ -1,0 +1,8 @@
+/**
+ * Reads YAML and properties files with the loaders of Spring Boot. Nothing here knows
+ * ZooKeeper. Begin with {@code ConfigFile}.
+ */
+@NullMarked
+package io.roster.registry.config.file;
+
+import org.jspecify.annotations.NullMarked;

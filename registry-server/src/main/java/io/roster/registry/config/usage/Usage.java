@@ -1,0 +1,72 @@
+package io.roster.registry.config.usage;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.roster.coordination.NearestName;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Answers who uses the configuration, from the reports and the registered instances. Do
+ * not call it on ZooKeeper's event thread: it may parse many reports.
+ */
+@Component
+public class Usage {
+
+	private static final String ALL = "application";
+
+	private final Reports reports;
+
+	private final Directory directory;
+
+	Usage(Reports reports, Directory directory, MeterRegistry meters) {
+		this.reports = reports;
+		this.directory = directory;
+		Gauge.builder("roster.config.refused", reports, (all) -> all.refused().size())
+			.description("Values and deletions that running instances refuse")
+			.register(meters);
+	}
+
+	/**
+	 * Who uses the values of a context.
+	 * @param context an application or {@code application}, with or without a profile
+	 * @return the state at this moment
+	 */
+	public ContextUsage of(String context) {
+		ReportIndex index = this.reports.index();
+		ContextReports about = index.context(context);
+		String application = context.split(",", 2)[0];
+		boolean isForAll = application.equals(ALL);
+		Set<String> services = isForAll ? services() : new TreeSet<>(Set.of(application));
+		// spring.cloud.zookeeper.config.name may differ from the name of the service.
+		Stream.concat(about.complete().stream(), about.incomplete().stream())
+			.map(Report::application)
+			.filter(Objects::nonNull)
+			.forEach(services::add);
+		return new ContextUsage(about, SilentInstances.of(services, this.directory, index), isForAll);
+	}
+
+	/**
+	 * Finds a similar name that instances have.
+	 * @param context the name of a context that no instance imports
+	 * @return {@code null} if no name is similar
+	 */
+	public @Nullable String nearest(String context) {
+		Set<String> names = services();
+		names.addAll(this.reports.index().contexts());
+		return NearestName.of(context, names);
+	}
+
+	private Set<String> services() {
+		return new TreeSet<>(this.directory.services().services().stream().map(ServiceCatalog.Entry::name).toList());
+	}
+
+}

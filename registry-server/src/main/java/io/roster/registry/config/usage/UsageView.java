@@ -1,0 +1,40 @@
+package io.roster.registry.config.usage;
+
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the running instances do with a value.
+ */
+@Schema(name = "PropertyUsage", description = "What the running instances do with a value, or with its deletion.")
+public record UsageView(@Schema(description = "The sum of all states", example = "3") int instances,
+		@Schema(description = "The states that have instances, the worst first") List<Group> states,
+		@Schema(description = "Side effects of the value, such as a hidden list. Missing if there are none",
+				example = "[\"The stored list stops hides 4 elements\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+
+	/**
+	 * The instances in one state.
+	 */
+	@Schema(name = "PropertyUsageState", description = "The instances in one state.")
+	public record Group(
+			@Schema(description = "RESTART: takes it at the next start. OVERRIDDEN: another source has priority. "
+					+ "PENDING: has not answered. UNKNOWN: no evidence. UNREAD: nothing has read it") UseState state,
+			@Schema(description = "How many instances", example = "3") int count,
+			@Schema(description = "Up to 10 of them") List<Example> examples) {
+	}
+
+	/**
+	 * One instance.
+	 */
+	@Schema(name = "PropertyUsageInstance", description = "One instance, and its reason.")
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record Example(
+			@Schema(description = "Missing if the instance does not name itself",
+					example = "10.0.0.7:8790") @Nullable String instance,
+			@Schema(example = "'3,20' is not a number") @Nullable String reason) {
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.roster.registry.ensemble.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+
+import io.roster.coordination.Coordination;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.access.acl.AclProperties;
+import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.common.PathUtils;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Backs up the ensemble, and restores it.
+ */
+@Tag(name = "Ensemble")
+@RestController
+@RequestMapping("/api/v1/ensemble")
+class BackupController {
+
+	private final Backups backups;
+
+	private final ChangeLog changes;
+
+	private final String locks;
+
+	BackupController(Coordination coordination, ZnodeRoots roots, AclProperties acl, ChangeLog changes) {
+		this.backups = new Backups(coordination, roots, acl.teams(), Clock.systemUTC());
+		this.changes = changes;
+		this.locks = roots.locks();
+	}
+
+	@Operation(summary = "Back up all znodes",
+			description = "Returns a snapshot in ZooKeeper's own format, without ephemeral znodes. It ends with a "
+					+ "checksum. The header Roster-Znodes counts its znodes, and Roster-Left-Out the unreadable ones.")
+	@ApiResponse(responseCode = "409", description = "Znodes cannot be read. The message names them.")
+	@ApiResponse(responseCode = "200", description = "The snapshot.",
+			content = @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM_VALUE,
+					schema = @Schema(type = "string", format = "binary")))
+	@GetMapping(path = "/backup", produces = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+	void backUp(
+			@Parameter(description = "Leave out the znodes that cannot be read.") @RequestParam(
+					defaultValue = "false") boolean partial,
+			HttpServletResponse response) throws IOException, KeeperException, InterruptedException {
+		try (SnapshotWriter snapshot = new SnapshotWriter()) {
+			int leftOut = this.backups.backUp(snapshot, partial);
+			response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
+			response.setHeader("Roster-Znodes", Integer.toString(snapshot.count()));
+			response.setHeader("Roster-Left-Out", Integer.toString(leftOut));
+			snapshot.transferTo(response.getOutputStream());
+		}
+	}
+
+	@Operation(summary = "Restore a backup",
+			description = "Creates the znodes that are missing, and gives the others the data of the backup. Without a "
+					+ "path, it also raises the fencing tokens. What is not restored stands in refused.")
+	@ApiResponse(responseCode = "400", description = "The backup is damaged. Nothing was changed.")
+	@PostMapping(path = "/restore", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+	@RequestBody(description = "A backup, or a tar archive of a member's data. It may be compressed with gzip.",
+			required = true, content = @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM_VALUE,
+					schema = @Schema(type = "string", format = "binary")))
+	RestoreView restore(
+			@Parameter(description = "Only say what would change.") @RequestParam(
+					defaultValue = "false") boolean dryRun,
+			@Parameter(description = "Restore only this znode and all below it.",
+					example = "/config/bikesvc") @RequestParam(required = false) @Nullable String path,
+			@Parameter(description = "The reason, for the console and the change log.") @RequestParam(
+					required = false) @Nullable String reason,
+			@Parameter(description = "Accept a member's snapshot without its transaction log.") @RequestParam(
+					defaultValue = "false") boolean partial,
+			@Parameter(description = "List all paths, and not the first 100.") @RequestParam(
+					defaultValue = "false") boolean all,
+			HttpServletRequest request) throws IOException, KeeperException, InterruptedException {
+		Author author = Author.of(request, reason);
+		String chosen = (path != null) ? InvalidRequestException.checked("path", () -> validated(path)) : "/";
+		Path backup = Files.createTempFile("roster-restore-", ".snapshot");
+		try {
+			// Only its owner may read this file. Files.copy would replace it.
+			try (OutputStream out = Files.newOutputStream(backup)) {
+				request.getInputStream().transferTo(out);
+			}
+			boolean hasLog = MemberArchive.isOne(backup) && MemberArchive.replay(backup);
+			return this.backups.restore(backup,
+					new Backups.Request(chosen.equals("/") ? null : chosen, partial || hasLog, all),
+					dryRun ? null : record(chosen, author));
+		}
+		finally {
+			Files.delete(backup);
+		}
+	}
+
+	@Operation(summary = "Raise the fencing tokens",
+			description = "For an ensemble that has lost data, if there is no backup. Held leases keep their tokens.")
+	@PostMapping("/raise-tokens")
+	@ResponseStatus(HttpStatus.NO_CONTENT)
+	void raiseTokens(
+			@Parameter(description = "The reason, for the console and the change log.") @RequestParam(
+					required = false) @Nullable String reason,
+			HttpServletRequest request) throws KeeperException, InterruptedException {
+		this.backups.raiseTokens(record(this.locks, Author.of(request, reason)));
+	}
+
+	private Op record(String path, Author author) {
+		return this.changes.toOperation(Change.ofZnode(Change.Action.CHANGED, path, author));
+	}
+
+	private static String validated(String typed) {
+		String path = typed.replaceFirst("(?<=.)/+$", "");
+		PathUtils.validatePath(path);
+		return path;
+	}
+
+}

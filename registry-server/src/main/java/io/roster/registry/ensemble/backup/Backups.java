@@ -1,0 +1,161 @@
+package io.roster.registry.ensemble.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.SeparateSession;
+import io.roster.coordination.znode.Znodes;
+import io.roster.registry.access.acl.AclProperties.Team;
+import io.roster.registry.access.teams.TeamAccess;
+import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.problem.Problem;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Backs up, restores, and raises the fencing tokens. Each method blocks, and has a
+ * ZooKeeper session of its own.
+ */
+@RequiredArgsConstructor
+final class Backups {
+
+	/** The names of 200,000 children fit, and the usual heap has room for them. */
+	static final int LARGEST_ANSWER = 16 << 20;
+
+	private static final int SOME_PATHS = 100;
+
+	private final Coordination coordination;
+
+	private final ZnodeRoots roots;
+
+	private final List<Team> configured;
+
+	private final Clock clock;
+
+	private SeparateSession open() throws KeeperException, InterruptedException {
+		if (this.coordination.sessionId().isEmpty()) {
+			throw new KeeperException.ConnectionLossException();
+		}
+		return SeparateSession.open(this.coordination, this.coordination.access().clients(), LARGEST_ANSWER);
+	}
+
+	/**
+	 * Backs up.
+	 * @param isPartial whether znodes may be missing
+	 * @return how many znodes are missing, without those below them
+	 */
+	int backUp(SnapshotWriter target, boolean isPartial) throws KeeperException, IOException, InterruptedException {
+		try (SeparateSession session = open()) {
+			PathList missing = new EnsembleReader(session, this.roots, target).readAll(this.configured);
+			if (missing.count() > 0 && !isPartial) {
+				throw Problem.BACKUP_PARTIAL.exception(
+						"Roster's ZooKeeper user cannot read these znodes, and all below them: " + missing + ".");
+			}
+			return missing.count();
+		}
+	}
+
+	/**
+	 * Restores. The tokens rise first, so that they are safe if the restore breaks off.
+	 * Those of the teams rise once the teams' znodes are back.
+	 * @param record creates the record for the change log; {@code null} for a dry run
+	 */
+	RestoreView restore(Path backup, Request request, @Nullable Op record)
+			throws KeeperException, InterruptedException {
+		BackupSurvey survey = BackupSurvey.of(backup, "", this.roots, request.path());
+		if (survey.isOfServer && !request.isPartial()) {
+			throw Problem.BACKUP_PARTIAL.exception("This snapshot of a ZooKeeper server lacks the changes in the "
+					+ "server's transaction log. Restore a tar archive with all its files snapshot.* and log.*.");
+		}
+		try (SeparateSession session = open()) {
+			Answers.done(session.znodes().sync());
+			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configured, survey.teams);
+			teams.keySet().forEach((team) -> survey.scope.learnTeam(team, survey.isOfServer));
+			survey.scope.requireChosen();
+			RestoreWrites writes = new RestoreWrites(session.znodes(), record == null,
+					request.isAllListed() ? Integer.MAX_VALUE : SOME_PATHS);
+			Restore restore = new Restore(session, this.roots, survey, writes);
+			boolean isWhole = request.path() == null;
+			boolean isOther = isWhole && restore.isOfAnotherEnsemble();
+			Stat recorded = (record != null) ? record(session.znodes(), record) : new Stat();
+			TokenRaise raise = new TokenRaise(this.clock.instant(),
+					Instant.ofEpochMilli(Math.max(recorded.getCtime(), survey.lastChange)), recorded.getCzxid(),
+					this.roots.locks(), survey.floors, survey.lastZxid);
+			try {
+				boolean isRaised = isWhole && raise.run(session.znodes(), writes, "", this.roots.locks());
+				TeamRestore ofTeams = new TeamRestore(this.coordination, teams, writes, raise);
+				for (String team : teams.keySet()) {
+					if (isWhole || survey.scope.isChosenTeam(team)) {
+						ofTeams.takeBack(session, team);
+					}
+				}
+				restore.run();
+				String path = request.path();
+				isRaised = (path == null) ? (ofTeams.raiseAll() && isRaised) : ofTeams.restore(survey, path);
+				return restore.view(isOther, isRaised);
+			}
+			catch (KeeperException ex) {
+				if (record == null) {
+					throw ex;
+				}
+				throw Problem.RESTORE_INTERRUPTED.exception("The restore broke off after %d znodes: %s.".formatted(
+						writes.created.count() + writes.changed.count(),
+						(ex.code() != KeeperException.Code.OPERATIONTIMEOUT) ? ex.getMessage()
+								: "ZooKeeper does not answer"));
+			}
+		}
+	}
+
+	/**
+	 * Raises the tokens without a backup.
+	 * @param record creates the record for the change log
+	 */
+	void raiseTokens(Op record) throws KeeperException, InterruptedException {
+		try (SeparateSession session = open()) {
+			RestoreWrites writes = new RestoreWrites(session.znodes(), false, SOME_PATHS);
+			Stat recorded = record(session.znodes(), record);
+			TokenRaise raise = new TokenRaise(this.clock.instant(), Instant.ofEpochMilli(recorded.getCtime()),
+					recorded.getCzxid(), this.roots.locks(), Map.of(), 0);
+			raise.run(session.znodes(), writes, "", this.roots.locks());
+			new TeamRestore(this.coordination, TeamAccess.of(this.coordination, this.configured, Map.of()), writes,
+					raise)
+				.raiseAll();
+			if (!writes.reasons.isEmpty()) {
+				throw Problem.TOKENS_NOT_RAISED.exception(writes.reasons.entrySet()
+					.stream()
+					.map((each) -> "The cause at '%s': %s.".formatted(each.getKey(), each.getValue()))
+					.collect(Collectors.joining(" ")));
+			}
+		}
+	}
+
+	/** Returns the transaction, and the time of ZooKeeper's leader. */
+	private static Stat record(Znodes znodes, Op record) throws KeeperException, InterruptedException {
+		String parent = record.getPath().substring(0, record.getPath().lastIndexOf('/'));
+		Answers.decided(znodes.ensure(parent, ZnodeGrant.PRIVATE));
+		return Objects.requireNonNull(Answers.done(znodes.commit(List.of(record))).node().stat());
+	}
+
+	/**
+	 * What to restore.
+	 *
+	 * @param path only this znode and all below it; {@code null} for everything
+	 * @param isPartial whether a server's snapshot without its log is good enough
+	 * @param isAllListed whether the answer has all paths
+	 */
+	record Request(@Nullable String path, boolean isPartial, boolean isAllListed) {
+	}
+
+}

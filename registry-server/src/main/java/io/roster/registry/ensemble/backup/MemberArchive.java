@@ -1,0 +1,140 @@
+package io.roster.registry.ensemble.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+import io.roster.http.problem.InvalidRequestException;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileSnap;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * A tar archive with the snapshots and transaction logs of a ZooKeeper member.
+ * ZooKeeper's own code reads them, as at the start of a member. It keeps all znodes in
+ * the memory.
+ */
+final class MemberArchive {
+
+	private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.[0-9a-f]+(\\.gz|\\.snappy)?");
+
+	private static final int BLOCK = 64 * 1024;
+
+	/** The bytes of a znode in the heap, without its path and its data. */
+	private static final int ZNODE = 400;
+
+	private MemberArchive() {
+	}
+
+	static boolean isOne(Path file) {
+		try (InputStream in = SnapshotReader.open(file)) {
+			byte[] head = in.readNBytes(512);
+			return TarArchiveInputStream.matches(head, head.length);
+		}
+		catch (IOException ex) {
+			// The reader of snapshots names the damage.
+			return false;
+		}
+	}
+
+	/**
+	 * Replaces an archive by a snapshot with the member's last state.
+	 * @return whether the archive had a transaction log
+	 */
+	static boolean replay(Path archive) throws IOException {
+		Path folder = Files.createTempDirectory("roster-member-");
+		try {
+			Map<String, Long> sizes = unpack(archive, Files.createDirectory(folder.resolve("version-2")));
+			Map.Entry<String, Long> snapshot = sizes.entrySet()
+				.stream()
+				.filter((file) -> file.getKey().startsWith("snapshot"))
+				.max(Map.Entry.comparingByValue())
+				.orElseThrow(() -> refused("has no file snapshot.* of ZooKeeper"));
+			long room = freeHeap() / 3;
+			requireRoom(room, snapshot.getValue() * 3);
+			DataTree tree = new DataTree();
+			FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
+			try (Closeable unused = files::close) {
+				files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> requireRoom(room,
+						tree.cachedApproximateDataSize() + (long) ZNODE * tree.getNodeCount()));
+			}
+			Path replayed = folder.resolve("replayed");
+			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
+			// Only its owner may read the archive's file, and a move would replace it.
+			try (OutputStream out = Files.newOutputStream(archive)) {
+				Files.copy(replayed, out);
+			}
+			return sizes.keySet().stream().anyMatch((name) -> name.startsWith("log"));
+		}
+		catch (IOException ex) {
+			throw refused("cannot be read (" + ex.getMessage() + ")");
+		}
+		finally {
+			FileSystemUtils.deleteRecursively(folder);
+		}
+	}
+
+	private static Map<String, Long> unpack(Path archive, Path folder) throws IOException {
+		Map<String, Long> sizes = new TreeMap<>();
+		try (TarArchiveInputStream tar = new TarArchiveInputStream(SnapshotReader.open(archive))) {
+			for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+				String name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
+				if (entry.isFile() && NAME.matcher(name).matches()
+						&& sizes.put(name, copy(tar, folder.resolve(name))) != null) {
+					throw refused("has two files " + name + ". It must be of one member");
+				}
+			}
+		}
+		return sizes;
+	}
+
+	/** ZooKeeper fills each log with zeros up to 64 MB. They take no space here. */
+	private static long copy(InputStream in, Path target) throws IOException {
+		byte[] zeros = new byte[BLOCK];
+		long size = 0;
+		try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
+			for (byte[] block = in.readNBytes(BLOCK); block.length > 0; block = in.readNBytes(BLOCK)) {
+				if (!Arrays.equals(block, zeros)) {
+					out.seek(size);
+					out.write(block);
+				}
+				size += block.length;
+			}
+			out.setLength(size);
+		}
+		return size;
+	}
+
+	/** A member in this process may need most of the heap. */
+	private static long freeHeap() {
+		Runtime runtime = Runtime.getRuntime();
+		runtime.gc();
+		return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
+	}
+
+	private static void requireRoom(long room, long bytes) {
+		if (bytes > room) {
+			throw refused(
+					"has more znodes than fit into a third of this server's free heap. Give the server more heap");
+		}
+	}
+
+	private static InvalidRequestException refused(String how) {
+		return new InvalidRequestException("body", "The archive " + how + ".");
+	}
+
+}

@@ -1,0 +1,164 @@
+package io.roster.registry.ensemble.backup;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.SeparateSession;
+import io.roster.coordination.znode.Znodes;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceParser;
+import io.roster.discovery.NodeName;
+import io.roster.registry.instances.registration.CheckedInstances;
+import io.roster.registry.shared.ZnodeRoots;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * One restore of a backup that was checked: the znodes, their counters, and the instances
+ * with checks. What was created since stays. An interrupted restore can be repeated.
+ */
+@RequiredArgsConstructor
+final class Restore {
+
+	/** Creates and deletes in one transaction. */
+	private static final int TOGETHER = 500;
+
+	/** Further numbers would take minutes. */
+	private static final int MOST_NUMBERS = 2_000_000;
+
+	private final SeparateSession session;
+
+	private final ZnodeRoots roots;
+
+	private final BackupSurvey survey;
+
+	private final RestoreWrites writes;
+
+	/**
+	 * New ensembles make the same znodes in the same transactions, and at other times.
+	 */
+	boolean isOfAnotherEnsemble() throws KeeperException, InterruptedException {
+		for (StoredZnode top : this.survey.tops) {
+			Reply reply = Answers.decided(this.session.stat(top.path()));
+			Stat now = reply.isDone() ? reply.node().stat() : null;
+			if (now != null && now.getCzxid() == top.stat().getCzxid() && now.getCtime() == top.stat().getCtime()) {
+				return false;
+			}
+		}
+		return !this.survey.tops.isEmpty();
+	}
+
+	void run() throws KeeperException, InterruptedException {
+		ZnodeRestore restore = new ZnodeRestore(this.session, this.survey.scope, this.writes);
+		this.survey.read((znode) -> {
+			if (this.survey.scope.includes(znode)) {
+				restore.restore(znode);
+			}
+		});
+		restore.awaitAll();
+		this.survey.read((znode) -> {
+			if (znode.hasHadChildren() && this.survey.scope.hasNumbers(znode)) {
+				continueNumbers(znode);
+			}
+			if (znode.hasHadChildren() && this.survey.scope.includes(znode)) {
+				restore.close(znode);
+			}
+		});
+		restoreInstances();
+	}
+
+	/**
+	 * ZooKeeper numbers a sequential znode with the number of creates below its parent.
+	 * After a loss, this would give the numbers of the backup again.
+	 */
+	private void continueNumbers(StoredZnode parent) throws KeeperException, InterruptedException {
+		String path = parent.path();
+		Reply now = Answers.decided(this.session.stat(path));
+		if (!now.isDone() && !(this.writes.isDryRun && now.outcome() == Outcome.NO_NODE)) {
+			return;
+		}
+		int missing = parent.stat().getCversion()
+				- (now.isDone() ? StoredZnode.created(Objects.requireNonNull(now.node().stat())) : 0);
+		String children = (path.equals("/") ? "" : path) + "/";
+		if (missing > MOST_NUMBERS) {
+			this.writes.refuse(children + "<sequence>", "more than 2,000,000 numbers are missing, and are given again");
+			return;
+		}
+		String child = children + "roster-restore";
+		Op creation = this.session.znodes().creation(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY));
+		// A dry run asks once.
+		for (int left = this.writes.isDryRun ? Math.min(missing, now.isDone() ? 1 : 0)
+				: missing; left > 0; left -= TOGETHER) {
+			List<Op> pairs = new ArrayList<>();
+			Collections.nCopies(Math.min(left, TOGETHER), pair).forEach(pairs::addAll);
+			Reply reply = Answers.decided(this.writes.commit(pairs));
+			if (!reply.isDone()) {
+				this.writes.refuse(children + "<sequence>", RestoreWrites.reason(reply));
+				return;
+			}
+		}
+	}
+
+	/** Nobody registers them again. Those that stand at their address now stay. */
+	private void restoreInstances() throws KeeperException, InterruptedException {
+		List<CheckedInstances.Saved> saved = this.survey.instances.all()
+			.stream()
+			.filter((each) -> this.survey.scope.isChosen(each.instance().path()))
+			.toList();
+		if (saved.isEmpty()) {
+			return;
+		}
+		Set<String> taken = endpoints(saved.stream().map((each) -> each.instance().name()).collect(Collectors.toSet()));
+		for (CheckedInstances.Saved each : saved) {
+			if (taken.contains(endpoint(each.instance()))
+					|| Answers.decided(this.session.stat(each.recordPath())).isDone()) {
+				continue;
+			}
+			String path = each.instance().path();
+			if (!this.writes.isDryRun) {
+				Answers.decided(this.session.znodes().ensure(CheckedInstances.RECORDS, ZnodeGrant.PRIVATE));
+			}
+			boolean isNameTaken = Answers.decided(this.session.stat(path)).isDone();
+			List<Op> creation = each.creation(this.session.znodes(), isNameTaken);
+			this.writes.take(this.writes.created, path, Answers.decided(this.writes.commitBelowRestored(creation)));
+		}
+	}
+
+	private Set<String> endpoints(Set<String> services) throws KeeperException, InterruptedException {
+		InstanceParser parser = new InstanceParser(this.roots.instances(), null);
+		Set<String> endpoints = new HashSet<>();
+		for (Node node : Answers.decided(this.session.znodes().list(this.roots.instances())).nodes()) {
+			if (services.contains(NodeName.parse(node.name()).service())) {
+				Answers.decided(this.session.znodes().read(node.path()))
+					.nodes()
+					.forEach((read) -> parser.parse(read).map(Restore::endpoint).ifPresent(endpoints::add));
+			}
+		}
+		return endpoints;
+	}
+
+	private static String endpoint(Instance instance) {
+		return instance.name() + " " + instance.address() + " " + instance.port();
+	}
+
+	RestoreView view(boolean isOtherEnsemble, boolean areTokensRaised) {
+		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.count,
+				this.writes.created.view(), this.writes.changed.view(), this.writes.refused.view(), this.writes.reasons,
+				this.survey.scope.installations(), areTokensRaised, isOtherEnsemble);
+	}
+
+}

@@ -1,0 +1,132 @@
+package io.roster.registry.ensemble.backup;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.Adler32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.GZIPInputStream;
+
+import io.roster.http.problem.InvalidRequestException;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.Index;
+import org.apache.jute.InputArchive;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.common.PathUtils;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.StatPersisted;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a snapshot: one of {@link SnapshotWriter}, or of a ZooKeeper server. It may be
+ * compressed with gzip.
+ */
+final class SnapshotReader {
+
+	private static final int GZIP = 0x1f8b;
+
+	private SnapshotReader() {
+	}
+
+	/**
+	 * Reads all znodes, parents first. The checksum is at the end, so that a damaged
+	 * snapshot is known only then: read it twice.
+	 * @param file the snapshot
+	 * @param visitor takes each znode
+	 * @return whether a ZooKeeper server has written it: a server adds its sessions, and
+	 * a digest behind the checksum
+	 * @throws InvalidRequestException if the file is damaged, or no snapshot
+	 */
+	static boolean read(Path file, Visitor visitor) throws KeeperException, InterruptedException {
+		try (InputStream content = open(file)) {
+			CheckedInputStream checked = new CheckedInputStream(content, new Adler32());
+			InputArchive archive = BinaryInputArchive.getArchive(checked);
+			if (archive.readInt("magic") != SnapshotWriter.MAGIC) {
+				throw damaged("it does not begin as a snapshot of ZooKeeper");
+			}
+			archive.readInt("version");
+			archive.readLong("dbid");
+			int sessions = archive.readInt("sessions");
+			for (int left = sessions; left > 0; left--) {
+				archive.readLong("id");
+				archive.readInt("timeout");
+			}
+			Map<Long, List<ACL>> acls = readAcls(archive);
+			for (String path = archive.readString("path"); !"/".equals(path); path = archive.readString("path")) {
+				visitor.visit(readZnode(path, archive, acls));
+			}
+			long checksum = checked.getChecksum().getValue();
+			if (archive.readLong("val") != checksum || !"/".equals(archive.readString("path"))) {
+				throw damaged("its checksum is wrong");
+			}
+			return sessions > 0 || content.read() >= 0;
+		}
+		catch (EOFException ex) {
+			throw damaged("it ends in the middle");
+		}
+		catch (IOException ex) {
+			throw damaged("it cannot be read (" + ex.getMessage() + ")");
+		}
+	}
+
+	static InputStream open(Path file) throws IOException {
+		InputStream content = new BufferedInputStream(Files.newInputStream(file));
+		content.mark(2);
+		int magic = content.read() << Byte.SIZE | content.read();
+		content.reset();
+		return (magic == GZIP) ? new BufferedInputStream(new GZIPInputStream(content)) : content;
+	}
+
+	private static Map<Long, List<ACL>> readAcls(InputArchive archive) throws IOException {
+		Map<Long, List<ACL>> acls = new HashMap<>();
+		acls.put(SnapshotWriter.OPEN, Ids.OPEN_ACL_UNSAFE);
+		for (int left = archive.readInt("map"); left > 0; left--) {
+			long number = archive.readLong("long");
+			List<ACL> entries = new ArrayList<>();
+			for (Index index = archive.startVector("acls"); index != null && !index.done(); index.incr()) {
+				ACL entry = new ACL();
+				entry.deserialize(archive, "acl");
+				entries.add(entry);
+			}
+			acls.put(number, entries);
+		}
+		return acls;
+	}
+
+	private static StoredZnode readZnode(@Nullable String name, InputArchive archive, Map<Long, List<ACL>> acls)
+			throws IOException {
+		String path = "".equals(name) ? "/" : String.valueOf(name);
+		byte[] data = archive.readBuffer("data");
+		List<ACL> acl = acls.getOrDefault(archive.readLong("acl"), Ids.OPEN_ACL_UNSAFE);
+		StatPersisted stat = new StatPersisted();
+		stat.deserialize(archive, "statpersisted");
+		try {
+			PathUtils.validatePath(path);
+		}
+		catch (IllegalArgumentException ex) {
+			throw damaged("it has a znode with the path '" + path + "'");
+		}
+		return new StoredZnode(path, data, acl, stat);
+	}
+
+	private static InvalidRequestException damaged(String how) {
+		return new InvalidRequestException("body", "The backup is damaged: " + how + ".");
+	}
+
+	/** Takes a znode, and may ask the ensemble. */
+	@FunctionalInterface
+	interface Visitor {
+
+		void visit(StoredZnode znode) throws KeeperException, InterruptedException;
+
+	}
+
+}

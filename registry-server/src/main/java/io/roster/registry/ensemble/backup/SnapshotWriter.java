@@ -1,0 +1,101 @@
+package io.roster.registry.ensemble.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.Adler32;
+import java.util.zip.CheckedOutputStream;
+
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.OutputArchive;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.ACL;
+
+/**
+ * Writes a snapshot in ZooKeeper's format, so that a ZooKeeper server can start from it.
+ * The ACLs of all znodes come before the znodes, so these wait in a file of their own.
+ */
+final class SnapshotWriter implements AutoCloseable {
+
+	/** "ZKSN" */
+	static final int MAGIC = 0x5a4b534e;
+
+	private static final int VERSION = 2;
+
+	/** The number of the ACL that is open to the world. It is not in the list. */
+	static final long OPEN = -1;
+
+	private final Path file;
+
+	private final OutputStream stream;
+
+	private final OutputArchive znodes;
+
+	/** With their numbers. */
+	private final Map<List<ACL>, Long> acls = new LinkedHashMap<>();
+
+	private int count;
+
+	SnapshotWriter() throws IOException {
+		this.file = Files.createTempFile("roster-backup-", ".znodes");
+		this.stream = new BufferedOutputStream(Files.newOutputStream(this.file));
+		this.znodes = BinaryOutputArchive.getArchive(this.stream);
+	}
+
+	/** Adds a znode, after its parent. */
+	void write(StoredZnode znode) throws IOException {
+		this.znodes.writeString(znode.path().equals("/") ? "" : znode.path(), "path");
+		this.znodes.writeBuffer(znode.data(), "data");
+		this.znodes.writeLong(number(znode.acl()), "acl");
+		znode.stat().serialize(this.znodes, "statpersisted");
+		this.count++;
+	}
+
+	private long number(List<ACL> acl) {
+		return acl.equals(Ids.OPEN_ACL_UNSAFE) ? OPEN
+				: this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
+	}
+
+	int count() {
+		return this.count;
+	}
+
+	/** Writes the whole snapshot. */
+	void transferTo(OutputStream target) throws IOException {
+		this.stream.flush();
+		OutputStream buffered = new BufferedOutputStream(target);
+		CheckedOutputStream checked = new CheckedOutputStream(buffered, new Adler32());
+		OutputArchive all = BinaryOutputArchive.getArchive(checked);
+		all.writeInt(MAGIC, "magic");
+		all.writeInt(VERSION, "version");
+		all.writeLong(-1, "dbid");
+		all.writeInt(0, "sessions");
+		all.writeInt(this.acls.size(), "map");
+		for (Map.Entry<List<ACL>, Long> acl : this.acls.entrySet()) {
+			all.writeLong(acl.getValue(), "long");
+			all.startVector(acl.getKey(), "acls");
+			for (ACL entry : acl.getKey()) {
+				entry.serialize(all, "acl");
+			}
+			all.endVector(acl.getKey(), "acls");
+		}
+		Files.copy(this.file, checked);
+		all.writeString("/", "path");
+		all.writeLong(checked.getChecksum().getValue(), "val");
+		all.writeString("/", "path");
+		buffered.flush();
+	}
+
+	@Override
+	public void close() throws IOException {
+		try (this.stream) {
+			Files.delete(this.file);
+		}
+	}
+
+}

@@ -1,0 +1,135 @@
+package io.roster.registry.ensemble.backup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.SeparateSession;
+import io.roster.registry.access.teams.TeamRoots;
+import io.roster.registry.shared.ZnodeRoots;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+
+/**
+ * Does for a team what its own registry-server would do, in a session with the team's
+ * users and chroot. A team that is refused does not stop the others.
+ */
+@RequiredArgsConstructor
+final class TeamRestore {
+
+	private final Coordination coordination;
+
+	private final Map<String, ZnodeAccess> teams;
+
+	private final RestoreWrites all;
+
+	private final TokenRaise raise;
+
+	/**
+	 * On an empty ensemble, a team's process may create its chroot, for its own users
+	 * alone. The session then logs in as the team too, and corrects the ACLs of that
+	 * znode and its parents. A dry run only logs in.
+	 */
+	void takeBack(SeparateSession session, String team) throws KeeperException, InterruptedException {
+		ZnodeAccess users = Objects.requireNonNull(this.teams.get(team));
+		List<String> closed = new ArrayList<>();
+		for (String path = team; isRefused(session, path); path = path.substring(0, path.lastIndexOf('/'))) {
+			closed.add(path);
+		}
+		ZnodeAccess own = this.coordination.access();
+		List<ACL> top = new ArrayList<>();
+		Stream.concat(own.own().stream(), users.own().stream())
+			.forEach((user) -> top.add(new ACL(Perms.ALL, user.id())));
+		for (String path : closed) {
+			Stream.concat(users.own().stream(), users.clients().stream()).forEach(session::logIn);
+			try {
+				if (!this.all.isDryRun && !isRefused(session, path)) {
+					session.setAcl(path, path.equals(team) ? top : own.acl(ZnodeGrant.READABLE));
+				}
+			}
+			catch (KeeperException.NoAuthException ex) {
+				this.all.refuse(path, "neither Roster's ZooKeeper user nor the team's may change its ACL");
+			}
+		}
+	}
+
+	private static boolean isRefused(SeparateSession session, String path)
+			throws KeeperException, InterruptedException {
+		return !path.isEmpty() && Answers.decided(session.znodes().read(path)).outcome() == Outcome.REFUSED;
+	}
+
+	/** Returns whether the tokens of all teams are raised. */
+	boolean raiseAll() throws KeeperException, InterruptedException {
+		boolean areRaised = true;
+		for (String team : this.teams.keySet()) {
+			areRaised &= as(team,
+					(session, roots, writes) -> this.raise.run(session.znodes(), writes, team, roots.locks()));
+		}
+		return areRaised;
+	}
+
+	/**
+	 * Restores a path, if it belongs to a team.
+	 * @return whether tokens are raised, as they are for a whole team
+	 */
+	boolean restore(BackupSurvey whole, String path) throws KeeperException, InterruptedException {
+		String team = this.teams.keySet().stream().filter(whole.scope::isChosenTeam).findFirst().orElse("");
+		return !team.isEmpty() && as(team, (session, roots, writes) -> {
+			boolean isWhole = path.equals(team);
+			BackupSurvey survey = BackupSurvey.of(whole.backup, team, roots,
+					isWhole ? null : path.substring(team.length()));
+			survey.scope.requireChosen();
+			boolean isRaised = isWhole && this.raise.run(session.znodes(), writes, team, roots.locks());
+			if (!writes.isDryRun) {
+				Answers.decided(session.znodes().ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE));
+			}
+			new Restore(session, roots, survey, writes).run();
+			return isRaised;
+		});
+	}
+
+	private boolean as(String team, Task task) throws KeeperException, InterruptedException {
+		ZnodeAccess access = Objects.requireNonNull(this.teams.get(team));
+		if (!access.closed()) {
+			return refuse(team, "this server's ZooKeeper password does not decrypt the team's passwords");
+		}
+		try (SeparateSession session = SeparateSession.openBelow(this.coordination, team, access,
+				Backups.LARGEST_ANSWER)) {
+			Answers.done(session.znodes().sync());
+			Reply top = Answers.decided(session.znodes().read("/"));
+			if (top.outcome() == Outcome.REFUSED) {
+				this.all.refuse(team,
+						"the team has another password than this server knows. In zkCli.sh, log in as this "
+								+ "server and as the team's users, run 'setAcl " + team
+								+ " auth::cdrwa', and repeat the command");
+				return false;
+			}
+			ZnodeRoots roots = TeamRoots.of(top.isDone() ? top.node() : null);
+			return (roots != null) ? task.run(session, roots, this.all.below(team, session.znodes(), roots))
+					: refuse(team, "the roots in the team's znode are no paths");
+		}
+	}
+
+	private boolean refuse(String team, String cause) {
+		this.all.refuse(team,
+				cause + ". The team must run 'roster restore' or 'roster raise-tokens' at its own server");
+		return false;
+	}
+
+	private interface Task {
+
+		boolean run(SeparateSession session, ZnodeRoots roots, RestoreWrites writes)
+				throws KeeperException, InterruptedException;
+
+	}
+
+}

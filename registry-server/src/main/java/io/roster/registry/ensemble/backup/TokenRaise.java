@@ -1,0 +1,87 @@
+package io.roster.registry.ensemble.backup;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Znodes;
+import io.roster.locks.queue.FencingFloor;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+
+/**
+ * One raise of the fencing tokens, for this installation and for its teams.
+ *
+ * @param now the time of day
+ * @param written the newest date of a znode, in the ensemble or in the backup
+ * @param zxid a new transaction of the ensemble
+ * @param ownLocks the root of this installation's locks
+ * @param saved the floors in the backup, by the root of their locks
+ * @param savedZxid the newest transaction in the backup
+ */
+record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<String, FencingFloor> saved,
+		long savedZxid) {
+
+	/** Right clocks differ too, and each raise adds at least a second to the floor. */
+	private static final int SKEW_SECONDS = 60;
+
+	/**
+	 * Raises one floor, or lists it as refused.
+	 * @param top the path of the team whose session writes; empty for this installation
+	 * @return whether the floor is raised
+	 */
+	boolean run(Znodes znodes, RestoreWrites writes, String top, String locks)
+			throws KeeperException, InterruptedException {
+		FencingFloor stored = FencingFloor.NONE;
+		for (String parent : List.of(locks, locks + "/" + FencingFloor.EPOCHS)) {
+			for (Node node : Answers.decided(znodes.list(parent)).nodes()) {
+				stored = stored.with(node.path().substring(locks.length() + 1));
+			}
+		}
+		// Only an archive has a team's floor. Earlier raises gave the team our base.
+		FencingFloor before = savedAt(top + locks).atLeast(new FencingFloor(0, savedAt(this.ownLocks).base()));
+		FencingFloor raised = stored.raised(this.now, this.zxid, before, this.savedZxid);
+		for (String path : raised.paths(locks)) {
+			Reply reply = create(writes, path, FencingFloor.data());
+			if (!reply.isDone()) {
+				writes.refuse(path, RestoreWrites.reason(reply));
+				return false;
+			}
+		}
+		if (raised.equals(stored.atLeast(before))) {
+			writes.refuse(locks,
+					"higher fencing tokens would not fit into 63 bits. Check the clock of this server, and fencing-epoch");
+			return false;
+		}
+		Instant past = Collections.max(List.of(this.written, stored.atLeast(before).date()));
+		if (this.now.plusSeconds(SKEW_SECONDS).isBefore(past)) {
+			writes.refuse(locks, "the fencing tokens may be too low: this server's clock shows " + this.now
+					+ ", but the data is from " + past + ". Correct the clocks, and run 'roster raise-tokens'");
+			return false;
+		}
+		return true;
+	}
+
+	private FencingFloor savedAt(String locks) {
+		return this.saved.getOrDefault(locks, FencingFloor.NONE);
+	}
+
+	/** Also creates missing parents. */
+	private static Reply create(RestoreWrites writes, String path, byte[] data)
+			throws KeeperException, InterruptedException {
+		List<Op> creation = List.of(Op.create(path, data, writes.acl(ZnodeGrant.SHARED), CreateMode.PERSISTENT));
+		Reply reply = Answers.decided(writes.commitBelowRestored(creation));
+		if (reply.outcome() == Outcome.NO_NODE && path.lastIndexOf('/') > 0) {
+			Reply parent = create(writes, path.substring(0, path.lastIndexOf('/')), new byte[0]);
+			reply = parent.isDone() ? Answers.decided(writes.commit(creation)) : parent;
+		}
+		return (reply.outcome() == Outcome.EXISTS) ? Reply.done(List.of()) : reply;
+	}
+
+}

@@ -1,0 +1,68 @@
+package io.roster.registry.ensemble.embedded;
+
+import io.roster.coordination.ClientTls;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.MemberSupervisor;
+import io.roster.ensemble.MemberTls;
+import io.roster.ensemble.admission.InstallationMarks;
+import io.roster.registry.shared.ZnodeRoots;
+import org.apache.curator.ensemble.EnsembleProvider;
+import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+
+/**
+ * A member in this process, and the connection to it. It is closed after the client,
+ * which depends on it.
+ */
+@Configuration(proxyBeanMethods = false)
+@Conditional(OnNoConnectString.class)
+class EmbeddedConfiguration {
+
+	static final String BUNDLE = "roster.zookeeper.ssl.bundle";
+
+	@Bean
+	EmbeddedMember embeddedMember(EmbeddedProperties properties, ZnodeAccess access, ObjectProvider<ClientTls> clients,
+			ObjectProvider<SslBundles> bundles, ObjectProvider<SecretBundle> secret,
+			@Value("${" + BUNDLE + ":}") String bundle) {
+		ClientTls client = clients.getIfAvailable();
+		if (client != null && !bundle.isEmpty()) {
+			requireKey(bundles.getObject(), bundle);
+		}
+		boolean ownIssuer = client != null && bundle.equals(SecretBundle.NAME) && secret.getIfAvailable() != null;
+		// The member uses the keys and certificates of this process's own client.
+		MemberTls tls = (client != null)
+				? new MemberTls(client.contexts(), properties.tls(), properties.clientCertificates()) : null;
+		return new EmbeddedMember(new MemberSetup(properties, access, ownIssuer).toConfig(), tls);
+	}
+
+	private static void requireKey(SslBundles bundles, String name) {
+		if (bundles.getBundle(name).getStores().getKeyStore() == null) {
+			throw new InvalidConfigurationPropertyValueException(BUNDLE, name,
+					"The bundle has no key, and the embedded ZooKeeper member needs one. Set spring.ssl.bundle.pem."
+							+ name + ".keystore.certificate and spring.ssl.bundle.pem." + name
+							+ ".keystore.private-key.");
+		}
+	}
+
+	@Bean(initMethod = "start")
+	MemberSupervisor memberSupervisor(EmbeddedMember member, ZnodeRoots roots) {
+		InstallationMarks marks = new InstallationMarks(ZnodeRoots.ROSTER, new ZnodesOfAStart(roots)::contains);
+		return new MemberSupervisor(member, marks, System::nanoTime);
+	}
+
+	@Bean
+	@DependsOn("memberSupervisor")
+	EnsembleProvider embeddedEnsemble(EmbeddedMember member) {
+		return new FixedEnsembleProvider(member.reachableClient().toString());
+	}
+
+}

@@ -1,0 +1,75 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.ensemble.status.ServerEntry;
+import lombok.extern.slf4j.Slf4j;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+
+/**
+ * The members of the ensemble, and which of them this process is.
+ *
+ * @param properties the properties of the member
+ */
+@Slf4j
+record MemberList(EmbeddedProperties properties) {
+
+	/** The names by which members and clients reach this member; none without a list. */
+	List<String> ownHosts() {
+		List<ServerEntry> servers = servers();
+		if (servers.isEmpty()) {
+			return List.of();
+		}
+		int id = ownId(servers);
+		return servers.stream()
+			.filter((server) -> server.id() == id)
+			.flatMap((own) -> Stream.of(own.host(), own.reachableClient(this.properties.clientPort()).host()))
+			.toList();
+	}
+
+	List<ServerEntry> servers() {
+		List<ServerEntry> servers = new ArrayList<>();
+		for (String member : this.properties.members()) {
+			boolean hostOnly = !member.contains(";");
+			servers.add(ServerEntry.parse(servers.size() + 1,
+					hostOnly ? member + ":2888:3888;" + this.properties.clientPort() : member));
+		}
+		return servers;
+	}
+
+	int ownId(List<ServerEntry> servers) {
+		if (this.properties.memberId() != null) {
+			return this.properties.memberId();
+		}
+		List<ServerEntry> own = servers.stream().filter((server) -> isThisHost(server.host())).toList();
+		if (own.size() != 1) {
+			throw refused("%d of the names %s are names of this host, and 1 is expected. Correct the list, or set "
+				.formatted(own.size(), String.join(", ", this.properties.members()))
+					+ "roster.embedded.member-id to the position of this host in the list, from 1.");
+		}
+		return own.get(0).id();
+	}
+
+	InvalidConfigurationPropertyValueException refused(String reason) {
+		return new InvalidConfigurationPropertyValueException("roster.embedded.members", this.properties.members(),
+				reason);
+	}
+
+	private static boolean isThisHost(String host) {
+		try {
+			InetAddress address = InetAddress.getByName(host);
+			return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+		}
+		catch (IOException ex) {
+			log.debug("The name {} is not known here yet", host, ex);
+			return false;
+		}
+	}
+
+}

@@ -1,0 +1,45 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.util.List;
+
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.ensemble.MemberConfig;
+import io.roster.ensemble.MemberTls.Mode;
+import io.roster.ensemble.status.ServerEntry;
+
+/**
+ * Makes the configuration of the embedded member from its properties.
+ *
+ * @param properties the properties of the member
+ * @param access the ZooKeeper credentials of this process, which all members share
+ * @param ownIssuer whether the certificates are from the shared secret, so that only
+ * members have one
+ */
+record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ownIssuer) {
+
+	MemberConfig toConfig() {
+		if (this.properties.members().isEmpty()) {
+			return MemberConfig.standalone(this.properties.dataDir(), this.properties.clientPort());
+		}
+		MemberList members = new MemberList(this.properties);
+		if (!this.access.closed()) {
+			throw members.refused("It opens ZooKeeper to the network, and no ZooKeeper user is configured. Set "
+					+ "roster.zookeeper.username and roster.zookeeper.password to the same values on all members.");
+		}
+		List<ServerEntry> servers = members.servers();
+		MemberConfig config = MemberConfig.member(members.ownId(servers), this.properties.dataDir(), servers)
+			// On its own host, the name of a host may stand for a loopback address.
+			.with("quorumListenOnAllIPs", "true");
+		if (this.access.own().stream().noneMatch(DigestCredentials::isCertificate)) {
+			return MemberLogin.require(config, this.access.own());
+		}
+		// With another issuer, the certificate of an application would be enough to join.
+		if (!this.ownIssuer || this.properties.tls() != Mode.REQUIRED) {
+			throw members.refused("Its members log in to each other with a password. Set roster.zookeeper.password. "
+					+ "Only roster.embedded.tls-secret with roster.embedded.tls=required needs none.");
+		}
+		return config;
+	}
+
+}

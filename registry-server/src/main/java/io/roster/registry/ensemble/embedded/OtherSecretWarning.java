@@ -1,0 +1,89 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.net.Socket;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
+
+import lombok.extern.slf4j.Slf4j;
+
+import org.springframework.boot.ssl.SslManagerBundle;
+
+/**
+ * Logs once that a server has a certificate from another secret. The JVM's trust manager
+ * makes all decisions. Clients are not logged, because everybody can connect.
+ */
+@Slf4j
+final class OtherSecretWarning extends X509ExtendedTrustManager {
+
+	private final X509ExtendedTrustManager trust;
+
+	/** The last issuer of each host. */
+	private final Map<String, X500Principal> seen = new ConcurrentHashMap<>();
+
+	OtherSecretWarning(SslManagerBundle managers) {
+		this.trust = (X509ExtendedTrustManager) managers.getTrustManagers()[0];
+	}
+
+	private void look(X509Certificate[] chain, SSLSession handshake) {
+		X500Principal issuer = chain[0].getIssuerX500Principal();
+		if (issuer.getName().matches(SecretIssuer.NAME + "\\p{XDigit}+")
+				&& Stream.of(getAcceptedIssuers()).noneMatch((own) -> own.getSubjectX500Principal().equals(issuer))) {
+			String host = String.valueOf(handshake.getPeerHost());
+			if (!issuer.equals(this.seen.put(host, issuer))) {
+				log.warn("{} has another TLS secret than this member: its certificate is from {}. Set the same {} "
+						+ "on all members", host, issuer, SecretProperties.SECRET);
+			}
+		}
+	}
+
+	@Override
+	public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+			throws CertificateException {
+		look(chain, ((SSLSocket) socket).getHandshakeSession());
+		this.trust.checkServerTrusted(chain, authType, socket);
+	}
+
+	@Override
+	public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+			throws CertificateException {
+		look(chain, engine.getHandshakeSession());
+		this.trust.checkServerTrusted(chain, authType, engine);
+	}
+
+	@Override
+	public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+		this.trust.checkServerTrusted(chain, authType);
+	}
+
+	@Override
+	public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+			throws CertificateException {
+		this.trust.checkClientTrusted(chain, authType, socket);
+	}
+
+	@Override
+	public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+			throws CertificateException {
+		this.trust.checkClientTrusted(chain, authType, engine);
+	}
+
+	@Override
+	public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+		this.trust.checkClientTrusted(chain, authType);
+	}
+
+	@Override
+	public X509Certificate[] getAcceptedIssuers() {
+		return this.trust.getAcceptedIssuers();
+	}
+
+}

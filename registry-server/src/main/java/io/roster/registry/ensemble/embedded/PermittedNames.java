@@ -1,0 +1,81 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
+import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
+import org.bouncycastle.asn1.x509.NameConstraints;
+import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
+import org.bouncycastle.util.IPAddress;
+
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
+/**
+ * The names for which the issuer may sign: RFC 5280, 4.2.1.10. They are configured,
+ * because a copied {@code ca.crt} must also fit members that are added later. OpenSSL
+ * enforces them. Java ignores the constraints of a certificate that it trusts directly.
+ *
+ * @param domains domains and IP networks; none for all names
+ */
+record PermittedNames(List<String> domains) {
+
+	static final PermittedNames ALL = new PermittedNames(List.of());
+
+	private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.0/8", "::1");
+
+	private static final String DOMAIN = "[\\w-]+(\\.[\\w-]+)*";
+
+	boolean isRestricted() {
+		return !this.domains.isEmpty();
+	}
+
+	/** The same for each order of the domains. */
+	NameConstraints constraints() {
+		return new NameConstraints(subtrees(), null);
+	}
+
+	/** Refuses a name of this member that clients would refuse. */
+	void require(String host, GeneralName name) {
+		if (!isRestricted()) {
+			return;
+		}
+		PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
+		validator.intersectPermittedSubtree(subtrees());
+		try {
+			validator.checkPermitted(name);
+		}
+		catch (NameConstraintValidatorException ex) {
+			throw new FailureAnalyzedException(
+					"The certificate of this member needs the name '%s', which is not in %s.".formatted(host,
+							SecretProperties.DOMAINS),
+					"Add the name there on all members, and give the clients the new ca.crt.");
+		}
+	}
+
+	private GeneralSubtree[] subtrees() {
+		return Stream.concat(this.domains.stream(), LOOPBACK.stream())
+			.map((domain) -> domain.strip().toLowerCase(Locale.ROOT))
+			.sorted()
+			.distinct()
+			.map((domain) -> new GeneralSubtree(subtree(domain)))
+			.toArray(GeneralSubtree[]::new);
+	}
+
+	private static GeneralName subtree(String domain) {
+		if (IPAddress.isValid(domain)) {
+			return new GeneralName(GeneralName.iPAddress, domain + (IPAddress.isValidIPv4(domain) ? "/32" : "/128"));
+		}
+		if (IPAddress.isValidWithNetMask(domain)) {
+			return new GeneralName(GeneralName.iPAddress, domain);
+		}
+		if (!domain.matches(DOMAIN)) {
+			throw new FailureAnalyzedException("'" + domain + "' is no domain and no IP network.",
+					"Correct it in " + SecretProperties.DOMAINS + ", as in example.com,10.1.0.0/16.");
+		}
+		return new GeneralName(GeneralName.dNSName, domain);
+	}
+
+}

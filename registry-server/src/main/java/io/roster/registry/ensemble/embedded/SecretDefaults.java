@@ -1,0 +1,25 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.util.Map;
+
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Lets ZooKeeper use the bundle from the shared secret, unless the operator names another
+ * bundle.
+ */
+class SecretDefaults implements EnvironmentPostProcessor {
+
+	@Override
+	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+		if (OnSecret.isSet(environment)) {
+			environment.getPropertySources()
+				.addLast(new MapPropertySource("rosterTlsSecret",
+						Map.of(EmbeddedConfiguration.BUNDLE, SecretBundle.NAME)));
+		}
+	}
+
+}

@@ -1,0 +1,188 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.Locale;
+
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.crypto.Signer;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.params.ECNamedDomainParameters;
+import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
+import org.bouncycastle.crypto.params.ECPublicKeyParameters;
+import org.bouncycastle.crypto.signers.DSADigestSigner;
+import org.bouncycastle.crypto.signers.ECDSASigner;
+import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.bc.BcContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
+/**
+ * The issuer of the members' certificates. The same secret gives the same key and the
+ * same certificate, byte for byte, on each machine and at each start. Its key and its
+ * name depend on the secret alone, so each {@code ca.crt} of a secret fits all members
+ * whose names it permits.
+ * <p>
+ * No certificate depends on a clock, and none expires. An expiry would protect nothing:
+ * the key of a member exists only in a process that also has the secret.
+ */
+final class SecretIssuer {
+
+	/** The beginning of the name of each issuer. A part of its key's hash follows. */
+	static final String NAME = "CN=Roster issuer ";
+
+	private static final X500Name MEMBER = new X500Name("CN=roster");
+
+	/** Apple's systems limit the validity of certificates that begin after June 2019. */
+	private static final Instant BEGIN = Instant.parse("2000-01-01T00:00:00Z");
+
+	/** "No well-defined expiration date": RFC 5280, 4.1.2.5. */
+	private static final Instant END = Instant.parse("9999-12-31T23:59:59Z");
+
+	private static final String HOST_NAME = "(\\*\\.)?[\\w-]+(\\.[\\w-]+)*";
+
+	private static final int SERIAL_BITS = 127;
+
+	private static final int BYTES_IN_NAME = 6;
+
+	private static final SecureRandom RANDOM = new SecureRandom();
+
+	private static final ExtendedKeyUsage TLS = new ExtendedKeyUsage(
+			new KeyPurposeId[] { KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth });
+
+	private final PermittedNames permitted;
+
+	private final ECPrivateKeyParameters key;
+
+	private final SubjectKeyIdentifier keyId;
+
+	private final X500Name name;
+
+	private final X509Certificate certificate;
+
+	SecretIssuer(SharedSecret secret, PermittedNames permitted) throws IOException, GeneralSecurityException {
+		this.permitted = permitted;
+		ECNamedDomainParameters curve = ECNamedDomainParameters.lookup(SECObjectIdentifiers.secp256r1);
+		this.key = new ECPrivateKeyParameters(secret.privateKey(curve.getN()), curve);
+		SubjectPublicKeyInfo publicKey = SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(
+				new ECPublicKeyParameters(new FixedPointCombMultiplier().multiply(curve.getG(), this.key.getD()),
+						curve));
+		this.keyId = new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicKey);
+		this.name = new X500Name(NAME + HexFormat.of().formatHex(this.keyId.getKeyIdentifier(), 0, BYTES_IN_NAME));
+		X509v3CertificateBuilder own = begin(ownSerial(permitted), this.name, publicKey)
+			.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+			.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
+			.addExtension(Extension.extendedKeyUsage, false, TLS)
+			.addExtension(Extension.subjectKeyIdentifier, false, this.keyId);
+		if (permitted.isRestricted()) {
+			own.addExtension(Extension.nameConstraints, true, permitted.constraints());
+		}
+		this.certificate = sign(own);
+	}
+
+	/**
+	 * Different certificates of one issuer need different numbers: RFC 5280, 4.1.2.2. A
+	 * {@code ca.crt} without purposes has the number 1.
+	 */
+	private static BigInteger ownSerial(PermittedNames permitted) throws IOException, GeneralSecurityException {
+		if (!permitted.isRestricted()) {
+			return BigInteger.TWO;
+		}
+		byte[] hash = MessageDigest.getInstance("SHA-256").digest(permitted.constraints().getEncoded());
+		return new BigInteger(1, hash, 0, Long.BYTES);
+	}
+
+	X509Certificate certificate() {
+		return this.certificate;
+	}
+
+	/**
+	 * Makes the certificate of a member, which is a server and a client.
+	 * @param hosts host names and IP addresses
+	 */
+	X509Certificate issue(PublicKey member, Collection<String> hosts) throws IOException, GeneralSecurityException {
+		GeneralNames names = new GeneralNames(hosts.stream().map(SecretIssuer::host).toArray(GeneralName[]::new));
+		hosts.forEach((host) -> this.permitted.require(host, host(host)));
+		BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
+		return sign(begin(serial, MEMBER, SubjectPublicKeyInfo.getInstance(member.getEncoded()))
+			.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+			.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+			.addExtension(Extension.extendedKeyUsage, false, TLS)
+			.addExtension(Extension.subjectAlternativeName, false, names)
+			.addExtension(Extension.authorityKeyIdentifier, false,
+					new AuthorityKeyIdentifier(this.keyId.getKeyIdentifier())));
+	}
+
+	private static GeneralName host(String host) {
+		if (IPAddress.isValid(host)) {
+			return new GeneralName(GeneralName.iPAddress, host);
+		}
+		if (!host.matches(HOST_NAME)) {
+			throw new FailureAnalyzedException("'" + host + "' is no host name and no IP address.",
+					"Correct it in " + SecretProperties.NAMES + " or roster.embedded.members. A name has no port.");
+		}
+		return new GeneralName(GeneralName.dNSName, host);
+	}
+
+	private X509v3CertificateBuilder begin(BigInteger serial, X500Name subject, SubjectPublicKeyInfo publicKey) {
+		// Some locales have other digits, or another calendar.
+		return new X509v3CertificateBuilder(this.name, serial, Date.from(BEGIN), Date.from(END), Locale.ROOT, subject,
+				publicKey);
+	}
+
+	private X509Certificate sign(X509v3CertificateBuilder content) throws GeneralSecurityException {
+		try {
+			return new JcaX509CertificateConverter()
+				.getCertificate(content.build(new RepeatableSignatures().build(this.key)));
+		}
+		catch (OperatorCreationException ex) {
+			throw new GeneralSecurityException(ex);
+		}
+	}
+
+	/** ECDSA as in RFC 6979: the same content gets the same signature. */
+	private static final class RepeatableSignatures extends BcContentSignerBuilder {
+
+		RepeatableSignatures() {
+			super(new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256),
+					new AlgorithmIdentifier(NISTObjectIdentifiers.id_sha256));
+		}
+
+		@Override
+		protected Signer createSigner(AlgorithmIdentifier signature, AlgorithmIdentifier digest) {
+			return new DSADigestSigner(new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest())), new SHA256Digest());
+		}
+
+	}
+
+}

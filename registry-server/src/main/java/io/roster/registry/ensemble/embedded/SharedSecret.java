@@ -1,0 +1,73 @@
+package io.roster.registry.ensemble.embedded;
+
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.stream.IntStream;
+
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
+
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
+/**
+ * The secret of all members: 256 random bits. Everybody who has a certificate can test
+ * guesses without asking a server, so a password is not accepted. No message has any part
+ * of the secret.
+ */
+final class SharedSecret {
+
+	static final String ACTION = "Make a secret with: openssl rand -hex 32. Set the same on all members.";
+
+	private static final int DIGITS = 64;
+
+	/**
+	 * The 31 steps from one random byte to the next have about 29 different sizes. Fewer
+	 * than 16 have a chance below 1 in 10^12.
+	 */
+	private static final int FEWEST_STEPS = 16;
+
+	/** A change makes another issuer, which no installed ca.crt knows. */
+	private static final byte[] PURPOSE = "Roster TLS issuer, P-256, version 1".getBytes(StandardCharsets.US_ASCII);
+
+	/** 128 bits more than the key has, so that the remainder is uniform. */
+	private static final int DERIVED_BYTES = 48;
+
+	private final byte[] bytes;
+
+	SharedSecret(String text) {
+		if (text.length() != DIGITS) {
+			throw refused("has %d characters, and %d hexadecimal digits are expected".formatted(text.length(), DIGITS));
+		}
+		if (!text.chars().allMatch(HexFormat::isHexDigit)) {
+			throw refused("has other characters than the hexadecimal digits 0-9 and a-f");
+		}
+		this.bytes = HexFormat.of().parseHex(text);
+		if (differentSteps(this.bytes) < FEWEST_STEPS) {
+			throw refused("repeats or counts, so it can be guessed");
+		}
+	}
+
+	private static long differentSteps(byte[] bytes) {
+		return IntStream.range(1, bytes.length).map((i) -> (bytes[i] - bytes[i - 1]) & 0xff).distinct().count();
+	}
+
+	static FailureAnalyzedException refused(String reason) {
+		return new FailureAnalyzedException(SecretProperties.SECRET + " " + reason + ".", ACTION);
+	}
+
+	/**
+	 * Derives the private key of the issuer: HKDF of RFC 5869, and then FIPS 186-5,
+	 * A.2.1.
+	 * @param order the order of the curve
+	 */
+	BigInteger privateKey(BigInteger order) {
+		HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
+		hkdf.init(new HKDFParameters(this.bytes, null, PURPOSE));
+		byte[] derived = new byte[DERIVED_BYTES];
+		hkdf.generateBytes(derived, 0, derived.length);
+		return new BigInteger(1, derived).mod(order.subtract(BigInteger.ONE)).add(BigInteger.ONE);
+	}
+
+}

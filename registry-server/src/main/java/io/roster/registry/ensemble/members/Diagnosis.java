@@ -1,0 +1,195 @@
+package io.roster.registry.ensemble.members;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+
+import io.roster.ensemble.status.EnsembleStatus;
+import io.roster.ensemble.status.MemberStatus;
+import io.roster.ensemble.status.MemberStatus.Role;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what is wrong with the ensemble. The API, the commands and the console all show
+ * its result.
+ *
+ * @param status the members' answers to this server
+ * @param listsAllVoters whether the status has all voting members
+ * @param reports the reports of embedded members, by id
+ * @param server what this server knows about itself
+ * @param names gives the address under which a member is shown
+ */
+record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, MemberReport> reports, Server server,
+		Function<MemberStatus, String> names) {
+
+	EnsembleView view() {
+		Boolean quorum = quorum();
+		List<MemberView> views = new ArrayList<>();
+		List<EnsembleFinding> findings = new ArrayList<>(serverFindings(quorum));
+		for (MemberStatus member : this.status.members()) {
+			String name = this.names.apply(member);
+			if (isUnlisted(member)) {
+				findings.add(Trouble.ADDRESS_UNLISTED.with(Map.of("member", name)));
+				continue;
+			}
+			MemberStatus reported = reported(member);
+			if (reported != null) {
+				views.add(MemberView.of(reported, name, MemberState.SERVING));
+				findings.add(Trouble.MEMBER_INDIRECT.with(Map.of("member", name)));
+			}
+			else {
+				views.add(MemberView.of(member, name, state(member)));
+				findings.addAll(memberFindings(member, name, quorum));
+			}
+			findings.addAll(diskFindings(member, name));
+		}
+		findings.sort(Comparator.comparing(Trouble.Severity::of));
+		return new EnsembleView(quorum, views, findings);
+	}
+
+	/** Returns {@code null} if the members in an unknown state could be a quorum. */
+	private @Nullable Boolean quorum() {
+		// A member serves sessions only within a quorum, unless the member runs alone.
+		boolean sessionIsProof = this.server.sessionWorks() && countVoters(EnumSet.of(MemberState.ALONE)) == 0;
+		if (this.status.quorum() || sessionIsProof) {
+			return true;
+		}
+		long mayServe = countVoters(EnumSet.of(MemberState.SERVING, MemberState.UNKNOWN));
+		return (this.listsAllVoters && mayServe < majority()) ? Boolean.FALSE : null;
+	}
+
+	private List<EnsembleFinding> serverFindings(@Nullable Boolean quorum) {
+		if (Boolean.FALSE.equals(quorum)) {
+			return List.of(Trouble.NO_QUORUM
+				.with(Map.of("needed", String.valueOf(majority()), "all", String.valueOf(this.status.voters()))));
+		}
+		String refusal = this.server.refusal();
+		if (refusal != null) {
+			return List.of(Trouble.SERVER_REFUSED.with(Map.of("reason", refusal.replaceFirst("\\.$", ""))));
+		}
+		if (quorum == null) {
+			return List.of(Trouble.QUORUM_UNKNOWN.with(Map.of()));
+		}
+		return this.server.isConnected() ? List.of() : List.of(Trouble.NOT_CONNECTED.with(Map.of()));
+	}
+
+	private List<EnsembleFinding> memberFindings(MemberStatus member, String name, @Nullable Boolean quorum) {
+		Map<String, String> values = Map.of("member", name);
+		return switch (state(member)) {
+			case SERVING -> List.of();
+			case ALONE -> List.of(Trouble.MEMBER_ALONE.with(values));
+			case DOWN -> List.of(Trouble.MEMBER_DOWN.with(values));
+			case LOOKING -> List.of(whyLooking(quorum).with(values));
+			case WAITING ->
+				List.of(Trouble.MEMBER_WAITING.with(Map.of("member", name, "reason", String.valueOf(member.reason()))));
+			case UNKNOWN -> List.of(whyUnknown(name, String.valueOf(member.problem())));
+		};
+	}
+
+	/** If enough members run for a quorum, a member that still looks is kept out. */
+	private Trouble whyLooking(@Nullable Boolean quorum) {
+		long running = countVoters(EnumSet.of(MemberState.SERVING, MemberState.LOOKING));
+		boolean majorityRuns = Boolean.TRUE.equals(quorum) || (this.listsAllVoters && running >= majority());
+		if (!majorityRuns) {
+			return Trouble.MEMBER_WITHOUT_MAJORITY;
+		}
+		return this.server.membersLogIn() ? Trouble.MEMBER_CANNOT_LOG_IN : Trouble.MEMBER_CANNOT_JOIN;
+	}
+
+	private static EnsembleFinding whyUnknown(String name, String problem) {
+		return switch (problem) {
+			case MemberStatus.CLOSING -> Trouble.MEMBER_CLOSING.with(Map.of("member", name));
+			case MemberStatus.UNTRUSTED -> Trouble.MEMBER_UNTRUSTED.with(Map.of("member", name));
+			case MemberStatus.HIDING -> Trouble.MEMBER_HIDING.with(Map.of("member", name));
+			default -> Trouble.MEMBER_UNREACHABLE.with(Map.of("member", name, "reason", problem));
+		};
+	}
+
+	private List<EnsembleFinding> diskFindings(MemberStatus member, String name) {
+		MemberReport report = report(member);
+		LowDisk disk = (report != null) ? report.lowDisk() : null;
+		if (disk == null) {
+			return List.of();
+		}
+		return List.of(Trouble.DISK_LOW.with(
+				Map.of("member", name, "path", String.valueOf(disk.path()), "freeMb", String.valueOf(disk.freeMb()))));
+	}
+
+	/**
+	 * Returns the status of an unreachable member from its report, or {@code null}. A
+	 * report from an earlier epoch may be that of a leader that has just failed.
+	 */
+	private @Nullable MemberStatus reported(MemberStatus member) {
+		MemberReport report = report(member);
+		if (report == null || !isUnreachable(member)) {
+			return null;
+		}
+		Role role = report.role();
+		Long epoch = report.epoch();
+		if (role == null || role == Role.UNREACHABLE || epoch == null || epoch < newestEpoch()) {
+			return null;
+		}
+		return new MemberStatus(member.id(), member.address(), role, member.voter(), epoch, null, null, null, null,
+				null);
+	}
+
+	/** A member that closes connections, or hides its state, was reached. */
+	private boolean isUnreachable(MemberStatus member) {
+		return state(member) == MemberState.UNKNOWN
+				&& !Set.of(MemberStatus.CLOSING, MemberStatus.UNTRUSTED, MemberStatus.HIDING)
+					.contains(String.valueOf(member.problem()));
+	}
+
+	/**
+	 * Returns whether an address does not serve, and all voters are known under other
+	 * addresses. Such an address must not count as one more member.
+	 */
+	private boolean isUnlisted(MemberStatus member) {
+		long identified = this.status.members().stream().filter((each) -> each.voter() && each.id() != null).count();
+		return member.id() == null && member.voter() && !member.isServing() && identified >= this.status.voters();
+	}
+
+	private @Nullable MemberReport report(MemberStatus member) {
+		return (member.id() != null) ? this.reports.get(member.id()) : null;
+	}
+
+	private long newestEpoch() {
+		return this.status.members()
+			.stream()
+			.mapToLong((member) -> Objects.requireNonNullElse(member.epoch(), 0L))
+			.max()
+			.orElse(0);
+	}
+
+	private long countVoters(Set<MemberState> states) {
+		return this.status.members()
+			.stream()
+			.filter((member) -> member.voter() && !isUnlisted(member) && states.contains(state(member)))
+			.count();
+	}
+
+	private MemberState state(MemberStatus member) {
+		return MemberState.of(member, this.status.members().size());
+	}
+
+	private int majority() {
+		return this.status.voters() / 2 + 1;
+	}
+
+	/**
+	 * What this server knows about itself.
+	 *
+	 * @param isConnected whether the server has a connection to a member
+	 * @param sessionWorks whether that member has just answered a request
+	 * @param refusal why ZooKeeper refuses this server, such as a wrong password
+	 * @param membersLogIn whether the members log in to each other with Roster's password
+	 */
+	record Server(boolean isConnected, boolean sessionWorks, @Nullable String refusal, boolean membersLogIn) {
+	}
+
+}

@@ -1,0 +1,126 @@
+package io.roster.registry.ensemble.members;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Node;
+import io.roster.coordination.znode.Znodes;
+import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.status.EnsembleSettings;
+import io.roster.ensemble.status.EnsembleStatus;
+import io.roster.ensemble.status.MemberSettings;
+import io.roster.ensemble.status.ServerEntry;
+import io.roster.ensemble.status.SettingsReview;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cloud.zookeeper.ZookeeperProperties;
+import org.springframework.stereotype.Component;
+import org.springframework.util.MultiValueMap;
+
+/**
+ * Puts together what the members tell of their settings: by the four-letter word
+ * {@code conf}, and by {@code /zookeeper/config}, the ensemble's own list of servers.
+ * What nobody tells is {@code null}.
+ */
+@Component
+@RequiredArgsConstructor
+class EnsembleConfigurations {
+
+	private static final String CONFIG_NODE = "/zookeeper/config";
+
+	private static final String CONFIG = "config";
+
+	private final EnsembleMonitor monitor;
+
+	private final Coordination coordination;
+
+	private final ZookeeperProperties properties;
+
+	private final ObjectProvider<EmbeddedMember> embedded;
+
+	/** Asks all members. Blocks for some seconds at most. */
+	ConfigurationView read() {
+		EnsembleStatus status = this.monitor.status();
+		EnsembleSettings settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls());
+		Integer purgeHours = purgeHours();
+		List<ConfigurationView.Parameter> parameters = Arrays.stream(Parameter.values())
+			.map((parameter) -> parameter.view(settings.members(), purgeHours))
+			.toList();
+		Map<String, String> own = configNode();
+		var warnings = SettingsReview.of(status, settings, this.properties.getSessionTimeout(), purgeHours);
+		return new ConfigurationView(parameters, servers(settings, own), own.get("version"),
+				warnings.stream().map(ConfigurationView.Warning::of).toList());
+	}
+
+	/** Only a member in this process has a configuration that can be looked into. */
+	private @Nullable Integer purgeHours() {
+		EmbeddedMember member = this.embedded.getIfAvailable();
+		return (member != null) ? member.config().storage().purgeIntervalHours() : null;
+	}
+
+	/**
+	 * Nothing if there is a chroot, an ACL or an outage: the members themselves may tell.
+	 */
+	private Map<String, String> configNode() {
+		if (this.coordination.sessionId().isEmpty()) {
+			return Map.of();
+		}
+		// A member that hangs holds a connection for most of the session timeout.
+		String text = Znodes.of(this.coordination)
+			.read(CONFIG_NODE)
+			.thenApply((reply) -> reply.nodes().stream().findFirst().map(Node::data).orElse(new byte[0]))
+			.thenApply((data) -> new String(data, StandardCharsets.UTF_8))
+			.completeOnTimeout("", MemberSurvey.BOUND.toMillis(), TimeUnit.MILLISECONDS)
+			.join();
+		return text.lines()
+			.map((line) -> line.split("=", 2))
+			.filter((entry) -> entry.length == 2)
+			.collect(Collectors.toMap((entry) -> entry[0].strip(), (entry) -> entry[1].strip()));
+	}
+
+	private static List<ConfigurationView.Server> servers(EnsembleSettings settings, Map<String, String> own) {
+		MultiValueMap<String, String> toldBy = MultiValueMap.fromMultiValue(new TreeMap<>());
+		own.forEach((name, value) -> {
+			if (name.matches("server\\.\\d{1,3}")) {
+				toldBy.add(name + "=" + value, CONFIG);
+			}
+		});
+		for (MemberSettings member : settings.members()) {
+			String address = member.address().toString();
+			member.servers().forEach((id, value) -> toldBy.add("server." + id + "=" + value, address));
+		}
+		return toldBy.entrySet().stream().map((line) -> server(line.getKey(), line.getValue())).toList();
+	}
+
+	private static ConfigurationView.Server server(String line, List<String> toldBy) {
+		int equals = line.indexOf('=');
+		int id = Integer.parseInt(line.substring("server.".length(), equals));
+		List<String> tellers = toldBy.stream().sorted().toList();
+		try {
+			ServerEntry entry = ServerEntry.parse(id, line.substring(equals + 1));
+			String client = (entry.client() != null) ? entry.client().toString() : null;
+			return new ConfigurationView.Server(id, line, entry.host(), entry.quorumPort(), entry.electionPort(),
+					entry.observer() ? "observer" : "participant", client, meaning(entry, client), tellers);
+		}
+		catch (IllegalArgumentException ex) {
+			return new ConfigurationView.Server(id, line, null, null, null, null, null,
+					"This line has a form that is not taken apart here.", tellers);
+		}
+	}
+
+	private static String meaning(ServerEntry entry, @Nullable String client) {
+		return "Member %d %s at %s: followers connect to port %d while it leads, votes are exchanged on port %d, %s."
+			.formatted(entry.id(), entry.observer() ? "follows without a vote" : "votes", entry.host(),
+					entry.quorumPort(), entry.electionPort(), (client != null) ? "clients connect to " + client
+							: "and its own zoo.cfg says where clients connect");
+	}
+
+}

@@ -1,0 +1,110 @@
+package io.roster.registry.ensemble.members;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.roster.coordination.Mirror;
+import io.roster.coordination.Node;
+import io.roster.coordination.Snapshot;
+import io.roster.coordination.znode.Znodes;
+import io.roster.ensemble.status.BusiestAddress;
+import io.roster.ensemble.status.EnsembleSettings;
+import io.roster.ensemble.status.EnsembleStatus;
+import io.roster.ensemble.status.MemberSettings;
+import io.roster.ensemble.status.MemberStatus;
+import io.roster.registry.shared.reports.ReportNodes;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Finds the limits of ZooKeeper that are near. Nothing gets slow before they are reached.
+ */
+@Tag(name = "Ensemble")
+@RestController
+class LimitsController {
+
+	private static final int NEAR_PERCENT = 80;
+
+	private final EnsembleMonitor monitor;
+
+	private final List<Mirror> mirrors;
+
+	LimitsController(EnsembleMonitor monitor, ReportNodes reports, @Qualifier("rosterDiscoveryMirror") Mirror servers,
+			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
+		this.monitor = monitor;
+		this.mirrors = Stream.concat(Stream.of(servers, reports.mirror(), reports.refusals()), services.stream())
+			.toList();
+	}
+
+	@Operation(summary = "List the limits of ZooKeeper that are near",
+			description = "Checks the lists of instances and reports, and the connections from one address.")
+	@GetMapping("/api/v1/ensemble/limits")
+	LimitsView limits() {
+		LimitsView limits = new LimitsView(new TreeSet<>(), new TreeSet<>());
+		this.mirrors.forEach((mirror) -> checkLists(mirror, limits));
+		EnsembleStatus status = this.monitor.status();
+		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls())
+			.members()
+			.iterator();
+		status.members().forEach((member) -> checkConnections(member, settings.next().value("maxClientCnxns"), limits));
+		return limits;
+	}
+
+	private static void checkLists(Mirror mirror, LimitsView limits) {
+		Integer most = Znodes.largestAnswer(mirror);
+		if (most == null) {
+			limits.unknown().add("the names in " + mirror.root() + " (not read)");
+			return;
+		}
+		Snapshot tree = mirror.snapshot();
+		Stream.concat(Stream.of(mirror.root()), tree.children(mirror.root()).stream().map(Node::path))
+			.forEach((path) -> {
+				long percent = tree.children(path).stream().mapToLong(LimitsController::listedBytes).sum() * 100 / most;
+				if (percent >= NEAR_PERCENT) {
+					limits.near().add("The names in %s fill %s%% of jute.maxbuffer.".formatted(path, percent));
+				}
+			});
+	}
+
+	private static long listedBytes(Node node) {
+		return Integer.BYTES + (long) node.name().getBytes(StandardCharsets.UTF_8).length;
+	}
+
+	/** A member with few connections in all need not list them. */
+	private void checkConnections(MemberStatus member, @Nullable String setting, LimitsView limits) {
+		String unknown = "connections from one address (a member does not answer '%s')";
+		Integer all = member.connections();
+		if (all == null || setting == null || !setting.matches("\\d{1,10}")) {
+			limits.unknown().add(unknown.formatted("conf"));
+			return;
+		}
+		long most = Long.parseLong(setting);
+		if (most > 0 && all * 100L / most >= NEAR_PERCENT) {
+			BusiestAddress.of(member.address(), MemberSurvey.BOUND, this.monitor.tls()).ifPresentOrElse((busiest) -> {
+				if (busiest.connections() * 100 / most >= NEAR_PERCENT) {
+					limits.near()
+						.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s."
+							.formatted(busiest.address(), busiest.connections(), most, member.address()));
+				}
+			}, () -> limits.unknown().add(unknown.formatted("stat")));
+		}
+	}
+
+	@Schema(name = "EnsembleLimits", description = "The limits that need attention, as texts for people.", example = """
+			{"near":["The names in /servers fill 83% of jute.maxbuffer."],"unknown":[]}""")
+	record LimitsView(@Schema(description = "The limits of which 80% or more are used") Set<String> near,
+			@Schema(description = "The limits that could not be checked") Set<String> unknown) {
+	}
+
+}

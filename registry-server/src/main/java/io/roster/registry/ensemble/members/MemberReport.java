@@ -1,0 +1,14 @@
+package io.roster.registry.ensemble.members;
+
+import io.roster.ensemble.status.MemberStatus.Role;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a server with an embedded member reports about that member.
+ *
+ * @param role the member's role
+ * @param epoch the epoch in which the member has this role
+ * @param lowDisk the member's disk, if it is nearly full
+ */
+record MemberReport(@Nullable Role role, @Nullable Long epoch, @Nullable LowDisk lowDisk) {
+}

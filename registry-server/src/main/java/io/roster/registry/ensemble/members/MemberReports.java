@@ -1,0 +1,84 @@
+package io.roster.registry.ensemble.members;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.roster.coordination.Mirror;
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Znodes;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Shares the {@link MemberReport reports} of embedded members, in one ephemeral znode for
+ * each member. A server connects only to its own member. So its znode also shows that
+ * this member has served within the session timeout.
+ */
+@Slf4j
+@RequiredArgsConstructor
+final class MemberReports {
+
+	private final Mirror mirror;
+
+	private final JsonMapper json;
+
+	/** Returns the report of a member, unless this server's copy may be outdated. */
+	Optional<MemberReport> read(int member) {
+		if (this.mirror.stale()) {
+			return Optional.empty();
+		}
+		try {
+			return this.mirror.snapshot()
+				.node(path(member))
+				.map(Node::data)
+				.map((data) -> this.json.readerFor(MemberReport.class)
+					.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+					.<MemberReport>readValue(data));
+		}
+		catch (JacksonException ex) {
+			log.debug("{} has no report of a member", path(member), ex);
+			return Optional.empty();
+		}
+	}
+
+	/** Writes a report if it has changed. Does not block, and does not retry. */
+	void write(int member, MemberReport report) {
+		if (this.mirror.stale()) {
+			return;
+		}
+		String path = path(member);
+		byte[] data = this.json.writeValueAsBytes(report);
+		Znodes znodes = Znodes.inStepWith(this.mirror);
+		List<Op> changes = new ArrayList<>();
+		Node node = this.mirror.snapshot().node(path).orElse(null);
+		if (node != null) {
+			Stat stat = node.stat();
+			boolean isOwn = stat != null && stat.getEphemeralOwner() == znodes.session();
+			if (isOwn && Arrays.equals(node.data(), data)) {
+				return;
+			}
+			changes.add(Op.delete(path, Znodes.ANY));
+		}
+		changes.add(znodes.creation(path, data, ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL));
+		var unused = znodes.commit(changes, Map.of(this.mirror.root(), ZnodeGrant.PRIVATE)).thenAccept((reply) -> {
+			if (!reply.isDone()) {
+				log.debug("{} was not written", path, reply.failure());
+			}
+		});
+	}
+
+	private String path(int member) {
+		return this.mirror.root() + "/member-" + member;
+	}
+
+}

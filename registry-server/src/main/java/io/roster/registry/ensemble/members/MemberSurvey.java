@@ -1,0 +1,116 @@
+package io.roster.registry.ensemble.members;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+
+import io.roster.coordination.ClientTls;
+import io.roster.coordination.Coordination;
+import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.status.EnsembleStatus;
+import io.roster.ensemble.status.MemberAddress;
+import io.roster.ensemble.status.MemberStatus;
+import io.roster.ensemble.status.MemberStatus.Role;
+import io.roster.ensemble.status.ServerEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks all members for their status. A member without a leader names no other members, so
+ * this class takes them from the configuration, and from earlier answers. Not safe for
+ * use by several threads.
+ */
+final class MemberSurvey {
+
+	/** The longest wait for the members' answers. */
+	static final Duration BOUND = Duration.ofSeconds(2);
+
+	private final Coordination coordination;
+
+	private final List<MemberAddress> configuredVoters = new ArrayList<>();
+
+	private final List<MemberAddress> observers;
+
+	/** The embedded member is asked on loopback, and shown under its configured name. */
+	private final Map<MemberAddress, MemberAddress> names = new HashMap<>();
+
+	private final Map<MemberAddress, Integer> ids = new HashMap<>();
+
+	/** The voters at the last quorum, in the order of their ids. */
+	private List<MemberAddress> lastVoters = List.of();
+
+	private boolean isStandalone;
+
+	MemberSurvey(Coordination coordination, List<MemberAddress> observers, @Nullable EmbeddedMember embedded) {
+		this.coordination = coordination;
+		this.observers = new ArrayList<>(observers);
+		if (embedded != null) {
+			this.isStandalone = embedded.config().servers().size() <= 1;
+			embedded.config().servers().forEach((server) -> addConfigured(server, embedded));
+		}
+	}
+
+	private void addConfigured(ServerEntry server, EmbeddedMember embedded) {
+		MemberAddress name = server.reachableClient(embedded.config().client().port());
+		MemberAddress address = (server.id() == embedded.config().id()) ? embedded.reachableClient() : name;
+		this.names.put(address, name);
+		this.ids.put(address, server.id());
+		(server.observer() ? this.observers : this.configuredVoters).add(address);
+	}
+
+	/** Asks the members. Blocks for some seconds at most. */
+	EnsembleStatus ask() {
+		EnsembleStatus status = ask(this.configuredVoters.isEmpty() ? connectString() : this.configuredVoters);
+		List<MemberAddress> voters = status.members()
+			.stream()
+			.filter(MemberStatus::voter)
+			.sorted(Comparator.comparingInt((member) -> Objects.requireNonNullElse(member.id(), 0)))
+			.map(MemberStatus::address)
+			.toList();
+		if (status.quorum()) {
+			this.lastVoters = voters;
+			this.isStandalone = status.members().get(0).role() == Role.STANDALONE;
+		}
+		return (voters.size() < this.lastVoters.size()) ? ask(this.lastVoters) : status;
+	}
+
+	private EnsembleStatus ask(List<MemberAddress> voters) {
+		EnsembleStatus status = EnsembleStatus.of(voters, this.observers, this.ids, BOUND, tls());
+		for (MemberStatus member : status.members()) {
+			if (member.id() != null) {
+				this.ids.put(member.address(), member.id());
+			}
+		}
+		return status;
+	}
+
+	private List<MemberAddress> connectString() {
+		return MemberAddress.parseAll(this.coordination.client().getZookeeperClient().getCurrentConnectionString());
+	}
+
+	/**
+	 * Returns whether a status lists all voters. A single address may also be one of
+	 * several members, or a load balancer.
+	 */
+	boolean listsAllVoters(EnsembleStatus status) {
+		return this.isStandalone || status.voters() > 1;
+	}
+
+	/** Returns the address under which people know a member. */
+	String name(MemberStatus member) {
+		return this.names.getOrDefault(member.address(), member.address()).toString();
+	}
+
+	/** Returns the TLS context of this server's client, or {@code null} without TLS. */
+	@Nullable Supplier<SSLContext> tls() {
+		ClientTls tls = this.coordination.tls();
+		return (tls != null) ? tls.contexts() : null;
+	}
+
+}

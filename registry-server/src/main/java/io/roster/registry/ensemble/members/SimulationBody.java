@@ -1,0 +1,65 @@
+package io.roster.registry.ensemble.members;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.roster.ensemble.ElectionRules;
+import io.roster.ensemble.ElectionRules.Candidate;
+import io.roster.http.problem.InvalidRequestException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An election to be thought through.
+ */
+@Schema(name = "Simulation", description = "The election to simulate.")
+record SimulationBody(
+		@Schema(description = "The number of voting members of the ensemble.", example = "5") @Nullable Integer members,
+		@Schema(description = "The members that take part in the election.") @Nullable List<@Nullable Stand> candidates) {
+
+	private static final int MOST = 255;
+
+	ElectionRules.Result decide() {
+		int voters = InvalidRequestException.checked("members", this.members, MOST);
+		if (this.candidates == null) {
+			throw new InvalidRequestException("candidates", "candidates is missing.");
+		}
+		List<Candidate> checked = new ArrayList<>();
+		for (int i = 0; i < this.candidates.size(); i++) {
+			checked.add(candidate("candidates[" + i + "]", this.candidates.get(i)));
+		}
+		return InvalidRequestException.checked("candidates", () -> ElectionRules.decide(voters, checked));
+	}
+
+	private static Candidate candidate(String field, @Nullable Stand stand) {
+		if (stand == null || stand.id() == null || stand.epoch() == null || stand.zxid() == null) {
+			throw new InvalidRequestException(field, field + " needs an id, an epoch and a zxid.");
+		}
+		if (stand.id() < 0 || stand.epoch() < 0) {
+			throw new InvalidRequestException(field, field + " has an id and an epoch that are not negative.");
+		}
+		return new Candidate(stand.id(), stand.epoch(), zxid(field + ".zxid", stand.zxid()));
+	}
+
+	/** Decimal, or hexadecimal with 0x as ZooKeeper's own tools write it. */
+	private static long zxid(String field, String text) {
+		try {
+			return text.startsWith("0x") ? Long.parseUnsignedLong(text.substring(2), 16) : Long.parseUnsignedLong(text);
+		}
+		catch (NumberFormatException ex) {
+			throw new InvalidRequestException(field,
+					field + " is a 64-bit number such as \"4294967311\" or \"0x10000000f\", and not '" + text + "'.");
+		}
+	}
+
+	/**
+	 * What a member stands with.
+	 */
+	@Schema(name = "Candidate", description = "A candidate.")
+	record Stand(@Schema(description = "The id of the member, as in server.N.", example = "1") @Nullable Integer id,
+			@Schema(description = "The last epoch that the member has accepted.", example = "1") @Nullable Long epoch,
+			@Schema(description = "The last transaction in the log of the member, as a string.",
+					example = "8") @Nullable String zxid) {
+	}
+
+}

@@ -1,0 +1,179 @@
+package io.roster.registry.ensemble.znode;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+import io.roster.coordination.znode.Znodes;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.stream.EventStreams;
+import io.roster.registry.shared.changes.Author;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.CreateMode;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.request.async.DeferredResult;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/**
+ * The znodes.
+ */
+@Tag(name = "Znodes", description = "Read and change znodes.")
+@RestController
+@RequestMapping("/api/v1/znodes")
+@RequiredArgsConstructor
+class ZnodeController {
+
+	private static final String ANY = "*";
+
+	private static final int MOST_FOUND = 1000;
+
+	private final ZnodeRequests requests;
+
+	private final ZnodeReads reads;
+
+	private final ZnodeSearch search;
+
+	private final ProtectedPaths protectedPaths;
+
+	private final ZnodeMirrors mirrors;
+
+	private final EventStreams streams;
+
+	@Operation(summary = "Get a znode with its data, stat and children",
+			description = "Data that is not valid UTF-8 is returned as Base64.")
+	@ApiResponse(responseCode = "403",
+			description = "Only an operator can read the znodes of the locks and of /roster.")
+	@ApiResponse(responseCode = "404", description = "The znode does not exist.")
+	@GetMapping
+	DeferredResult<ResponseEntity<ZnodeView>> read(@RequestParam String path,
+			@RequestParam(defaultValue = ZnodeData.UTF_8) String encoding, HttpServletRequest request) {
+		if (!encoding.equals(ZnodeData.UTF_8) && !encoding.equals(ZnodeData.BASE64)) {
+			throw new InvalidRequestException("encoding", "encoding is utf-8 or base64, and not '" + encoding + "'.");
+		}
+		this.protectedPaths.requireVisible(path, request);
+		return this.reads.answer(() -> this.requests.read(path, encoding.equals(ZnodeData.BASE64)));
+	}
+
+	@Operation(summary = "Search znodes by their path",
+			description = "Returns the znodes whose path contains the text in its last part, those near the root "
+					+ "first. A search ends after 2 s. Only an operator finds the znodes of the locks and of "
+					+ "/roster.")
+	@ApiResponse(responseCode = "403",
+			description = "Only an operator can search the znodes of the locks and of /roster.")
+	@ApiResponse(responseCode = "404", description = "The znode does not exist.")
+	@GetMapping("/search")
+	CompletableFuture<FoundZnodes> search(
+			@Parameter(description = "A part of the path. Upper and lower case are equal. By default every znode "
+					+ "is found.", example = "billing") @RequestParam(defaultValue = "") String text,
+			@Parameter(description = "Search only below this znode.") @RequestParam(defaultValue = "/") String path,
+			@Parameter(description = "The maximum number of results, from 1 to 1000.") @RequestParam(
+					defaultValue = "100") int limit,
+			HttpServletRequest request) {
+		int most = InvalidRequestException.checked("limit", limit, MOST_FOUND);
+		return this.search.find(path, text, most, this.protectedPaths.requireVisible(path, request));
+	}
+
+	@Operation(summary = "Create a znode", description = "The parent must exist. Returns the path of the new znode.")
+	@ApiResponse(responseCode = "201", description = "The znode was created.")
+	@ApiResponse(responseCode = "409", description = "The znode exists already.")
+	@PostMapping
+	CompletableFuture<ResponseEntity<Map<String, String>>> create(@RequestBody CreateBody body,
+			@RequestParam(defaultValue = "false") boolean force, HttpServletRequest request) {
+		CreateMode mode = body.createMode();
+		String path = ProtectedPaths.valid(body.path(), mode.isSequential());
+		byte[] data = ZnodeData.parse(body.data(), body.encoding());
+		this.protectedPaths.requireMutable(path, force);
+		UriComponentsBuilder location = UriComponentsBuilder.fromPath("/api/v1/znodes").queryParam("path", "{path}");
+		return this.requests.create(path, data, mode, Author.of(request, body.reason()))
+			.thenApply((made) -> ResponseEntity.created(location.encode().build(made)).body(Map.of("path", made)));
+	}
+
+	@Operation(summary = "Write the data of a znode",
+			description = "With If-Match, the call succeeds only if the data has that version.")
+	@ApiResponse(responseCode = "412", description = "The data has another version. Nothing was changed.")
+	@PutMapping
+	CompletableFuture<ResponseEntity<Map<String, Object>>> write(@RequestParam String path, @RequestBody DataBody body,
+			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@RequestParam(defaultValue = "false") boolean force, HttpServletRequest request) {
+		String valid = ProtectedPaths.valid(path, false);
+		byte[] data = ZnodeData.parse(body.data(), body.encoding());
+		int version = version(ifMatch);
+		this.protectedPaths.requireMutable(valid, force);
+		return this.requests.write(valid, data, version, Author.of(request, body.reason()))
+			.thenApply((stat) -> ResponseEntity.ok().eTag(stat.etag()).body(Map.of("path", valid, "stat", stat)));
+	}
+
+	@Operation(summary = "Delete a znode",
+			description = "With recursive=true, the znode and everything below it are deleted in one transaction.")
+	@ApiResponse(responseCode = "409", description = "The znode has children. Nothing was changed.")
+	@ApiResponse(responseCode = "412", description = "The data has another version. Nothing was changed.")
+	@ResponseStatus(HttpStatus.NO_CONTENT)
+	@DeleteMapping
+	CompletableFuture<ResponseEntity<@Nullable Void>> delete(@RequestParam String path,
+			@RequestParam(defaultValue = "false") boolean recursive,
+			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@RequestParam(defaultValue = "false") boolean force,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
+		String valid = ProtectedPaths.valid(path, false);
+		int version = version(ifMatch);
+		this.protectedPaths.requireDeletable(valid, force);
+		Author author = Author.of(request, reason);
+		return (recursive ? this.requests.deleteAll(valid, version, author)
+				: this.requests.delete(valid, version, author))
+			.thenApply((done) -> ResponseEntity.noContent().build());
+	}
+
+	@Operation(summary = "Stream the changes of a znode",
+			description = "Server-sent events created, changed, deleted and heartbeat. The id of an event is its "
+					+ "transaction. Contains the znode and its children, with recursive=true everything below "
+					+ "the znode. Only an operator receives the changes of the locks and of /roster.")
+	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+	@Nullable SseEmitter stream(@RequestParam String path, @RequestParam(defaultValue = "false") boolean recursive,
+			HttpServletRequest request) {
+		Predicate<String> visible = this.protectedPaths.requireVisible(path, request);
+		Predicate<String> wanted = (changed) -> recursive || isNear(path, changed);
+		return this.streams.open(new ZnodeStream(this.mirrors, path, wanted.and(visible)));
+	}
+
+	/** The znode itself, or one of its children. */
+	private static boolean isNear(String top, String path) {
+		return path.equals(top) || path.lastIndexOf('/') <= (top.equals("/") ? 0 : top.length());
+	}
+
+	/** RFC 9110, section 13.1.1, with the version as the tag; quotes may be left out. */
+	private static int version(@Nullable String ifMatch) {
+		String tag = Optional.ofNullable(ifMatch).orElse(ANY).strip();
+		if (tag.equals(ANY)) {
+			return Znodes.ANY;
+		}
+		String number = tag.matches("\".*\"") ? tag.substring(1, tag.length() - 1) : tag;
+		if (!number.matches("\\d{1,9}")) {
+			throw new InvalidRequestException("If-Match",
+					"If-Match is the version of a znode, such as \"3\", and not " + tag + ".");
+		}
+		return Integer.parseInt(number);
+	}
+
+}

@@ -1,0 +1,142 @@
+package io.roster.registry.ensemble.znode;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Node;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.SubtreeWalk;
+import io.roster.coordination.znode.Tasks;
+import io.roster.coordination.znode.Znodes;
+import io.roster.http.stream.WriterThreads;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.Change.Action;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.problem.Problem;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * The requests to the ensemble, over the session of this server. None of them blocks.
+ * Each future fails with the {@link KeeperException} of the ensemble's refusal, and
+ * within ten seconds with a {@code TimeoutException} where there is no answer.
+ */
+@Component
+@RequiredArgsConstructor
+class ZnodeRequests {
+
+	/** How often a subtree is listed anew because it has changed while it was deleted. */
+	private static final int TRIES = 5;
+
+	/** ZooKeeper's default for jute.maxbuffer, less what a request has besides. */
+	private static final int MAX_REQUEST = 0xfffff - 1024;
+
+	/** What an operation takes in a transaction besides its path. */
+	private static final int OPERATION = 32;
+
+	private final Coordination coordination;
+
+	private final WriterThreads threads;
+
+	private final ChangeLog changes;
+
+	/**
+	 * Reads a znode after its member of the ensemble has caught up, so that whoever has
+	 * seen an answer to a change sees the change, at any replica of this server.
+	 */
+	CompletableFuture<ZnodeView> read(String path, boolean base64) {
+		Znodes znodes = Znodes.of(this.coordination);
+		CompletableFuture<Reply> caughtUp = znodes.sync();
+		// At once, so that only one of the two forms takes memory.
+		CompletableFuture<ZnodeView> read = znodes.read(path).thenApply((reply) -> {
+			byte[] bytes = reply.node().data();
+			ZnodeData data = (base64 && bytes != null) ? ZnodeData.inBase64(bytes) : ZnodeData.of(bytes);
+			return new ZnodeView(path, data.data(), data.encoding(),
+					StatView.of(Objects.requireNonNull(reply.node().stat())), List.of());
+		});
+		return Tasks.bounded(znodes.list(path).thenCombine(read, (listed, view) -> {
+			caughtUp.join().required();
+			return view.withChildren(listed.required().nodes().stream().map(Node::name).toList());
+		}));
+	}
+
+	/** Makes a znode; the future has its path. */
+	CompletableFuture<String> create(String path, byte[] data, CreateMode mode, Author author) {
+		requireRoom(path, data, author);
+		return commit(Op.create(path, data, this.coordination.access().acl(ZnodeGrant.SHARED), mode),
+				Change.ofZnode(Action.CREATED, path, author))
+			.thenApply(Node::path);
+	}
+
+	CompletableFuture<StatView> write(String path, byte[] data, int version, Author author) {
+		requireRoom(path, data, author);
+		return commit(Op.setData(path, data, version), Change.ofZnode(Action.CHANGED, path, author))
+			.thenApply((node) -> StatView.of(Objects.requireNonNull(node.stat())));
+	}
+
+	CompletableFuture<Node> delete(String path, int version, Author author) {
+		return commit(Op.delete(path, version), Change.ofZnode(Action.DELETED, path, author));
+	}
+
+	/** Does something and records it, or does nothing. */
+	private CompletableFuture<Node> commit(Op deed, Change change) {
+		return Tasks.bounded(Znodes.of(this.coordination)
+			.commit(List.of(deed, this.changes.toOperation(change)))
+			.thenApply(Reply::node));
+	}
+
+	/** Deletes a znode with all below it in one transaction: all of it, or nothing. */
+	CompletableFuture<Node> deleteAll(String path, int version, Author author) {
+		return Tasks.bounded(deleteAll(Znodes.of(this.coordination), path, version, author, TRIES));
+	}
+
+	private CompletableFuture<Node> deleteAll(Znodes znodes, String path, int version, Author author, int tries) {
+		List<String> tree = new ArrayList<>(List.of(path));
+		AtomicInteger size = new AtomicInteger(path.length() + OPERATION);
+		return SubtreeWalk.below(znodes, path, this.threads::execute, (below) -> {
+			size.addAndGet(below.length() + OPERATION);
+			return tree.add(below);
+		}, () -> size.get() > MAX_REQUEST).thenCompose((complete) -> {
+			if (size.get() > MAX_REQUEST) {
+				throw Problem.TOO_LARGE_FOR_ZOOKEEPER
+					.exception("The znodes below '%s' do not fit into one transaction; delete parts of them first."
+						.formatted(path));
+			}
+			Collections.reverse(tree);
+			List<Op> operations = new ArrayList<>();
+			tree.forEach((each) -> operations.add(Op.delete(each, each.equals(path) ? version : Znodes.ANY)));
+			operations.add(this.changes.toOperation(Change.ofZnode(Action.DELETED, path, author)));
+			return znodes.commit(operations);
+		}).thenCompose((reply) -> {
+			// Somebody has made or deleted a znode below it in between.
+			boolean changed = reply.outcome() == Outcome.NOT_EMPTY || reply.outcome() == Outcome.NO_NODE;
+			return (changed && tries > 1) ? deleteAll(znodes, path, version, author, tries - 1)
+					: CompletableFuture.completedFuture(reply.node());
+		});
+	}
+
+	private static void requireRoom(String path, byte[] data, Author author) {
+		// The record of the change has the path and the author once more.
+		String texts = path + path + author.by() + author.reason();
+		int room = MAX_REQUEST - texts.getBytes(StandardCharsets.UTF_8).length;
+		if (data.length > room) {
+			throw Problem.TOO_LARGE_FOR_ZOOKEEPER
+				.exception("The data has %d bytes, and a znode has room for %d.".formatted(data.length, room));
+		}
+	}
+
+}

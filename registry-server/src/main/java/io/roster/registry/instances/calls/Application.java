@@ -1,0 +1,75 @@
+package io.roster.registry.instances.calls;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.roster.discovery.Instance;
+import io.roster.registry.instances.calls.CallsView.State;
+
+/** The sums over the reports and the instances of one application. */
+final class Application {
+
+	final String name;
+
+	/** By the called service. */
+	final Map<String, CallSum> calls = new HashMap<>();
+
+	/** By the called service, how many instances call it and are not idle. */
+	final Map<String, Integer> callers = new HashMap<>();
+
+	final List<CallReport> withEjections;
+
+	final boolean truncated;
+
+	/** Without suspects. */
+	final List<Instance> instances;
+
+	/** The addresses of the instances that get requests. */
+	final Set<String> up;
+
+	/** How many instances have no report. */
+	final int unknown;
+
+	Application(String name, Stream<CallReport> reports, List<Instance> listed) {
+		// The znode of a lost session stays for a while. Only the newest report counts.
+		Map<String, CallReport> newest = new HashMap<>();
+		reports.sorted(Comparator.comparingLong(CallReport::created))
+			.forEach((report) -> newest.put(report.caller().instance(), report));
+		newest.values().stream().flatMap((report) -> report.calls().stream()).forEach((call) -> {
+			this.calls.merge(call.service(), new CallSum(1, call.state(), call.failed()), CallSum::plus);
+			this.callers.merge(call.service(), call.idle() ? 0 : 1, Integer::sum);
+		});
+		this.name = name;
+		this.withEjections = newest.values().stream().filter((report) -> !report.ejected().isEmpty()).toList();
+		this.truncated = newest.values().stream().anyMatch(CallReport::truncated);
+		this.instances = listed.stream().filter((each) -> !each.suspect()).toList();
+		this.up = Set.copyOf(this.instances.stream().filter(Instance::routable).map(Application::address).toList());
+		this.unknown = (int) this.instances.stream().filter((each) -> !newest.containsKey(address(each))).count();
+	}
+
+	/** Returns whether an instance reports an ejection or failed requests. */
+	boolean reportsTrouble() {
+		return !this.withEjections.isEmpty()
+				|| this.calls.values().stream().anyMatch((sum) -> sum.failed().percent() > 0);
+	}
+
+	private static String address(Instance instance) {
+		String host = String.valueOf(instance.address());
+		return (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port();
+	}
+
+	/** The calls of all instances to one service, with the worst of their states. */
+	record CallSum(int instances, State state, FailedRequests failed) {
+
+		CallSum plus(CallSum other) {
+			return new CallSum(this.instances + other.instances, this.state.orWorse(other.state),
+					this.failed.plus(other.failed));
+		}
+
+	}
+
+}

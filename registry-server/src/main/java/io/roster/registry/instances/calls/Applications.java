@@ -1,0 +1,129 @@
+package io.roster.registry.instances.calls;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.roster.discovery.Instance;
+import io.roster.registry.shared.SetMap;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All applications that are registered or report. Sums up only those again that have
+ * changed. Only {@link #changed} is thread-safe.
+ */
+@RequiredArgsConstructor
+final class Applications {
+
+	private final Function<String, List<Instance>> instances;
+
+	private final Map<String, CallReport> byPath = new HashMap<>();
+
+	/** By application, the paths of its reports. */
+	private final SetMap<String, String> paths = new SetMap<>();
+
+	private final Map<String, Application> sums = new ConcurrentHashMap<>();
+
+	/** By service, the applications that call it. */
+	private final SetMap<String, Application> callers = new SetMap<>();
+
+	private final Set<Application> reportingTrouble = new HashSet<>();
+
+	/** The cached result of {@link #registered()}. */
+	private @Nullable Set<String> registered;
+
+	private final Set<String> changed = ConcurrentHashMap.newKeySet();
+
+	/** Takes the new report of a znode; {@code null} if it has none any more. */
+	void put(String path, @Nullable CallReport report) {
+		CallReport before = this.byPath.remove(path);
+		if (before != null) {
+			this.paths.remove(before.caller().application(), path);
+			changed(before.caller().application());
+		}
+		if (report != null) {
+			this.byPath.put(path, report);
+			this.paths.add(report.caller().application(), path);
+			changed(report.caller().application());
+		}
+	}
+
+	void changed(String name) {
+		this.changed.add(name);
+	}
+
+	boolean hasChanges() {
+		return !this.changed.isEmpty();
+	}
+
+	/** Applies the changes, and returns a live map that any thread may read. */
+	Map<String, Application> byName() {
+		for (String name : List.copyOf(this.changed)) {
+			this.changed.remove(name);
+			Stream<CallReport> reports = this.paths.get(name).map(this.byPath::get);
+			Application now = new Application(name, reports, this.instances.apply(name));
+			boolean isGone = now.instances.isEmpty() && this.paths.get(name).findAny().isEmpty();
+			Application before = isGone ? this.sums.remove(name) : this.sums.put(name, now);
+			updateIndexes(before, now);
+		}
+		return this.sums;
+	}
+
+	private void updateIndexes(@Nullable Application before, Application now) {
+		if (before != null) {
+			before.calls.keySet().forEach((service) -> this.callers.remove(service, before));
+			this.reportingTrouble.remove(before);
+		}
+		now.calls.keySet().forEach((service) -> this.callers.add(service, now));
+		if (now.reportsTrouble()) {
+			this.reportingTrouble.add(now);
+		}
+		if (isRegistered(before) != isRegistered(now)) {
+			this.registered = null;
+		}
+	}
+
+	private static boolean isRegistered(@Nullable Application application) {
+		return application != null && !application.instances.isEmpty();
+	}
+
+	/**
+	 * Returns the names of the applications with instances, as of the last
+	 * {@link #byName()}.
+	 */
+	Set<String> registered() {
+		if (this.registered == null) {
+			this.registered = this.sums.values()
+				.stream()
+				.filter(Applications::isRegistered)
+				.map((each) -> each.name)
+				.collect(Collectors.toSet());
+		}
+		return this.registered;
+	}
+
+	/**
+	 * Returns the applications that decide which services fail and which instances are
+	 * sick, as of the last {@link #byName()}. These report trouble, or call a service
+	 * with an ejected instance.
+	 */
+	Set<Application> witnesses() {
+		Set<Application> witnesses = new HashSet<>(this.reportingTrouble);
+		this.reportingTrouble.stream()
+			.flatMap((application) -> application.withEjections.stream())
+			.flatMap((report) -> report.ejected().keySet().stream())
+			.map(CallReport.Target::service)
+			.distinct()
+			.flatMap(this.callers::get)
+			.forEach(witnesses::add);
+		return witnesses;
+	}
+
+}

@@ -1,0 +1,73 @@
+package io.roster.registry.instances.calls;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.roster.discovery.lane.Lanes;
+import io.roster.registry.instances.calls.CallsView.EjectionView;
+import io.roster.registry.instances.calls.CallsView.FailureView;
+
+/** Publishes the verdicts as meters. */
+final class CallMeters {
+
+	private final MultiGauge sickGauge;
+
+	private final MultiGauge failingGauge;
+
+	private volatile Map<String, Long> sick = Map.of();
+
+	private volatile Map<String, Double> failing = Map.of();
+
+	private Set<String> registered = Set.of();
+
+	CallMeters(MeterRegistry meters) {
+		this.sickGauge = MultiGauge.builder("roster.calls.sick")
+			.description("Instances that are UP, and that most callers have ejected")
+			.register(meters);
+		this.failingGauge = MultiGauge.builder("roster.calls.failing")
+			.description("The share of failed requests of a failing service; 0 below the threshold")
+			.register(meters);
+	}
+
+	void update(CallsView view, Set<String> registered) {
+		Set<String> failingBefore = this.failing.keySet();
+		this.sick = view.ejections()
+			.stream()
+			.filter(EjectionView::sick)
+			.collect(Collectors.groupingBy(EjectionView::service, Collectors.counting()));
+		this.failing = view.failures()
+			.stream()
+			.limit(CallsView.MOST_FAILURES)
+			.collect(Collectors.toMap(FailureView::service, (failure) -> failure.failedPercent() / 100.0));
+		boolean hasSameServices = registered.equals(this.registered) && failingBefore.equals(this.failing.keySet());
+		this.registered = registered;
+		if (!hasSameServices) {
+			registerGauges();
+		}
+	}
+
+	private void registerGauges() {
+		List<String> outsideLanes = this.registered.stream()
+			.filter((service) -> Lanes.laneOf(service) == null)
+			.toList();
+		Set<String> services = new HashSet<>(outsideLanes);
+		register(this.sickGauge, services, (service) -> this.sick.getOrDefault(service, 0L));
+		// A service that has lost all its instances is no longer registered.
+		services.addAll(this.failing.keySet());
+		register(this.failingGauge, services, (service) -> this.failing.getOrDefault(service, 0.0));
+	}
+
+	private static void register(MultiGauge gauge, Set<String> services, Function<String, Number> value) {
+		gauge.register(services.stream()
+			.map((service) -> MultiGauge.Row.of(Tags.of("service", service), () -> value.apply(service)))
+			.toList());
+	}
+
+}

@@ -1,0 +1,118 @@
+package io.roster.registry.instances.calls;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.Subscription;
+import io.roster.coordination.znode.TaskThread;
+import io.roster.discovery.directory.Directory;
+import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.reports.ReportChanges;
+import io.roster.registry.shared.reports.ReportNodes;
+import jakarta.annotation.PreDestroy;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Compares the reports of calls with the registered instances: once a second, if either
+ * has changed. The meters need only the applications that are affected by trouble. The
+ * list of all calls is created when it is first read.
+ */
+@Component
+public class Calls {
+
+	private final TaskThread thread = new TaskThread("roster-calls");
+
+	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+	private final Applications applications;
+
+	private final ReportChanges reports;
+
+	private final Mirror mirror;
+
+	private final Directory directory;
+
+	private final CallMeters meters;
+
+	private final int threshold;
+
+	private volatile @Nullable SingletonSupplier<CallsView> view;
+
+	/** Whether the view is marked as stale. Guarded by this. */
+	private boolean stale;
+
+	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
+		this.reports = nodes.follow();
+		this.mirror = nodes.mirror();
+		this.directory = directory;
+		this.meters = new CallMeters(meters);
+		this.threshold = properties.failureThreshold();
+		this.applications = new Applications((name) -> directory.instances(name).instances());
+		directory.subscribe((event) -> this.applications.changed(event.service()));
+		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
+	}
+
+	/** The calls from and to a service, or all. Fails until ZooKeeper has been read. */
+	public CallsView of(@Nullable String service) {
+		if (this.view == null) {
+			refresh();
+			Problem.requireLoaded(this.view != null, this.mirror::refusal);
+		}
+		CallsView all = Objects.requireNonNull(this.view).obtain();
+		return ((service != null) ? all.about(service) : all).bounded();
+	}
+
+	/**
+	 * The listener runs once the calls are known, and at each change. It must not block.
+	 */
+	public Subscription subscribe(Runnable listener) {
+		this.listeners.add(listener);
+		if (this.view != null) {
+			listener.run();
+		}
+		return () -> this.listeners.remove(listener);
+	}
+
+	private synchronized void refresh() {
+		boolean isLoaded = this.mirror.firstSnapshot().isDone() && this.directory.loaded();
+		boolean stale = this.mirror.stale() || this.directory.stale();
+		this.reports.take((data) -> this.applications.put(data.path(), CallReport.of(data)));
+		SingletonSupplier<CallsView> before = this.view;
+		if (!isLoaded || (!this.applications.hasChanges() && before != null && this.stale == stale)) {
+			return;
+		}
+		if (before == null) {
+			// The first events of the directory may still be on their way.
+			this.directory.services().services().forEach((service) -> this.applications.changed(service.name()));
+		}
+		Map<String, Application> all = this.applications.byName();
+		Predicate<CallReport.Target> isUp = (target) -> {
+			Application called = all.get(target.service());
+			return called != null && called.up.contains(target.address());
+		};
+		CallsView trouble = new Verdicts(this.applications.witnesses(), this.threshold).view(isUp, stale);
+		this.meters.update(trouble, this.applications.registered());
+		SingletonSupplier<CallsView> now = SingletonSupplier
+			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold).view(isUp, stale));
+		this.view = now;
+		this.stale = stale;
+		if (!this.listeners.isEmpty() && (before == null || !now.obtain().equals(before.obtain()))) {
+			this.listeners.forEach(Runnable::run);
+		}
+	}
+
+	@PreDestroy
+	void close() {
+		this.thread.close();
+	}
+
+}

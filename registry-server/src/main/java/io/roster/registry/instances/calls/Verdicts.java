@@ -1,0 +1,175 @@
+package io.roster.registry.instances.calls;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import io.roster.discovery.lane.Lanes;
+import io.roster.registry.instances.calls.CallReport.Call;
+import io.roster.registry.instances.calls.CallReport.Ejected;
+import io.roster.registry.instances.calls.CallReport.Target;
+import io.roster.registry.instances.calls.CallsView.CallView;
+import io.roster.registry.instances.calls.CallsView.CutOffView;
+import io.roster.registry.instances.calls.CallsView.EjectionView;
+import io.roster.registry.instances.calls.CallsView.FailureView;
+import io.roster.registry.instances.calls.CallsView.State;
+
+/**
+ * Decides which services fail, which instances are sick, and which callers are cut off.
+ */
+final class Verdicts {
+
+	private static final int MOST_APPLICATIONS = 20;
+
+	private final Collection<Application> applications;
+
+	private final List<CallReport> cutOff;
+
+	private final Map<Target, Set<Ejected>> ejections = new HashMap<>();
+
+	/** By service, how many instances call it and are not idle. */
+	private final Map<String, Integer> callers = new HashMap<>();
+
+	/** The same without the instances in lanes. */
+	private final Map<String, Integer> voters = new HashMap<>();
+
+	/** The percentage of failed requests from which a service is failing. */
+	private final int threshold;
+
+	Verdicts(Collection<Application> all, int threshold) {
+		this.threshold = threshold;
+		this.applications = all;
+		all.forEach((each) -> each.callers.forEach((service, instances) -> count(each.name, service, instances)));
+		List<CallReport> reports = all.stream().flatMap((each) -> each.withEjections.stream()).toList();
+		reports.forEach((report) -> report.ejected().forEach((target, ejected) -> addVote(target, ejected)));
+		this.cutOff = reports.stream().filter(this::isCutOff).toList();
+		for (CallReport report : this.cutOff) {
+			report.active().forEach((call) -> count(report.caller().application(), call.service(), -1));
+			report.ejected().forEach((target, ejected) -> votes(target).remove(ejected));
+		}
+		this.ejections.values().removeIf(Set::isEmpty);
+	}
+
+	private void count(String application, String service, int instances) {
+		this.callers.merge(service, instances, Integer::sum);
+		this.voters.merge(service, isInLane(application) ? 0 : instances, Integer::sum);
+	}
+
+	private void addVote(Target target, Ejected ejected) {
+		this.ejections.computeIfAbsent(target, (key) -> new HashSet<>()).add(ejected);
+	}
+
+	private Set<Ejected> votes(Target target) {
+		return Objects.requireNonNull(this.ejections.get(target));
+	}
+
+	private int callers(Target target) {
+		return this.callers.getOrDefault(target.service(), 0);
+	}
+
+	/**
+	 * Returns whether a caller reaches none of several services, and other callers do not
+	 * confirm that. One service is no evidence: its other callers may just have gone
+	 * quiet.
+	 */
+	private boolean isCutOff(CallReport report) {
+		if (report.truncated() || !report.active().stream().allMatch(Call::reachesNobody)) {
+			return false;
+		}
+		Set<Target> targets = report.ejected().keySet();
+		if (targets.stream().map(Target::service).distinct().count() < 2) {
+			return false;
+		}
+		boolean isAlone = targets.stream().allMatch((target) -> votes(target).size() == 1);
+		return isAlone || targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target));
+	}
+
+	private List<CallView> calls() {
+		Comparator<CallView> troubleFirst = Comparator.comparing(CallView::state)
+			.thenComparing(CallView::caller)
+			.thenComparing(CallView::service);
+		List<CallView> calls = new ArrayList<>();
+		for (Application application : this.applications) {
+			application.calls.forEach((service, sum) -> {
+				State state = isFailing(sum.failed()) ? sum.state().orWorse(State.FAILING) : sum.state();
+				calls.add(new CallView(application.name, service, sum.instances(), state, sum.failed().percent()));
+			});
+		}
+		calls.sort(troubleFirst);
+		return calls;
+	}
+
+	/** Judges each application alone, so that callers of working routes hide nothing. */
+	private List<FailureView> failures() {
+		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();
+		for (Application application : this.applications) {
+			application.calls.forEach((service, sum) -> {
+				if (isFailing(sum.failed()) && !isInLane(service) && !isInLane(application.name)) {
+					byService.computeIfAbsent(service, (key) -> new HashMap<>()).put(application.name, sum.failed());
+				}
+			});
+		}
+		return byService.entrySet()
+			.stream()
+			.map((entry) -> failure(entry.getKey(), entry.getValue()))
+			.sorted(Comparator.comparingInt(FailureView::failedPercent).reversed().thenComparing(FailureView::service))
+			.toList();
+	}
+
+	private boolean isFailing(FailedRequests failed) {
+		return failed.percent() >= this.threshold;
+	}
+
+	private static FailureView failure(String service, Map<String, FailedRequests> byApplication) {
+		FailedRequests all = byApplication.values().stream().reduce(FailedRequests.UNKNOWN, FailedRequests::plus);
+		List<String> names = byApplication.keySet().stream().sorted().limit(MOST_APPLICATIONS).toList();
+		return new FailureView(service, all.percent(), names, all.worst().reason(), all.worst().since());
+	}
+
+	private static CutOffView cutOff(CallReport report) {
+		return new CutOffView(report.caller().application(), report.caller().instance(),
+				Collections.max(report.ejected().values().stream().map(Ejected::since).toList()));
+	}
+
+	CallsView view(Predicate<Target> isUp, boolean stale) {
+		List<EjectionView> ejected = this.ejections.keySet()
+			.stream()
+			.map((target) -> ejection(target, isUp))
+			.sorted(Comparator.comparing(EjectionView::sick, Comparator.reverseOrder())
+				.thenComparing(EjectionView::service)
+				.thenComparing(EjectionView::address))
+			.toList();
+		List<CutOffView> lost = this.cutOff.stream()
+			.map(Verdicts::cutOff)
+			.sorted(Comparator.comparing(CutOffView::application).thenComparing(CutOffView::instance))
+			.toList();
+		int unknown = this.applications.stream().mapToInt((each) -> each.unknown).sum();
+		boolean truncated = this.applications.stream().anyMatch((each) -> each.truncated);
+		return new CallsView(calls(), failures(), ejected, lost, unknown, truncated, stale);
+	}
+
+	private EjectionView ejection(Target target, Predicate<Target> isUp) {
+		Ejected first = Collections.min(votes(target), Comparator.comparing(Ejected::since));
+		List<String> names = votes(target).stream().map((each) -> each.caller().application()).toList();
+		long votes = names.stream().filter((name) -> !isInLane(name)).count();
+		int voters = this.voters.getOrDefault(target.service(), 0);
+		boolean sick = 2 * votes > voters && !isInLane(target.service()) && isUp.test(target);
+		return new EjectionView(target.service(), target.address(), names.size(), callers(target),
+				names.stream().distinct().sorted().limit(MOST_APPLICATIONS).toList(), first.reason(), first.since(),
+				sick);
+	}
+
+	/** An experiment neither raises nor prevents an alert. */
+	private static boolean isInLane(String name) {
+		return Lanes.laneOf(name) != null;
+	}
+
+}

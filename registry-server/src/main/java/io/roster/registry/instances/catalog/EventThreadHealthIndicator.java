@@ -1,0 +1,25 @@
+package io.roster.registry.instances.catalog;
+
+import io.roster.coordination.Coordination;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
+
+/**
+ * Whether ZooKeeper's event thread runs. A part of liveness, because only a restart helps
+ * if a listener blocks this thread.
+ */
+@Component("eventThread")
+@RequiredArgsConstructor
+class EventThreadHealthIndicator implements HealthIndicator {
+
+	private final Coordination coordination;
+
+	@Override
+	public Health health() {
+		return (this.coordination.checkEventThread() ? Health.up() : Health.down()).build();
+	}
+
+}

@@ -1,0 +1,107 @@
+package io.roster.registry.instances.catalog;
+
+import java.util.List;
+
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.directory.ServiceList;
+import io.roster.registry.instances.registration.InstanceView;
+import io.swagger.v3.oas.annotations.media.Schema;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Shows lists of instances, each written as JSON once, however many ask for it: with a
+ * thousand instances that is nearly all the work of an answer.
+ */
+@Component
+class ServiceViewCache {
+
+	private final JsonMapper json;
+
+	private final Directory directory;
+
+	private final ServiceCache<Instances> written;
+
+	/** How many instances get requests. */
+	private final ServiceCache<Long> up;
+
+	ServiceViewCache(JsonMapper json, Directory directory) {
+		this.json = json;
+		this.directory = directory;
+		this.written = new ServiceCache<>(directory, this::write);
+		this.up = new ServiceCache<>(directory,
+				(all) -> all.stream().filter((each) -> each.status() == InstanceStatus.UP && !each.suspect()).count());
+	}
+
+	CatalogView of(ServiceCatalog catalog) {
+		return new CatalogView(catalog.revision(), catalog.stale(), catalog.age().toMillis(),
+				catalog.services().stream().map(this::entry).toList());
+	}
+
+	private CatalogView.Entry entry(ServiceCatalog.Entry service) {
+		ServiceList list = this.directory.instances(service.name());
+		return new CatalogView.Entry(service.name(), service.instances(), this.up.of(list).intValue());
+	}
+
+	ServiceView of(ServiceList list) {
+		Instances instances = this.written.of(list);
+		return new ServiceView(list.revision(), list.stale(), list.age().toMillis(), list.name(), instances);
+	}
+
+	/** In bytes. */
+	int length(ServiceView view) {
+		ServiceView empty = new ServiceView(view.revision(), view.stale(), view.ageMs(), view.name(), Instances.NONE);
+		return this.json.writeValueAsBytes(empty).length - Instances.NONE.length + view.instances().length;
+	}
+
+	/** In one line, because events of streams have them too. */
+	private Instances write(List<Instance> instances) {
+		return new Instances(new SerializedString(this.json.writer()
+			.without(SerializationFeature.INDENT_OUTPUT)
+			.writeValueAsString(instances.stream().map(InstanceView::of).toList())));
+	}
+
+	/**
+	 * The instances of a service as the API shows them.
+	 *
+	 * @param revision names the content of the list
+	 * @param stale whether the list may be behind, because the ensemble is away
+	 * @param ageMs how long ago the ensemble was last heard of, in milliseconds
+	 * @param name the service
+	 * @param instances its instances, ordered by id
+	 */
+	@Schema(example = """
+			{"revision":"12379813738877118345","stale":false,"ageMs":12,"name":"bikesvc","instances":[{"id":"bikesvc0000000010","name":"bikesvc","sequence":10,"path":"/servers/bikesvc0000000010","address":"127.0.0.1",
+			"port":8790,"secure":false,"status":"UP","metadata":{"zone":"a"},"registeredAt":"2026-01-01T12:00:00Z",
+			"layout":"sequential","suspect":false,"registeredBy":"zookeeper",
+			"registration":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11@127.0.0.1:8790@1767268800000"}]}""")
+	record ServiceView(String revision, boolean stale, long ageMs, String name,
+			@Schema(implementation = InstanceView[].class) Instances instances) {
+
+	}
+
+	/**
+	 * Instances that have been written as JSON before: copied as bytes from then on.
+	 */
+	static final class Instances extends RawValue {
+
+		static final Instances NONE = new Instances(new SerializedString("[]"));
+
+		/** In bytes. */
+		private final int length;
+
+		Instances(SerializedString json) {
+			super(json);
+			this.length = json.asUnquotedUTF8().length;
+		}
+
+	}
+
+}

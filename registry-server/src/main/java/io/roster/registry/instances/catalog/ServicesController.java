@@ -1,0 +1,153 @@
+package io.roster.registry.instances.catalog;
+
+import java.time.Duration;
+
+import io.roster.discovery.ServiceName;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.directory.ServiceList;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.stream.EventStreams;
+import io.roster.registry.instances.catalog.ServiceViewCache.ServiceView;
+import io.roster.registry.shared.problem.DurationText;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.CacheControl;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+
+/**
+ * The services and their instances.
+ */
+@Tag(name = "Services")
+@RestController
+@RequestMapping("/api/v1")
+@RequiredArgsConstructor
+class ServicesController {
+
+	static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+
+	private final Directory directory;
+
+	private final ServiceViewCache views;
+
+	private final LongPolls longPolls;
+
+	private final EventStreams streams;
+
+	@Operation(summary = "List all services")
+	@GetMapping("/services")
+	ResponseEntity<CatalogView> services() {
+		ServiceCatalog catalog = this.directory.services();
+		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
+		return ok(catalog.revision(), catalog.stale()).body(this.views.of(catalog));
+	}
+
+	/**
+	 * The ETag is weak, because {@code ageMs} differs each time. It has {@code -stale},
+	 * so that a client sees an outage begin and end.
+	 */
+	private static ResponseEntity.BodyBuilder ok(String revision, boolean stale) {
+		String etag = "W/\"" + revision + (stale ? "-stale" : "") + "\"";
+		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(etag);
+	}
+
+	// Returns a ResponseEntity, or with wait a DeferredResult. One method, because Spring
+	// chooses more slowly between two methods with the same path.
+	@Operation(summary = "List the instances of a service",
+			description = "An unknown service has an empty list. With revision and wait, the call returns when "
+					+ "the list differs from that revision, or when the wait has passed.")
+	@ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = ServiceView.class)))
+	@GetMapping(path = "/services/{name}", produces = MediaType.APPLICATION_JSON_VALUE)
+	Object service(@PathVariable String name, @RequestParam(required = false) @Nullable String revision,
+			@RequestParam(required = false) @Nullable String wait, HttpServletRequest request) {
+		checkName(name);
+		if (wait == null) {
+			return list(name);
+		}
+		Duration longest = parseWait(wait);
+		if (revision == null) {
+			throw new InvalidRequestException("revision",
+					"revision is missing: with wait, send the revision of the list that you have.");
+		}
+		if (!revision.matches("\\d{1,20}")) {
+			throw new InvalidRequestException("revision",
+					"revision is that of a list that was read before, a decimal number, and not '" + revision + "'.");
+		}
+		if (longest.toMillis() == 0 || !this.directory.instances(name).loaded()) {
+			return list(name);
+		}
+		// The first event is the present list, which may differ already.
+		return this.longPolls.answer(request, longest, (changed) -> this.directory.subscribe(name, (event) -> {
+			if (!event.revision().equals(revision)) {
+				changed.run();
+			}
+		}), () -> list(name));
+	}
+
+	private ResponseEntity<ServiceView> list(String name) {
+		ServiceList list = this.directory.instances(name);
+		Problem.requireLoaded(list.loaded(), this.directory::refusal);
+		ServiceView view = this.views.of(list);
+		// With its length, a short answer is one write to the connection, not two.
+		return ok(list.revision(), list.stale())
+			// Whatever charset the client accepts: the length is that of UTF-8.
+			.contentType(MediaType.APPLICATION_JSON)
+			.contentLength(this.views.length(view))
+			.body(view);
+	}
+
+	@Operation(summary = "Stream the changes of a service",
+			description = "Server-sent events snapshot, added, updated, removed and heartbeat. The id of an "
+					+ "event is its revision. A reader that is too slow gets the event overflow, and the "
+					+ "stream ends.")
+	@GetMapping(path = "/services/{name}/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+	@Nullable SseEmitter stream(@PathVariable String name,
+			@RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
+		checkName(name);
+		return this.streams.open(new ServiceStream(this.directory, this.views, name, lastEventId));
+	}
+
+	@Operation(operationId = "servicesStreamAll", summary = "Stream the changes of all services",
+			description = "Begins with a snapshot of each service. The id of an event is the revision of its "
+					+ "service. A heartbeat with `complete: true` follows the snapshots. Before that, a missing "
+					+ "service may still have instances.")
+	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+	@Nullable SseEmitter stream() {
+		return this.streams.open(new ServiceStream(this.directory, this.views, null, null));
+	}
+
+	/**
+	 * Any program may have registered the service, under any name that a znode can have.
+	 */
+	private static void checkName(String name) {
+		InvalidRequestException.checked("name", () -> {
+			ServiceName.requirePossible("the name of a service", name);
+			return name;
+		});
+	}
+
+	private static Duration parseWait(String text) {
+		Duration wait = DurationText.parse("wait", text);
+		if (wait.isNegative() || wait.compareTo(LONGEST_WAIT) > 0) {
+			throw new InvalidRequestException("wait", "'" + text + "' is not from 0s to 5m.");
+		}
+		return wait;
+	}
+
+}

@@ -1,0 +1,32 @@
+package io.roster.registry.instances.check;
+
+import java.util.List;
+
+import io.roster.http.access.AccessMode;
+import io.roster.registry.instances.registration.ClientStates;
+import io.roster.registry.instances.registration.Registrations;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/**
+ * The checks of this replica.
+ */
+@Configuration(proxyBeanMethods = false)
+class CheckConfiguration {
+
+	/** The first two are known when the web servers run. */
+	private static final List<String> OWN_PORTS = List.of("local.server.port", "local.management.port",
+			"roster.access.plain-port", "roster.consul.port", "roster.dns.port");
+
+	@Bean(destroyMethod = "close")
+	CheckRounds checkRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas,
+			AccessMode access, CheckProperties properties, Environment environment) {
+		// Without credentials, only programs on this machine can register instances.
+		ProbeAddresses addresses = new ProbeAddresses(access.isOpen() || properties.allowLoopback(),
+				(port) -> OWN_PORTS.stream().map(environment::getProperty).anyMatch(String.valueOf(port)::equals));
+		return new CheckRounds(states, registrations, replicas, addresses);
+	}
+
+}

@@ -1,0 +1,181 @@
+package io.roster.registry.instances.check;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.roster.registry.instances.registration.HealthCheck.State;
+import io.roster.registry.instances.registration.Probe;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.http.HttpStatus;
+
+/**
+ * Calls an instance once. A host name is resolved once, and the address that it has then
+ * is the one that is checked and called. No redirect is followed. Each call has a
+ * connection of its own, which is closed at the time limit, whatever the instance sends.
+ */
+@RequiredArgsConstructor
+final class ProbeCalls {
+
+	private static final Pattern STATUS = Pattern.compile("HTTP/\\d(?:\\.\\d)? (\\d{3})(?: .*)?");
+
+	/** The media types that Consul's checks accept. */
+	private static final String ACCEPT = "text/plain, text/*, */*";
+
+	private static final int LONGEST_LINE = 1_000;
+
+	/** As much of an answer is read, so that the instance can finish it. */
+	private static final int LONGEST_ANSWER = 4_096;
+
+	private static final int LONGEST_REST_MILLIS = 500;
+
+	private final ProbeAddresses addresses;
+
+	private final ScheduledExecutorService timer;
+
+	private final SSLSocketFactory tls = trusting();
+
+	/**
+	 * Calls an instance, and blocks until the result is there.
+	 * @param probe the call
+	 * @param limit the time limit. The resolution of a host name is not part of it
+	 * @return the result
+	 */
+	ProbeResult call(Probe probe, Duration limit) {
+		AtomicBoolean late = new AtomicBoolean();
+		try (Socket socket = new Socket()) {
+			InetAddress address = InetAddress.getByName(probe.address());
+			if (!this.addresses.allow(address, probe.port())) {
+				return new ProbeResult(State.CRITICAL, probe + ": registry-server does not call this address", false);
+			}
+			Future<?> end = this.timer.schedule(() -> {
+				late.set(true);
+				socket.close();
+				return null;
+			}, limit.toMillis(), TimeUnit.MILLISECONDS);
+			try {
+				socket.connect(new InetSocketAddress(address, probe.port()));
+				return talk(probe, socket);
+			}
+			finally {
+				end.cancel(false);
+			}
+		}
+		catch (UnknownHostException ex) {
+			return new ProbeResult(State.CRITICAL, probe + ": the host name is not known to registry-server", false);
+		}
+		catch (IOException ex) {
+			return late.get()
+					? new ProbeResult(State.CRITICAL, probe + ": no answer after " + limit.toMillis() + " ms", true)
+					: new ProbeResult(State.CRITICAL, probe + ": " + ex.getMessage(), false);
+		}
+	}
+
+	private ProbeResult talk(Probe probe, Socket plain) throws IOException {
+		Socket socket = plain;
+		if (probe.secure()) {
+			// Servers may reject a request whose Host differs from the name in the
+			// handshake.
+			String name = header(probe, "Host").map((host) -> host.replaceFirst(":\\d*$", "")).orElse(probe.address());
+			SSLSocket secure = (SSLSocket) this.tls.createSocket(plain, name, probe.port(), true);
+			secure.startHandshake();
+			socket = secure;
+		}
+		if (probe.path() == null) {
+			return new ProbeResult(State.PASSING, probe + ": connected", false);
+		}
+		socket.getOutputStream().write(request(probe).getBytes(StandardCharsets.ISO_8859_1));
+		socket.getOutputStream().flush();
+		InputStream answer = socket.getInputStream();
+		Matcher status = STATUS.matcher(line(answer));
+		if (!status.matches()) {
+			return new ProbeResult(State.CRITICAL, probe + ": the answer is not HTTP", false);
+		}
+		rest(plain, answer);
+		int code = Integer.parseInt(status.group(1));
+		State state = (HttpStatus.Series.resolve(code) == HttpStatus.Series.SUCCESSFUL) ? State.PASSING
+				: (code == HttpStatus.TOO_MANY_REQUESTS.value()) ? State.WARNING : State.CRITICAL;
+		return new ProbeResult(state, probe + ": " + code, false);
+	}
+
+	private static String request(Probe probe) {
+		StringBuilder request = new StringBuilder(probe.method() + " " + probe.path() + " HTTP/1.1\r\n");
+		request.append("Host: ").append(header(probe, "Host").orElseGet(probe::authority)).append("\r\n");
+		request.append("Connection: close\r\n");
+		request.append("User-Agent: ").append(header(probe, "User-Agent").orElse("Roster")).append("\r\n");
+		request.append("Accept: ").append(header(probe, "Accept").orElse(ACCEPT)).append("\r\n");
+		probe.headers().forEach((name, value) -> {
+			if (Stream.of("Host", "User-Agent", "Accept").noneMatch(name::equalsIgnoreCase)) {
+				request.append(name).append(": ").append(value).append("\r\n");
+			}
+		});
+		return request.append("\r\n").toString();
+	}
+
+	private static Optional<String> header(Probe probe, String name) {
+		return probe.headers()
+			.entrySet()
+			.stream()
+			.filter((header) -> header.getKey().equalsIgnoreCase(name) && !header.getValue().isBlank())
+			.map(Map.Entry::getValue)
+			.findFirst();
+	}
+
+	private static String line(InputStream answer) throws IOException {
+		StringBuilder line = new StringBuilder();
+		int next = answer.read();
+		while (next >= 0 && next != '\n' && line.length() < LONGEST_LINE) {
+			line.append((char) next);
+			next = answer.read();
+		}
+		return line.toString().stripTrailing();
+	}
+
+	/** Not every server closes the connection, and the status is known by now. */
+	private static void rest(Socket socket, InputStream answer) {
+		try {
+			socket.setSoTimeout(LONGEST_REST_MILLIS);
+			answer.readNBytes(LONGEST_ANSWER);
+		}
+		catch (IOException ex) {
+			// The instance had its time.
+		}
+	}
+
+	/**
+	 * Accepts every certificate, because instances have their own authorities. Nothing
+	 * secret depends on the answer.
+	 */
+	private static SSLSocketFactory trusting() {
+		try {
+			SSLContext context = SSLContext.getInstance("TLS");
+			context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+			return context.getSocketFactory();
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException("Every Java platform has TLS", ex);
+		}
+	}
+
+}

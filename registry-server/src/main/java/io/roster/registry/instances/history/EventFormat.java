@@ -1,0 +1,71 @@
+package io.roster.registry.instances.history;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+import io.roster.coordination.Node;
+import io.roster.registry.instances.history.InstanceEvents.Standing;
+import lombok.extern.slf4j.Slf4j;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * How events, and what stands, are written down: JSON, compressed.
+ */
+@Slf4j
+final class EventFormat {
+
+	/** Ignores unknown fields, which a later version may write. */
+	private static final JsonMapper JSON = JsonMapper.shared();
+
+	private EventFormat() {
+	}
+
+	/**
+	 * Reads events. One that nobody saw happen has the transaction that wrote it down: it
+	 * is later than all that was told before, and the same for all replicas.
+	 */
+	static List<EventRecord> events(Node node) {
+		return Arrays.stream(read(node, EventRecord[].class, new EventRecord[0]))
+			.map((event) -> (event.zxid() != Node.UNKNOWN) ? event : event.withZxid(node.czxid()))
+			.toList();
+	}
+
+	static List<Standing> standing(Node node) {
+		return List.of(read(node, Standing[].class, new Standing[0]));
+	}
+
+	static byte[] write(Collection<?> values) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		try (GZIPOutputStream packed = new GZIPOutputStream(bytes)) {
+			packed.write(JSON.writeValueAsBytes(values));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("memory cannot be written", ex);
+		}
+		return bytes.toByteArray();
+	}
+
+	private static <T> T read(Node node, Class<T> type, T none) {
+		byte[] data = node.data();
+		if (data == null) {
+			return none;
+		}
+		try (GZIPInputStream packed = new GZIPInputStream(new ByteArrayInputStream(data))) {
+			T value = JSON.readValue(packed, type);
+			return (value != null) ? value : none;
+		}
+		catch (IOException | JacksonException ex) {
+			log.warn("{} is no record of the history, and is left out", node.path(), ex);
+			return none;
+		}
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.roster.registry.instances.history;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The history.
+ */
+@Tag(name = "Services")
+@RestController
+@RequiredArgsConstructor
+class EventsController {
+
+	private static final int MOST = 1000;
+
+	private static final int USUAL = 100;
+
+	private final InstanceHistory history;
+
+	@Operation(summary = "List the history of instances",
+			description = "Returns which instances joined, changed and left, when, and why. The oldest event "
+					+ "comes first. For the next page, set after to the revision of the last event. Events "
+					+ "with the same revision are returned together, so there may be a few more than the limit.")
+	@GetMapping("/api/v1/events")
+	EventsView events(
+			@Parameter(description = "Return only the events of this service.",
+					example = "bikesvc") @RequestParam(required = false) @Nullable String service,
+			@Parameter(description = "Return only the events after this revision. By default from the oldest "
+					+ "event on.", example = "0") @RequestParam(required = false) @Nullable String after,
+			@Parameter(description = "The maximum number of events, from 1 to 1000. 100 by default.",
+					example = "100") @RequestParam(required = false) @Nullable String limit) {
+		long revision = revision(after);
+		int most = limit(limit);
+		Problem.requireLoaded(this.history.loaded(), () -> null);
+		return this.history.after(revision, most, service);
+	}
+
+	private static long revision(@Nullable String after) {
+		try {
+			long revision = (after != null) ? Long.parseLong(after) : 0;
+			if (revision >= 0) {
+				return revision;
+			}
+		}
+		catch (NumberFormatException ex) {
+			// The same answer as for a negative number.
+		}
+		throw new InvalidRequestException("after",
+				"after is the revision of an event, such as 4294967311, and not '" + after + "'.");
+	}
+
+	private static int limit(@Nullable String limit) {
+		if (limit == null) {
+			return USUAL;
+		}
+		if (!limit.matches("\\d{1,4}") || Integer.parseInt(limit) < 1 || Integer.parseInt(limit) > MOST) {
+			throw new InvalidRequestException("limit",
+					"limit is a number from 1 to " + MOST + ", and not '" + limit + "'.");
+		}
+		return Integer.parseInt(limit);
+	}
+
+}

@@ -1,0 +1,32 @@
+package io.roster.registry.instances.history;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.discovery.InstanceParser;
+import io.roster.registry.instances.registration.ClientStates;
+import io.roster.registry.shared.ZnodeRoots;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * The history of this replica.
+ */
+@Configuration(proxyBeanMethods = false)
+class HistoryConfiguration {
+
+	@Bean
+	InstanceHistory history(HistoryProperties properties, Coordination coordination, ZnodeRoots roots,
+			ClientStates states, @Qualifier("rosterDiscoveryMirror") Mirror servers,
+			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
+		List<Mirror> mirrors = Stream.concat(Stream.of(servers), services.stream()).toList();
+		InstanceParser parser = new InstanceParser(roots.instances(), (mirrors.size() > 1) ? roots.services() : null);
+		return new InstanceHistory(properties, coordination, new InstanceEvents(parser, states::isRecorded), mirrors);
+	}
+
+}

@@ -1,0 +1,30 @@
+package io.roster.registry.instances.history;
+
+import java.time.Duration;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
+
+/**
+ * How many events the history of instances keeps.
+ *
+ * @param maxEvents the maximum number of events in the history, from 1 to 1000000
+ * @param retention the maximum age of an event in the history
+ */
+@ConfigurationProperties("roster.history")
+public record HistoryProperties(@DefaultValue("10000") int maxEvents, @DefaultValue("24h") Duration retention) {
+
+	private static final int MOST = 1_000_000;
+
+	/**
+	 * Checks the values.
+	 */
+	public HistoryProperties {
+		Assert.isTrue(maxEvents >= 1 && maxEvents <= MOST,
+				"roster.history.max-events must be from 1 to " + MOST + ", but is " + maxEvents);
+		Assert.isTrue(retention.compareTo(Duration.ZERO) > 0,
+				"roster.history.retention must be positive, but is " + retention);
+	}
+
+}

@@ -1,0 +1,90 @@
+package io.roster.registry.instances.imports;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.roster.registry.instances.registration.ClientRegistration;
+import io.roster.registry.instances.registration.ImportedInstances;
+import io.roster.registry.instances.registration.RegistrationKey;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pending writes of one round of an import. The changes of small services are written
+ * together. If the changes of a service exceed one batch, the rest is left to the next
+ * round.
+ */
+@RequiredArgsConstructor
+final class ImportBatch {
+
+	private final ImportedInstances instances;
+
+	private final int capacity;
+
+	private final Map<RegistrationKey, ClientRegistration> registrations = new HashMap<>();
+
+	private final Set<RegistrationKey> removals = new HashSet<>();
+
+	/**
+	 * Adds the changes of a service. Blocks while a full batch is written.
+	 * @param there the instances that the service should have
+	 * @param here the instances that are registered, by any replica
+	 * @return whether changes are left and a registration has succeeded, so that the next
+	 * round needs no pause
+	 */
+	boolean add(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
+		List<RegistrationKey> changes = new ArrayList<>();
+		List<RegistrationKey> retries = new ArrayList<>();
+		there.forEach((key, registration) -> {
+			if (this.instances.refused().contains(key)) {
+				retries.add(key);
+			}
+			else if (!here.contains(key) || !isWritten(key, registration)) {
+				changes.add(key);
+			}
+		});
+		// Removals come last, so that the service is not empty between two rounds.
+		here.stream().filter((key) -> !there.containsKey(key)).forEach(changes::add);
+		if (this.registrations.size() + this.removals.size() + changes.size() + retries.size() > this.capacity) {
+			write();
+		}
+		// Refused instances do not count, or they could fill the batch in every round.
+		retries.forEach((key) -> addChange(key, there.get(key)));
+		List<RegistrationKey> accepted = changes.stream().limit(this.capacity).toList();
+		accepted.forEach((key) -> addChange(key, there.get(key)));
+		if (accepted.size() == changes.size()) {
+			return false;
+		}
+		write();
+		return accepted.stream().anyMatch((key) -> isWritten(key, there.get(key)));
+	}
+
+	private void addChange(RegistrationKey key, @Nullable ClientRegistration registration) {
+		if (registration != null) {
+			this.registrations.put(key, registration);
+		}
+		else {
+			this.removals.add(key);
+		}
+	}
+
+	private boolean isWritten(RegistrationKey key, @Nullable ClientRegistration registration) {
+		return registration != null && this.instances.has(key, registration.data());
+	}
+
+	private void write() {
+		this.instances.takePart(this.registrations, this.removals);
+		this.registrations.clear();
+		this.removals.clear();
+	}
+
+	/** Writes the last batch, and publishes the refusals of the round. */
+	void endRound() {
+		this.instances.take(this.registrations, this.removals);
+	}
+
+}

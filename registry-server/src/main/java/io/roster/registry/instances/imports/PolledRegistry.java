@@ -1,0 +1,83 @@
+package io.roster.registry.instances.imports;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.roster.discovery.InstanceData;
+import io.roster.http.client.BundleHttpClient;
+import io.roster.registry.shared.BoundedCall;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpStatus;
+
+/**
+ * Asks for named services, one by one. A proxy in front of a team's registry may pass no
+ * other call.
+ */
+@Slf4j
+@RequiredArgsConstructor
+final class PolledRegistry implements RemoteRegistry {
+
+	private static final Duration BOUND = Duration.ofSeconds(10);
+
+	private final ImportProperties.Registry registry;
+
+	private final BundleHttpClient http;
+
+	private final Map<String, String> failing = new ConcurrentHashMap<>();
+
+	@Override
+	public Map<String, String> failures() {
+		return this.failing;
+	}
+
+	@Override
+	public Set<String> services() {
+		return Set.copyOf(this.registry.services());
+	}
+
+	@Override
+	public @Nullable Map<String, InstanceData> instances(String service) {
+		try {
+			Map<String, InstanceData> instances = read(service);
+			if (this.failing.remove(service) != null) {
+				log.info("The instances of {} can be read from {} again", service, this.registry.url());
+			}
+			return instances;
+		}
+		catch (IOException | RuntimeException ex) {
+			if (this.failing.put(service, String.valueOf(ex.getMessage())) == null) {
+				log.warn("The instances of {} cannot be read from {}, so the last ones stay: {}", service,
+						this.registry.url(), ex.toString());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return null;
+	}
+
+	private Map<String, InstanceData> read(String service) throws IOException, InterruptedException {
+		String path = "/services/" + URLEncoder.encode(service, StandardCharsets.UTF_8).replace("+", "%20");
+		HttpResponse<byte[]> answer = BoundedCall.send(this.http.get(),
+				this.registry.request(path).timeout(BOUND).build(), BOUND);
+		if (answer.statusCode() != HttpStatus.OK.value()) {
+			throw new IOException("it answers " + answer.statusCode());
+		}
+		Map<String, InstanceData> instances = new HashMap<>();
+		JSON.readTree(answer.body())
+			.required("instances")
+			.forEach((instance) -> RemoteRegistry.add(instance, instances));
+		return instances;
+	}
+
+}

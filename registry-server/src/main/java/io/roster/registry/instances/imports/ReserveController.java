@@ -1,0 +1,26 @@
+package io.roster.registry.instances.imports;
+
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The reserves of this registry. */
+@Tag(name = "Services")
+@RestController
+@RequiredArgsConstructor
+class ReserveController {
+
+	private final ImportedServices imports;
+
+	@Operation(summary = "List the reserves in other data centres")
+	@GetMapping("/api/v1/reserves")
+	ReservesView reserves() {
+		Problem.requireLoaded(this.imports.isLoaded(), () -> null);
+		return this.imports.reserves();
+	}
+
+}

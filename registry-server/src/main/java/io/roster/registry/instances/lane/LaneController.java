@@ -1,0 +1,110 @@
+package io.roster.registry.instances.lane;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.coordination.znode.Tasks;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.lane.Shares;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The lanes, with their instances and their shares. */
+@Tag(name = "Lanes", description = "Instances that get only the requests of their lane.")
+@RestController
+@RequestMapping("/api/v1/lanes")
+@RequiredArgsConstructor
+class LaneController {
+
+	private final Directory directory;
+
+	private final LaneShares shares;
+
+	@Operation(summary = "List the lanes", description = "Returns each lane that has an instance or a share.")
+	@GetMapping
+	LanesView lanes() {
+		this.shares.requireLoaded();
+		Shares now = this.shares.get();
+		SortedMap<String, List<InstanceView>> lanes = instances();
+		now.lanes().forEach((lane) -> lanes.putIfAbsent(lane, List.of()));
+		List<LaneView> views = new ArrayList<>();
+		lanes.forEach((lane, instances) -> views.add(new LaneView(lane, now.percent(lane), instances)));
+		return new LanesView(this.directory.stale(), views);
+	}
+
+	@Operation(summary = "Set the share of a lane",
+			description = "Gateways send this part of their requests into the lane. 0 ends the share. "
+					+ "All shares together are 100 at most. 0 for an unknown lane fails while another lane has a share.")
+	@PutMapping("/{lane}/share")
+	CompletableFuture<LaneView> share(@Parameter(example = "canary") @PathVariable String lane,
+			@RequestBody ShareBody body, HttpServletRequest request) {
+		String name = InvalidRequestException.checked("lane", () -> Lanes.require(lane));
+		BigDecimal percent = body.percent();
+		if (percent == null) {
+			throw new InvalidRequestException("percent", "percent is missing.");
+		}
+		List<InstanceView> instances = instances().getOrDefault(name, List.of());
+		return Tasks.bounded(this.shares.set(name, percent, !instances.isEmpty(), Author.of(request, body.reason()))
+			.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
+	}
+
+	private SortedMap<String, List<InstanceView>> instances() {
+		ServiceCatalog catalog = this.directory.services();
+		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
+		SortedMap<String, List<InstanceView>> lanes = new TreeMap<>();
+		for (ServiceCatalog.Entry service : catalog.services()) {
+			String lane = Lanes.laneOf(service.name());
+			if (lane != null) {
+				List<InstanceView> listed = lanes.computeIfAbsent(lane, (name) -> new ArrayList<>());
+				this.directory.instances(service.name())
+					.instances()
+					.forEach((each) -> listed.add(InstanceView.of(each)));
+			}
+		}
+		return lanes;
+	}
+
+	@Schema(name = "Share", description = "The new share of a lane.")
+	record ShareBody(
+			@Schema(description = "From 0 to 100, with two decimals at most.", example = "5",
+					requiredMode = Schema.RequiredMode.REQUIRED) @Nullable BigDecimal percent,
+			@Schema(description = "Why. The change log keeps it.", example = "release 42") @Nullable String reason) {
+
+	}
+
+	@Schema(name = "Lane", description = "A lane.")
+	record LaneView(@Schema(description = "Its name", example = "canary") String name,
+			@Schema(description = "Its share of the requests at gateways", example = "5") BigDecimal percent,
+			@Schema(description = "Their names are service@lane") List<InstanceView> instances) {
+
+	}
+
+	@Schema(name = "Lanes", description = "All lanes.")
+	record LanesView(@Schema(description = "Whether ZooKeeper is unreachable", example = "false") boolean stale,
+			@Schema(description = "Ordered by name") List<LaneView> lanes) {
+
+	}
+
+}

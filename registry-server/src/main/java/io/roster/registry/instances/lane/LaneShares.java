@@ -1,0 +1,106 @@
+package io.roster.registry.instances.lane;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.Subscription;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Znodes;
+import io.roster.discovery.lane.Shares;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.problem.Problem;
+import jakarta.annotation.PreDestroy;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * The shares of all lanes. They are one znode, so that two operators at once cannot give
+ * away more than 100%.
+ */
+@Component
+public class LaneShares {
+
+	private final Coordination coordination;
+
+	private final ChangeLog changeLog;
+
+	private final Mirror mirror;
+
+	LaneShares(Coordination coordination, ChangeLog changeLog) {
+		this.coordination = coordination;
+		this.changeLog = changeLog;
+		this.mirror = coordination.mirror(Shares.PATH, MirrorOptions.withData());
+	}
+
+	/**
+	 * The shares that this replica knows.
+	 * @return none before they have been read
+	 */
+	public Shares get() {
+		return Shares.in(this.mirror.snapshot());
+	}
+
+	/**
+	 * Follows the shares.
+	 * @param change runs on ZooKeeper's event thread, which it must not block
+	 * @return ends it
+	 */
+	public Subscription onChange(Runnable change) {
+		return this.mirror.subscribe((event) -> change.run());
+	}
+
+	void requireLoaded() {
+		Problem.requireLoaded(this.mirror.snapshot().loaded(), this.mirror::refusal);
+	}
+
+	/** Writes a share, together with the record of the change. */
+	CompletableFuture<Shares> set(String lane, BigDecimal percent, boolean hasInstances, Author author) {
+		Znodes znodes = Znodes.of(this.coordination);
+		return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
+			.thenCompose((reply) -> znodes.ensure(Shares.PATH, ZnodeGrant.READABLE))
+			.thenApply(Reply::required)
+			.thenCompose((reply) -> write(znodes, lane, percent, hasInstances, author))
+			.thenCompose((shares) -> this.mirror.caughtUp().thenApply((done) -> shares));
+	}
+
+	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, boolean hasInstances,
+			Author author) {
+		return znodes.read(Shares.PATH).thenApply(Reply::node).thenCompose((node) -> {
+			Shares before = Shares.parse(node.data());
+			if (percent.signum() == 0 && !hasInstances && !before.lanes().isEmpty() && !before.lanes().contains(lane)) {
+				List<String> others = before.lanes()
+					.stream()
+					.map((each) -> each + " (" + before.percent(each).toPlainString() + "%)")
+					.toList();
+				throw new InvalidRequestException("lane",
+						"The lane %s has no share and no instance. These lanes have a share: %s.".formatted(lane,
+								String.join(", ", others)));
+			}
+			Shares after = InvalidRequestException.checked("percent", () -> before.with(lane, percent));
+			Op write = Op.setData(Shares.PATH, after.bytes(), Objects.requireNonNull(node.stat()).getVersion());
+			Op record = this.changeLog.toOperation(Change.ofShare(lane, before, after, author));
+			return znodes.commit(List.of(write, record))
+				.thenCompose((reply) -> (reply.failure() instanceof KeeperException.BadVersionException)
+						? write(znodes, lane, percent, hasInstances, author)
+						: CompletableFuture.completedFuture(reply.required()).thenApply((done) -> after));
+		});
+	}
+
+	@PreDestroy
+	void close() {
+		this.mirror.close();
+	}
+
+}

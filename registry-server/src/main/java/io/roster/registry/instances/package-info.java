@@ -1,0 +1,8 @@
+/**
+ * The instances of services: their registration, catalog, health checks, history,
+ * imports, lanes and reported calls. Begin with the package {@code registration}.
+ */
+@NullMarked
+package io.roster.registry.instances;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package io.roster.registry.instances.registration;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.znode.Tasks;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceEdit;
+import io.roster.discovery.InstanceEditor;
+import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.InstanceTooLargeException;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceList;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.bind.annotation.PatchMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The instances of a service, one by one.
+ */
+@Tag(name = "Services")
+@RestController
+@RequestMapping("/api/v1/services/{name}/instances/{id}")
+@RequiredArgsConstructor
+class InstanceController {
+
+	private final Directory directory;
+
+	private final Coordination coordination;
+
+	private final ClientStates clientStates;
+
+	private final Registrations registrations;
+
+	private final ChangeLog changeLog;
+
+	@Operation(summary = "Change the status or the metadata of an instance",
+			description = "Callers send new requests only to instances with the status UP. The status stays "
+					+ "until an operator sets UP again, also when the application registers again after a lost "
+					+ "session. It ends with the process of the application. It is lost if it is set while the "
+					+ "application is disconnected from ZooKeeper, and the session then expires. For registrations "
+					+ "over HTTP, the status stays with the service and address until the client deregisters, or "
+					+ "stays away for 30 days.")
+	@ApiResponse(responseCode = "200", description = "The changed instance.")
+	@ApiResponse(responseCode = "404", description = "The instance does not exist.")
+	@ApiResponse(responseCode = "409",
+			description = "The instance was registered by another program, in a format without a status.")
+	@PatchMapping
+	CompletableFuture<InstanceView> patch(@PathVariable String name, @PathVariable String id,
+			@RequestBody InstancePatch body, HttpServletRequest request) {
+		Author author = Author.of(request, body.reason());
+		InstanceEdit edit = body.toEdit(author);
+		ServiceList list = this.directory.instances(name);
+		Problem.requireLoaded(list.loaded(), this.directory::refusal);
+		Instance instance = list.instances()
+			.stream()
+			.filter((each) -> each.id().equals(id) && !each.suspect())
+			.findFirst()
+			.orElseThrow(() -> unknown(name, id));
+		return Tasks.bounded(edit(instance, edit, record(instance, body, author))).handle((edited, failure) -> {
+			if (failure != null) {
+				throw toProblem(instance, failure);
+			}
+			return InstanceView.of(edited);
+		});
+	}
+
+	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op record) {
+		return this.clientStates.keepsOperatorEdits(instance)
+				? this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(record))
+				: new InstanceEditor(this.coordination).edit(instance, edit, List.of(record))
+					.thenCompose((edited) -> this.directory.caughtUp().thenApply((done) -> edited));
+	}
+
+	private Op record(Instance instance, InstancePatch body, Author author) {
+		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
+		return this.changeLog.toOperation(Change.ofInstance(instance.path(), instance.name(), body.status(), endpoint,
+				InstanceView.registrationOf(instance), author));
+	}
+
+	private static RuntimeException toProblem(Instance instance, Throwable cause) {
+		if (cause instanceof ProblemException || (cause instanceof KeeperException.NoNodeException missing
+				&& instance.path().equals(missing.getPath()))) {
+			return unknown(instance.name(), instance.id());
+		}
+		if (cause instanceof InstanceTooLargeException) {
+			return new InvalidRequestException("metadata", "This cannot be: " + cause.getMessage() + ".");
+		}
+		if (cause instanceof IllegalArgumentException) {
+			return Problem.FOREIGN_INSTANCE
+				.exception("Instance '%s' cannot be changed here: %s.".formatted(instance.id(), cause.getMessage()));
+		}
+		return new CompletionException(cause);
+	}
+
+	private static ProblemException unknown(String name, String id) {
+		return Problem.NO_SUCH_INSTANCE.exception("Service '%s' has no instance '%s'.".formatted(name, id));
+	}
+
+	/**
+	 * What is to be different about an instance.
+	 */
+	@Schema(name = "InstancePatch", description = "The changes. Fields that are missing stay unchanged.")
+	record InstancePatch(
+			@Schema(description = "The new status. UP removes the status that an operator has set.", allowableValues = {
+					"UP", "DRAINING", "OUT_OF_SERVICE" }, example = "DRAINING") @Nullable String status,
+			@Schema(description = "Metadata to set. An entry with the value null is removed. Other entries stay "
+					+ "unchanged.", example = "{\"zone\":\"b\"}") @Nullable Map<String, @Nullable String> metadata,
+			@Schema(description = "Why. The change log keeps it.", example = "new disk") @Nullable String reason){
+
+		InstanceEdit toEdit(Author author) {
+			if (this.status == null && (this.metadata == null || this.metadata.isEmpty())) {
+				throw new InvalidRequestException("body", "The body names neither a status nor metadata.");
+			}
+			if (this.metadata != null) {
+				Problem.requireCharacters("metadata", this.metadata.values().toString());
+				if (StatusSetting.KEYS.stream().anyMatch(this.metadata::containsKey)) {
+					throw new InvalidRequestException("metadata",
+							"The entries %s belong to the status.".formatted(String.join(", ", StatusSetting.KEYS)));
+				}
+			}
+			InstanceStatus parsed = parsedStatus();
+			Map<String, @Nullable String> entries = new HashMap<>((this.metadata != null) ? this.metadata : Map.of());
+			if (parsed != null) {
+				entries.putAll(StatusSetting.entries(parsed, author, Instant.now()));
+			}
+			return InvalidRequestException.checked("metadata", () -> new InstanceEdit(parsed, entries));
+		}
+
+		private @Nullable InstanceStatus parsedStatus() {
+			if (this.status == null) {
+				return null;
+			}
+			return Arrays.stream(InstanceStatus.values())
+				.filter((candidate) -> candidate.name().equals(this.status))
+				.findFirst()
+				.orElseThrow(() -> new InvalidRequestException("status",
+						"status is UP, DRAINING or OUT_OF_SERVICE, and not '" + this.status + "'."));
+		}
+
+	}
+
+}

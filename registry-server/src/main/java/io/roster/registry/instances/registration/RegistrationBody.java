@@ -1,0 +1,167 @@
+package io.roster.registry.instances.registration;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.InstanceStatus;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.shared.problem.DurationText;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance to be registered.
+ */
+@Schema(name = "Registration", description = "The instance to register.")
+record RegistrationBody(
+		@Schema(description = "A host name or an IP address. Write an IPv6 address without brackets.",
+				example = "10.0.0.7", requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String address,
+		@Schema(description = "The port, from 1 to 65535.", example = "9000",
+				requiredMode = Schema.RequiredMode.REQUIRED) @Nullable Integer port,
+		@Schema(description = "Whether the instance uses HTTPS. false by default.",
+				example = "false") @Nullable Boolean secure,
+		@Schema(description = "Further information about the instance, for example its zone.",
+				example = "{\"zone\":\"a\"}") @Nullable Map<String, @Nullable String> metadata,
+		@Schema(description = "How long the instance stays registered without a heartbeat, from 1s to 24h. 30s "
+				+ "by default. With a check: how long the instance stays registered while its check fails. 72h "
+				+ "by default.", example = "30s") @Nullable String ttl,
+		@Schema(description = "Lets registry-server check the instance, in place of heartbeats.") @Nullable CheckBody check) {
+
+	private static final int HIGHEST_PORT = 65_535;
+
+	/** Nobody registers it again when it is back. */
+	private static final Duration REMOVAL = Duration.ofDays(3);
+
+	private static final Duration LONGEST_REMOVAL = Duration.ofDays(365);
+
+	InstanceData checkedData() {
+		return new InstanceData(checkedAddress(), InvalidRequestException.checked("port", this.port, HIGHEST_PORT),
+				Boolean.TRUE.equals(this.secure), InstanceStatus.UP, checkedMetadata());
+	}
+
+	private String checkedAddress() {
+		if (this.address == null) {
+			throw new InvalidRequestException("address", "address is missing.");
+		}
+		try {
+			InstanceData.at(this.address, 1);
+			return this.address;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidRequestException("address",
+					"address is a host name or an IP address, and not '" + this.address + "'.");
+		}
+	}
+
+	private Map<String, String> checkedMetadata() {
+		if (this.metadata == null) {
+			return Map.of();
+		}
+		this.metadata.forEach((key, value) -> {
+			if (value == null) {
+				throw new InvalidRequestException("metadata", "The entry '" + key + "' of metadata has no value.");
+			}
+			Problem.requireCharacters("metadata", value);
+			if (key.equals(InstanceData.STATUS_KEY)) {
+				throw new InvalidRequestException("metadata",
+						InstanceData.STATUS_KEY + " is no entry of metadata: PATCH changes the status.");
+			}
+		});
+		return Map.copyOf(this.metadata);
+	}
+
+	List<HealthCheck> checks(Duration ttl) {
+		return (this.check != null) ? List.of(this.check.toCheck(checkedData(), ttl)) : List.of();
+	}
+
+	Duration checkedTtl(RegistrationProperties properties) {
+		if (this.ttl == null) {
+			return (this.check != null) ? REMOVAL : properties.defaultTtl();
+		}
+		Duration asked = DurationText.parse("ttl", this.ttl);
+		Duration longest = (this.check != null) ? LONGEST_REMOVAL : properties.maxTtl();
+		if (asked.compareTo(properties.minTtl()) < 0 || asked.compareTo(longest) > 0) {
+			throw new InvalidRequestException("ttl", "'" + this.ttl + "' is not from "
+					+ DurationText.of(properties.minTtl()) + " to " + DurationText.of(longest) + ".");
+		}
+		return asked;
+	}
+
+	/**
+	 * How an instance is to be checked.
+	 */
+	@Schema(name = "Check",
+			description = "Calls that registry-server makes to the address of the instance. Set http or "
+					+ "tcp. Redirects are not followed.")
+	record CheckBody(@Schema(
+			description = "The path of a GET request. The check succeeds with a status from 200 to 299, and with "
+					+ "429.",
+			example = "/health") @Nullable String http,
+			@Schema(description = "true for a check that succeeds when the instance accepts a connection.",
+					example = "false") @Nullable Boolean tcp,
+			@Schema(description = "The port of the check. The port of the instance by default.",
+					example = "9001") @Nullable Integer port,
+			@Schema(description = "The time between two calls, from 1s to 1h. 10s by default.",
+					example = "10s") @Nullable String interval,
+			@Schema(description = "How long a call may take, from 100ms to 1m. 5s by default.",
+					example = "5s") @Nullable String timeout,
+			@Schema(description = "After how many failed calls in a row the check fails, from 1 to 100. 1 by default.",
+					example = "1") @Nullable Integer failures,
+			@Schema(description = "After how many successful calls in a row the check succeeds again, from 1 to 100. 1 by "
+					+ "default.", example = "1") @Nullable Integer successes) {
+
+		private static final String ID = "check";
+
+		private static final int MOST = 100;
+
+		private static final int LONGEST_PATH = 2_000;
+
+		HealthCheck toCheck(InstanceData data, Duration removal) {
+			if ((this.http == null) == !Boolean.TRUE.equals(this.tcp)) {
+				throw new InvalidRequestException("check",
+						"check has one of http, such as /health, and tcp, which is true.");
+			}
+			int at = number("check.port", this.port, Objects.requireNonNull(data.port()), HIGHEST_PORT);
+			String address = Objects.requireNonNull(data.address());
+			Probe probe = new Probe(address, at, data.secure(), (this.http != null) ? path(this.http) : null, "GET",
+					Map.of(), duration("check.interval", this.interval, "10s", "1s", "1h"),
+					duration("check.timeout", this.timeout, "5s", "100ms", "1m"),
+					number("check.successes", this.successes, 1, MOST),
+					number("check.failures", this.failures, 1, MOST));
+			return new HealthCheck(ID, ID, HealthCheck.State.CRITICAL, "", 0, 0, removal.toMillis(), probe);
+		}
+
+		private static String path(String text) {
+			try {
+				if (text.startsWith("/") && !text.startsWith("//") && text.length() <= LONGEST_PATH) {
+					return URI.create(text).toASCIIString().split("#", 2)[0];
+				}
+			}
+			catch (IllegalArgumentException ex) {
+				// The same answer as for any other wrong path.
+			}
+			throw new InvalidRequestException("check.http",
+					"check.http is a path such as /health, at the address of the instance, and not '" + text + "'.");
+		}
+
+		private static int number(String field, @Nullable Integer number, int byDefault, int most) {
+			return (number != null) ? InvalidRequestException.checked(field, number, most) : byDefault;
+		}
+
+		private static long duration(String field, @Nullable String text, String byDefault, String least, String most) {
+			Duration given = DurationText.parse(field, (text != null) ? text : byDefault);
+			if (given.compareTo(DurationText.parse(field, least)) < 0
+					|| given.compareTo(DurationText.parse(field, most)) > 0) {
+				throw new InvalidRequestException(field, "'" + text + "' is not from " + least + " to " + most + ".");
+			}
+			return given.toMillis();
+		}
+
+	}
+
+}

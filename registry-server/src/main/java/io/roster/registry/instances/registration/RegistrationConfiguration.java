@@ -1,0 +1,49 @@
+package io.roster.registry.instances.registration;
+
+import java.time.Clock;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.znode.Znodes;
+
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * The registrations of this replica.
+ */
+@Configuration(proxyBeanMethods = false)
+class RegistrationConfiguration {
+
+	static final String RECORDS = "registrationRecords";
+
+	@Bean(name = RECORDS, defaultCandidate = false)
+	@Qualifier(RECORDS)
+	Mirror records(Coordination coordination) {
+		return coordination.mirror(RegistrationRecord.ROOT, MirrorOptions.withData());
+	}
+
+	@Bean
+	RegistrationNodes registrationNodes(@Qualifier("rosterDiscoveryMirror") Mirror instances,
+			@Qualifier(RECORDS) Mirror records) {
+		return new RegistrationNodes(instances, records, () -> Znodes.inStepWith(records, instances));
+	}
+
+	@Bean
+	Registrations registrations(RegistrationNodes nodes, RegistrationLimits limits, MeterRegistry meters) {
+		Gauge.builder("roster.registrations", nodes, RegistrationNodes::size)
+			.description("Instances that are registered over HTTP")
+			.register(meters);
+		return new Registrations(nodes, limits, System::nanoTime, Clock.systemUTC());
+	}
+
+	@Bean
+	RegistrationExpiry registrationExpiry(RegistrationNodes nodes, Registrations registrations) {
+		return RegistrationExpiry.startThread(nodes, registrations, System::nanoTime, Clock.systemUTC());
+	}
+
+}

@@ -1,0 +1,343 @@
+package io.roster.registry.instances.registration;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+import io.roster.coordination.MirrorEvent;
+import io.roster.coordination.Node;
+import io.roster.coordination.NodeChange;
+import io.roster.coordination.Subscription;
+import io.roster.coordination.znode.Reply;
+import io.roster.discovery.reserve.ReserveFormat;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.shared.problem.Problem;
+import org.apache.jute.Record;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.SetDataRequest;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.ProblemDetail;
+import org.springframework.stereotype.Component;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Limits how many bytes all registrations over HTTP take in ZooKeeper, so that no client
+ * can fill it. An application reads the names of all instances in one answer, which has
+ * at most 1 MB ({@code jute.maxbuffer}). The members keep all data in their memory.
+ * <p>
+ * The copies of reserves have a room of their own, of the same size. Both rooms share the
+ * lists of names. As a list grows, first new copies are refused, then copies are
+ * withdrawn. Only if that fails are instances at home refused for their sake.
+ * <p>
+ * Counts what this replica sees, and what it writes at the moment. Several replicas
+ * together may exceed a limit by a little. Thread-safe.
+ */
+@Component
+final class RegistrationLimits implements AutoCloseable {
+
+	private static final int RETRY_AFTER_SECONDS = 30;
+
+	/** So many bytes of data a registration that stands may always grow by. */
+	private static final int GROWTH = 1_024;
+
+	/** Copies are withdrawn from a longer list, unless max-names is above it. */
+	private static final long CROWDED = 896 * 1_024;
+
+	/** Copies are refused so far below a crowded list, and all others so far above. */
+	private static final long MARGIN = 96 * 1_024;
+
+	/**
+	 * After this time, the mirrors show what was written, or it has gone meanwhile. With
+	 * two processors, the default executor would start a thread for each registration.
+	 */
+	private static final Executor SHOWN = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Runnable::run);
+
+	private final RegistrationNodes nodes;
+
+	private final RegistrationProperties properties;
+
+	/** What stands, by the path of the record. */
+	private final Map<String, Share> registrations = new HashMap<>();
+
+	/** What is written and does not show yet, by the path of the record. */
+	private final Map<String, Share> written = new HashMap<>();
+
+	/**
+	 * The data of each registration when there was last room for it, or less if it has
+	 * shrunk since; by the path of the record.
+	 */
+	private final Map<String, Long> admitted = new HashMap<>();
+
+	/** The sum of what stands and what is written, by principal. */
+	private final Map<String, Size> principals = new HashMap<>();
+
+	private Size home = Size.NONE;
+
+	private Size copies = Size.NONE;
+
+	/** The names of all instances, also of those with a session of their own. */
+	private final AtomicLong listed = new AtomicLong();
+
+	private final long crowded;
+
+	private final List<Subscription> subscriptions;
+
+	RegistrationLimits(RegistrationNodes nodes, RegistrationProperties properties) {
+		this.nodes = nodes;
+		this.properties = properties;
+		this.crowded = Math.max(CROWDED, properties.maxNames().toBytes());
+		this.subscriptions = List.of(nodes.instances().subscribe(this::take), nodes.records().subscribe(this::take));
+	}
+
+	private void take(MirrorEvent event) {
+		if (event instanceof MirrorEvent.Synced) {
+			// What came and went during an outage never shows.
+			synchronized (this) {
+				List.copyOf(this.written.keySet()).forEach((record) -> replace(this.written, record, null));
+			}
+		}
+		for (NodeChange change : event.changes()) {
+			String path = change.node().path();
+			if (!(change instanceof NodeChange.Updated) && !path.startsWith(RegistrationRecord.ROOT)) {
+				this.listed.addAndGet((change instanceof NodeChange.Deleted) ? -Size.ofName(path) : Size.ofName(path));
+			}
+			if (!RegistrationRecord.isHeartbeat(change)) {
+				count(change.node(), change instanceof NodeChange.Deleted);
+			}
+		}
+	}
+
+	/** Each of the two nodes may show first. */
+	private void count(Node changed, boolean deleted) {
+		String record = RegistrationNodes.recordPath(changed);
+		if (record == null) {
+			return;
+		}
+		Registration found = this.nodes.mirrored(record);
+		RegistrationRecord stands = found.record();
+		Size size = Size.of(nodes(found));
+		boolean copy = isCopy(record, () -> stands);
+		synchronized (this) {
+			replace(this.registrations, record, (stands != null) ? new Share(stands.principal(), copy, size) : null);
+			if (found.isComplete() || deleted) {
+				replace(this.written, record, null);
+			}
+			if (stands == null || !found.isComplete()) {
+				this.admitted.remove(record);
+			}
+			else if (hasRoom(stands.principal(), copy)) {
+				this.admitted.put(record, size.data());
+			}
+			else {
+				this.admitted.merge(record, size.data(), Math::min);
+			}
+		}
+	}
+
+	/** Any client can set the metadata, but only an import has such an id. */
+	private static boolean isCopy(String path, Supplier<@Nullable RegistrationRecord> content) {
+		RegistrationRecord record = path.startsWith(RegistrationRecord.path("rest-import-")) ? content.get() : null;
+		return record != null && record.client() != null
+				&& record.client().metadata().containsKey(ReserveFormat.CENTRE_KEY);
+	}
+
+	synchronized boolean isCrowded() {
+		return longestList() > this.crowded;
+	}
+
+	private long longestList() {
+		return Math.max(this.listed.get(), this.home.names() + this.copies.names());
+	}
+
+	private boolean hasRoom(@Nullable String principal, boolean copy) {
+		long max = this.properties.maxData().toBytes();
+		return (copy ? this.copies : this.home).data() <= max
+				&& (principal == null || of(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100);
+	}
+
+	private void replace(Map<String, Share> registrations, String record, @Nullable Share now) {
+		Share before = (now != null) ? registrations.put(record, now) : registrations.remove(record);
+		if (before != null) {
+			add(before, before.size().times(-1));
+		}
+		if (now != null) {
+			add(now, now.size());
+		}
+	}
+
+	private void add(Share share, Size size) {
+		if (share.copy()) {
+			this.copies = this.copies.plus(size);
+			return;
+		}
+		this.home = this.home.plus(size);
+		if (share.principal() != null) {
+			this.principals.merge(share.principal(), size, Size::plus);
+			this.principals.remove(share.principal(), Size.NONE);
+		}
+	}
+
+	private Size of(String principal) {
+		return this.principals.getOrDefault(principal, Size.NONE);
+	}
+
+	/**
+	 * Writes a registration if there is room for it. For a little more data than it had
+	 * there is always room, so that a client can register a running instance again, or
+	 * say that it is down.
+	 * @param principal to whom it belongs, {@code null} for nobody
+	 * @param record the path of its record
+	 * @param found what stands of it
+	 * @param ops what is to be written
+	 * @param write writes it
+	 * @return the outcome
+	 * @throws ProblemException if a limit would be exceeded. Nothing is written then
+	 */
+	CompletableFuture<Reply> write(@Nullable String principal, String record, Registration found, List<Op> ops,
+			Supplier<CompletableFuture<Reply>> write) {
+		Map<String, byte[]> nodes = nodes(found);
+		Size more = Size.apply(nodes, ops, free(record, found));
+		if (more.equals(Size.NONE)) {
+			return write.get();
+		}
+		Share adding = new Share(principal, isCopy(record, () -> RegistrationRecord.read(nodes.get(record))), more);
+		reserve(record, adding);
+		return CompletableFuture.completedFuture(adding)
+			.thenCompose((reserved) -> write.get())
+			.whenComplete((reply, failure) -> {
+				if (failure != null || !reply.isDone()) {
+					forget(record, adding);
+				}
+				else {
+					// It never shows if it is removed before the mirrors read it.
+					SHOWN.execute(() -> forget(record, adding));
+				}
+			});
+	}
+
+	/** Refuses what exceeds a limit, and counts the rest before it is written. */
+	private synchronized void reserve(String record, Share adding) {
+		String principal = adding.principal();
+		if (principal != null) {
+			require("The registrations of '" + principal + "'", of(principal), adding.size(),
+					this.properties.maxPercentPerPrincipal());
+		}
+		require(adding.copy() ? "The copies of reserves" : "All registrations over HTTP",
+				adding.copy() ? this.copies : this.home, adding.size(), 100);
+		if (adding.copy() || this.copies.names() > 0) {
+			require("All instances and the copies of reserves", "names", longestList(), adding.size().names(),
+					DataSize.ofBytes(this.crowded + (adding.copy() ? -MARGIN : MARGIN)), 100);
+		}
+		replace(this.written, record, adding);
+	}
+
+	private synchronized void forget(String record, Share adding) {
+		if (adding.equals(this.written.get(record))) {
+			replace(this.written, record, null);
+		}
+	}
+
+	/** So much data a registration may always have. */
+	private synchronized long free(String record, Registration found) {
+		return found.isComplete() ? this.admitted.getOrDefault(record, Size.of(nodes(found)).data()) + GROWTH : 0;
+	}
+
+	private void require(String whose, Size now, Size more, int percent) {
+		require(whose, "names", now.names(), more.names(), this.properties.maxNames(), percent);
+		require(whose, "data", now.data(), more.data(), this.properties.maxData(), percent);
+	}
+
+	private static void require(String whose, String what, long now, long more, DataSize max, int percent) {
+		long limit = max.toBytes() * percent / 100;
+		if (more > 0 && now + more > limit) {
+			ProblemDetail problem = Problem.TOO_MANY_REGISTRATIONS
+				.because("%s have %d bytes of %s. This one needs %d more, and %d are allowed.".formatted(whose, now,
+						what, more, limit));
+			throw new ProblemException(problem, RETRY_AFTER_SECONDS).with("limit", limit);
+		}
+	}
+
+	private static Map<String, byte[]> nodes(Registration found) {
+		Map<String, byte[]> nodes = new HashMap<>();
+		for (Node node : Arrays.asList(found.instanceNode(), found.recordNode())) {
+			if (node != null && node.data() != null) {
+				nodes.put(node.path(), node.data());
+			}
+		}
+		return nodes;
+	}
+
+	@Override
+	public void close() {
+		this.subscriptions.forEach(Subscription::close);
+	}
+
+	private record Share(@Nullable String principal, boolean copy, Size size) {
+	}
+
+	/**
+	 * The bytes of registrations.
+	 *
+	 * @param names in the longer one of two lists: of all instances, and of all records
+	 * @param data of the instances and of the records
+	 */
+	record Size(long names, long data) {
+
+		static final Size NONE = new Size(0, 0);
+
+		/** In a list, the length of each name takes as many bytes. */
+		private static final int LENGTH = 4;
+
+		static Size of(Map<String, byte[]> nodes) {
+			return new Size(nodes.keySet().stream().mapToInt(Size::ofName).max().orElse(0),
+					nodes.values().stream().mapToInt((data) -> data.length).sum());
+		}
+
+		private static int ofName(String path) {
+			return path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8).length + LENGTH;
+		}
+
+		/**
+		 * Applies a transaction to the nodes of a registration. Returns what it adds, if
+		 * they have more data than is free.
+		 */
+		static Size apply(Map<String, byte[]> nodes, List<Op> ops, long free) {
+			Size before = of(nodes);
+			for (Op op : ops) {
+				Record request = op.toRequestRecord();
+				if (request instanceof CreateRequest create) {
+					nodes.put(create.getPath(), create.getData());
+				}
+				else if (request instanceof SetDataRequest write) {
+					nodes.put(write.getPath(), write.getData());
+				}
+				else if (request instanceof DeleteRequest delete) {
+					nodes.remove(delete.getPath());
+				}
+			}
+			Size after = of(nodes);
+			return new Size(Math.max(0, after.names() - before.names()),
+					(after.data() <= free) ? 0 : Math.max(0, after.data() - before.data()));
+		}
+
+		Size plus(Size other) {
+			return new Size(this.names + other.names, this.data + other.data);
+		}
+
+		Size times(int factor) {
+			return new Size(this.names * factor, this.data * factor);
+		}
+
+	}
+
+}

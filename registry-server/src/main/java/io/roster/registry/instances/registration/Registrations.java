@@ -1,0 +1,487 @@
+package io.roster.registry.instances.registration;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+import io.roster.coordination.Node;
+import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Tasks;
+import io.roster.coordination.znode.Znodes;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceFormat;
+import io.roster.discovery.InstanceStatus;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Registration.OperatorEdit;
+import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.shared.problem.Problem;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Registers instances for programs that have no ZooKeeper session of their own. Clients
+ * of Roster's own API get an id. Clients of other protocols choose the id themselves, and
+ * repeat the registration: that changes the instance in its place.
+ * <p>
+ * {@link Registration} says what stands in ZooKeeper, and what to write. This class sends
+ * it, and looks again if somebody else was first. {@link ClientStates} reads what was
+ * written.
+ * <p>
+ * When a change completes, the lists of this replica have it. All calls end within ten
+ * seconds: exceptionally with {@link ProblemException}, with a {@link KeeperException},
+ * or with a {@link TimeoutException}. A call whose answer is lost fails, and what it may
+ * have registered goes with its TTL. Safe for use by many threads; nothing in it blocks.
+ */
+public final class Registrations {
+
+	/** How often somebody else may be first with a write. */
+	static final int TRIES = 10;
+
+	private final RegistrationNodes nodes;
+
+	private final RegistrationLimits limits;
+
+	private final Heartbeats heartbeats;
+
+	private final OwnApiRegistrations ownApi;
+
+	private final LongSupplier ticker;
+
+	private final Clock clock;
+
+	/**
+	 * The records of instances with checks whose clients were told that the answer is
+	 * lost. Such an instance would stay for as long as its checks pass.
+	 */
+	private final Set<String> unconfirmed = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Registers instances.
+	 * @param nodes where they stand
+	 * @param limits how much they may take
+	 * @param ticker nanoseconds of a monotonic clock
+	 * @param clock the time of day
+	 */
+	Registrations(RegistrationNodes nodes, RegistrationLimits limits, LongSupplier ticker, Clock clock) {
+		this.nodes = nodes;
+		this.limits = limits;
+		this.heartbeats = new Heartbeats(nodes, ticker);
+		this.ownApi = new OwnApiRegistrations(nodes, limits, this.heartbeats, ticker, clock, this::endIfUnconfirmed);
+		this.ticker = ticker;
+		this.clock = clock;
+	}
+
+	/**
+	 * Registers an instance, or changes it if it is there.
+	 * @param key the client's name for it
+	 * @param said what the client says
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
+	 */
+	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said, RegistrationOwner caller) {
+		return register(key, said, (before) -> said.checks(), caller);
+	}
+
+	/**
+	 * The same with checks that depend on those that the instance has.
+	 * @param key the client's name for it
+	 * @param said what the client says
+	 * @param checks makes the checks of those that are there; called again if somebody
+	 * else changes them meanwhile
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
+	 */
+	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said,
+			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
+		return change(checkedId(key, said), caller, registering(key, said, (fields) -> false, checks, caller));
+	}
+
+	/**
+	 * Registers an instance that may have been registered anew since the call was made.
+	 * @param key the client's name for it
+	 * @param said what is said of it
+	 * @param newer whether the fields that are registered are newer: then they stay, for
+	 * another TTL
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
+	 */
+	public CompletableFuture<Void> registerUnlessOlder(RegistrationKey key, ClientRegistration said,
+			Predicate<JsonNode> newer, RegistrationOwner caller) {
+		return change(checkedId(key, said), caller, registering(key, said, newer, (before) -> said.checks(), caller));
+	}
+
+	/** Returns the registration id, and throws at once if the data is too large. */
+	private String checkedId(RegistrationKey key, ClientRegistration said) {
+		String id = key.registrationId();
+		InstanceFormat.write(said.service(), id, this.clock.instant(), said.data());
+		return id;
+	}
+
+	/**
+	 * Writes a new instance without asking ZooKeeper first. If the mirror lacks a record
+	 * that stands, the write fails, and the next try reads it.
+	 */
+	CompletableFuture<Void> registerImported(RegistrationKey key, ClientRegistration said) {
+		RegistrationOwner server = RegistrationOwner.SERVER;
+		RegistrationLookup lookup = lookup(key.registrationId());
+		Registration found = lookup.mirrored();
+		return (found.recordNode() != null) ? register(key, said, server)
+				: Tasks.bounded(change(this.nodes.znodes(), lookup, found, server,
+						registering(key, said, (fields) -> false, (before) -> said.checks(), server), TRIES)
+					.thenCompose((done) -> this.nodes.caughtUp()));
+	}
+
+	/**
+	 * Whether the copies of reserves must make room for the instances at home.
+	 * @return {@code true} if a list of names in ZooKeeper is nearly full
+	 */
+	public boolean isCrowded() {
+		return this.limits.isCrowded();
+	}
+
+	private BiFunction<Registration, Boolean, List<Op>> registering(RegistrationKey key, ClientRegistration said,
+			Predicate<JsonNode> newer, UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
+		return (found, last) -> {
+			ClientData before = found.client();
+			caller.requireOwn(key.id(), found.record());
+			if (found.isJoined() && before != null && newer.test(before.fields())) {
+				return found.renew();
+			}
+			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
+			Predecessors predecessors = (before != null) ? Predecessors.NONE
+					: Predecessors.find(this.nodes, String.valueOf(found.recordPath()), next, caller);
+			return predecessors.succession(found, next, caller, this.clock.instant(), last);
+		};
+	}
+
+	/**
+	 * Reads, changes, and reads again if somebody else was first.
+	 * @param limited whose share of the {@link RegistrationLimits} counts; {@code null}
+	 * for a change that is always possible, such as the result of a check
+	 * @param change says what to write, and learns whether this is the last try; nothing
+	 * if there is nothing to change
+	 */
+	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
+			BiFunction<Registration, Boolean, List<Op>> change) {
+		RegistrationLookup lookup = lookup(registrationId);
+		Znodes znodes = this.nodes.znodes();
+		return Tasks.bounded(lookup.find(znodes)
+			.thenCompose(this::withPredecessorsShown)
+			.thenCompose((found) -> change(znodes, lookup, found, limited, change, TRIES))
+			.thenCompose((done) -> this.nodes.caughtUp()));
+	}
+
+	private CompletableFuture<Void> change(Znodes znodes, RegistrationLookup lookup, Registration found,
+			@Nullable RegistrationOwner limited, BiFunction<Registration, Boolean, List<Op>> change, int tries) {
+		long sent = this.ticker.getAsLong();
+		List<Op> ops = change.apply(found, tries == 1);
+		if (ops.isEmpty()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		Supplier<CompletableFuture<Reply>> commit = () -> this.nodes.commit(znodes, ops);
+		return ((limited != null) ? this.limits.write(limited.name(), lookup.path(), found, ops, commit) : commit.get())
+			.thenCompose((reply) -> {
+				if (reply.isDone()) {
+					this.heartbeats.wrote(lookup.path(), sent);
+					return CompletableFuture.completedFuture(null);
+				}
+				if (tries == 1) {
+					reply.required();
+				}
+				return lookup.ask(znodes)
+					.thenCompose(this::withPredecessorsShown)
+					.thenCompose((asked) -> change(znodes, lookup, asked, limited, change, tries - 1));
+			});
+	}
+
+	/**
+	 * ZooKeeper was asked for the missing record. The mirrors catch up with its answer.
+	 */
+	private CompletableFuture<Registration> withPredecessorsShown(Registration found) {
+		return (found.client() != null) ? CompletableFuture.completedFuture(found)
+				: this.nodes.caughtUp().thenApply((done) -> found);
+	}
+
+	private RegistrationLookup lookup(String registrationId) {
+		return new RegistrationLookup(this.nodes, RegistrationRecord.path(registrationId));
+	}
+
+	/**
+	 * Registers an instance, and chooses its id.
+	 * @param said what the client says. With checks, the instance needs no heartbeat
+	 * @param caller who asks
+	 * @return the instance, when the ensemble has committed it
+	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
+	 */
+	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
+		return this.ownApi.register(said, caller);
+	}
+
+	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {
+		CompletableFuture<?> unused = answer.whenComplete((done, failure) -> {
+			if (failure instanceof TimeoutException
+					|| (failure instanceof KeeperException lost && Outcome.of(lost.code()) == Outcome.LOST)) {
+				this.unconfirmed.add(recordPath);
+			}
+		});
+	}
+
+	/** Ends what was registered although its client was told otherwise. */
+	void endUnconfirmed() {
+		if (this.unconfirmed.isEmpty() || this.nodes.znodes().session() == 0) {
+			return;
+		}
+		for (String recordPath : List.copyOf(this.unconfirmed)) {
+			this.unconfirmed.remove(recordPath);
+			endIfUnconfirmed(recordPath,
+					end(recordPath, new RegistrationLookup(this.nodes, recordPath), RegistrationOwner.SERVER, true));
+		}
+	}
+
+	/**
+	 * Writes results of the checks of an instance, or removes checks. Changes the status
+	 * of the instance if the checks say so. Checks that stay the same are not written.
+	 * @param registrationId the registration, as {@link RegistrationKey#registrationId}
+	 * names it
+	 * @param name what its client calls it, for messages
+	 * @param change makes the checks of those that are there; called again if somebody
+	 * else changes them meanwhile
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 */
+	public CompletableFuture<Void> changeChecks(String registrationId, String name,
+			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
+		return change(registrationId, null,
+				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
+	}
+
+	/** Writes a result that this server has found to the matching checks. */
+	public CompletableFuture<Void> report(String id, Predicate<HealthCheck> which, HealthCheck.State state,
+			String output) {
+		UnaryOperator<HealthCheck> report = (check) -> which.test(check) ? check.reported(state, output) : check;
+		return changeChecks(id, id, (checks) -> checks.stream().map(report).toList(), RegistrationOwner.SERVER);
+	}
+
+	/**
+	 * Adds checks to an instance, if there is room for them.
+	 * @param registrationId the registration, as {@link RegistrationKey#registrationId}
+	 * names it
+	 * @param name what its client calls it, for messages
+	 * @param change makes the checks of those that are there; called again if somebody
+	 * else changes them meanwhile
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 */
+	public CompletableFuture<Void> addChecks(String registrationId, String name,
+			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
+		return change(registrationId, caller,
+				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
+	}
+
+	/**
+	 * Sets a status above what the client says of its instance, as an operator does. It
+	 * stays when the client registers again.
+	 * @param key the client's name for it
+	 * @param status the status; {@code null} so that the client's own counts again. UP
+	 * ends when the client's own status changes
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 */
+	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
+			RegistrationOwner caller) {
+		return overrideStatus(key, status, null, null, caller);
+	}
+
+	/**
+	 * The same with a word that only clients of the same protocol see, and a reason.
+	 * @param key the client's name for it
+	 * @param status the status
+	 * @param text the word of the client's protocol for the status, {@code null} for the
+	 * usual one
+	 * @param reason why, for people; {@code null} if nobody says it
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 */
+	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
+			@Nullable String text, @Nullable String reason, RegistrationOwner caller) {
+		Map<String, @Nullable String> setting = (status != null && reason != null)
+				? StatusSetting.entries(status, caller.author(reason), this.clock.instant()) : StatusSetting.none();
+		OperatorEdit edit = new OperatorEdit(true, status, text, setting, Long.MAX_VALUE);
+		return change(key.registrationId(), null,
+				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
+	}
+
+	/**
+	 * Adds metadata to an instance, as an operator does. It stays when the client
+	 * registers again.
+	 * @param key the client's name for it
+	 * @param metadata the entries to set; the others stay
+	 * @param caller who asks
+	 * @return completes when the ensemble has committed it
+	 */
+	public CompletableFuture<Void> addMetadata(RegistrationKey key, Map<String, String> metadata,
+			RegistrationOwner caller) {
+		OperatorEdit edit = new OperatorEdit(false, null, null, metadata, Long.MAX_VALUE);
+		return change(key.registrationId(), caller,
+				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
+	}
+
+	/**
+	 * Changes the status of an instance, or its metadata, or both, in one transaction
+	 * with something else.
+	 * @param instance an instance whose record
+	 * {@linkplain ClientStates#keepsOperatorEdits keeps what operators say}
+	 * @param status the status. UP takes back what was set above the client's own status,
+	 * and {@code null} changes nothing of it
+	 * @param metadata entries to be set, and with the value {@code null} removed
+	 * @param together further operations: all are done, or none
+	 * @return the instance after the change
+	 */
+	CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
+			Map<String, @Nullable String> metadata, List<Op> together) {
+		OperatorEdit edit = new OperatorEdit(status != null, (status != InstanceStatus.UP) ? status : null, null,
+				metadata, instance.czxid());
+		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, (found, last) -> {
+			List<Op> ops = new ArrayList<>(together);
+			ops.addAll(found.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant()));
+			return ops;
+		}).thenCompose((done) -> RegistrationLookup.read(this.nodes.znodes(), instance.path()))
+			.thenApply((node) -> node.map(this.nodes::parse).orElseThrow(() -> gone(instance.id()))));
+	}
+
+	/**
+	 * Keeps an instance for another TTL.
+	 * @param id the name of its znode
+	 * @param caller who asks
+	 * @return the instance
+	 */
+	CompletableFuture<Registered> heartbeat(String id, RegistrationOwner caller) {
+		return Tasks.bounded(this.heartbeats
+			.heartbeat(id, RegistrationLookup.ofInstance(this.nodes, id), Registration::isComplete, caller)
+			.thenApply(Supplier::get));
+	}
+
+	/**
+	 * Keeps an instance for another TTL.
+	 * @param key the client's name for it
+	 * @param expected whether the fields that were registered are those that the client
+	 * means; if not, the registration is gone
+	 * @param caller who asks
+	 * @return completes when the instance surely stays
+	 */
+	public CompletableFuture<Void> heartbeat(RegistrationKey key, Predicate<JsonNode> expected,
+			RegistrationOwner caller) {
+		return Tasks.bounded(this.heartbeats.heartbeat(key.id(), lookup(key.registrationId()), (found) -> {
+			ClientData client = found.client();
+			return found.isJoined() && client != null && expected.test(client.fields());
+		}, caller).thenAccept((registered) -> {
+		}));
+	}
+
+	/**
+	 * Ends a registration in good order: consumers drop the instance at once.
+	 * @param id the name of its znode
+	 * @param caller who asks
+	 * @return whether it was there, when it is gone
+	 */
+	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
+		return end(id, RegistrationLookup.ofInstance(this.nodes, id), caller, false);
+	}
+
+	/**
+	 * Ends a registration in good order: consumers drop the instance at once.
+	 * @param key the client's name for it
+	 * @param caller who asks
+	 * @return whether it was there, when it is gone
+	 */
+	public CompletableFuture<Boolean> deregister(RegistrationKey key, RegistrationOwner caller) {
+		return end(key.id(), lookup(key.registrationId()), caller, false);
+	}
+
+	/**
+	 * Ends an instance that may come back, although its client has not deregistered.
+	 * Consumers drop the instance at once. What operators have said stays, as after an
+	 * expiry.
+	 * @param key the client's name for it
+	 * @return whether it was there, when it is gone
+	 */
+	public CompletableFuture<Boolean> withdraw(RegistrationKey key) {
+		return end(key.id(), lookup(key.registrationId()), RegistrationOwner.SERVER, true);
+	}
+
+	private CompletableFuture<Boolean> end(String id, RegistrationLookup lookup, RegistrationOwner caller,
+			boolean mayComeBack) {
+		Znodes znodes = this.nodes.znodes();
+		return Tasks.bounded(lookup.find(znodes)
+			.thenCompose((found) -> end(znodes, id, lookup, found, caller, mayComeBack, TRIES))
+			.thenCompose((there) -> this.nodes.caughtUp().thenApply((done) -> there)));
+	}
+
+	private CompletableFuture<Boolean> end(Znodes znodes, String id, RegistrationLookup lookup, Registration found,
+			RegistrationOwner caller, boolean mayComeBack, int tries) {
+		Node instance = found.instanceNode();
+		String recordPath = found.recordPath();
+		if (instance == null) {
+			return mayComeBack ? CompletableFuture.completedFuture(false) : forgetOperators(znodes, found, caller);
+		}
+		caller.requireControl(id, found.record());
+		if (recordPath == null) {
+			throw foreign(id);
+		}
+		List<Op> ops = mayComeBack ? found.withdrawal() : found.deletion((node) -> Znodes.ANY);
+		return znodes.commitOrDelete(ops, found.plainDeletion(Znodes.ANY)).thenCompose((reply) -> {
+			forget(recordPath);
+			if (reply.decided().isDone() || tries == 1) {
+				return CompletableFuture.completedFuture(reply.isDone());
+			}
+			// It has expired meanwhile, or another replica has registered it anew.
+			return lookup.ask(znodes)
+				.thenCompose((asked) -> end(znodes, id, lookup, asked, caller, mayComeBack, tries - 1));
+		});
+	}
+
+	/**
+	 * Of an expired instance, only what operators have said is left. Its former owner or
+	 * an operator ends that. For others, the instance is just not there.
+	 */
+	private static CompletableFuture<Boolean> forgetOperators(Znodes znodes, Registration found,
+			RegistrationOwner caller) {
+		RegistrationRecord record = found.record();
+		return (record == null || !found.isAway() || !caller.controls(record.withFormerOwner()))
+				? CompletableFuture.completedFuture(false)
+				: znodes.commit(found.deletion(Registration::version))
+					.thenApply(Reply::decided)
+					.thenApply((reply) -> false);
+	}
+
+	/** Nobody remembers what is gone. */
+	void forget(String recordPath) {
+		this.heartbeats.forget(recordPath);
+	}
+
+	static ProblemException foreign(String id) {
+		return Problem.FOREIGN_INSTANCE.exception("Instance '" + id + "' was not registered over REST.");
+	}
+
+	static ProblemException gone(String id) {
+		return Problem.INSTANCE_GONE.exception("There is no registration '" + id + "'.");
+	}
+
+}

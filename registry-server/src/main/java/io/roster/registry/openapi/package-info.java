@@ -1,8 +1,0 @@
-/**
- * What the OpenAPI document says beyond the annotations of the controllers: examples.
- * Begin with {@code OpenApiConfiguration}.
- */
-@NullMarked
-package io.roster.registry.openapi;
-
-import org.jspecify.annotations.NullMarked;

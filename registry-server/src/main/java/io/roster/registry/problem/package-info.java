@@ -1,8 +1,0 @@
-/**
- * The errors of the registry server, with their titles and advice. How they are answered
- * is in {@link io.roster.http.problem}. Begin with {@code Problem}.
- */
-@NullMarked
-package io.roster.registry.problem;
-
-import org.jspecify.annotations.NullMarked;

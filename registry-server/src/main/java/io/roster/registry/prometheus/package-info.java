@@ -1,7 +1,0 @@
-/**
- * The instances as Prometheus finds its targets. Begin with {@code TargetController}.
- */
-@NullMarked
-package io.roster.registry.prometheus;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The ephemeral znodes in which instances report on their configuration and their calls.
- * What a report means is not known here. Begin with {@code ReportNodes}.
- */
-@NullMarked
-package io.roster.registry.reports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,34 @@
+package io.roster.registry.shared;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * A set of values for each key. A key without values takes no memory. Thread-safe.
+ *
+ * @param <K> the keys
+ * @param <V> the values
+ */
+public final class SetMap<K, V> {
+
+	private final Map<K, Set<V>> sets = new ConcurrentHashMap<>();
+
+	public void add(K key, V value) {
+		this.sets.compute(key, (same, others) -> {
+			Set<V> all = (others != null) ? others : ConcurrentHashMap.newKeySet(1);
+			all.add(value);
+			return all;
+		});
+	}
+
+	public void remove(K key, V value) {
+		this.sets.computeIfPresent(key, (same, all) -> (all.remove(value) && all.isEmpty()) ? null : all);
+	}
+
+	public Stream<V> get(K key) {
+		return this.sets.getOrDefault(key, Set.of()).stream();
+	}
+
+}

@@ -1,0 +1,40 @@
+package io.roster.registry.shared.changes;
+
+import java.time.Instant;
+
+import io.roster.registry.shared.changes.Change.Action;
+import io.roster.registry.shared.changes.Change.Area;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change as the API shows it.
+ */
+@Schema(name = "Change", description = "What an operator has changed.")
+public record ChangeView(
+		@Schema(description = "The transaction that made the change", example = "4294967320") String revision,
+		@Schema(description = "When") Instant at, @Schema(description = "What kind of thing was changed") Area area,
+		@Schema(description = "What was done") Action action,
+		@Schema(description = "The changed znode", example = "/servers/bikesvc0000000010") String path,
+		@Schema(description = "The service, the application or the lane. null for a znode",
+				example = "bikesvc") @Nullable String name,
+		@Schema(description = "The new status of an instance, or the name of a property",
+				example = "DRAINING") @Nullable String detail,
+		@Schema(description = "The address and port of an instance. null if they are not known",
+				example = "127.0.0.1:8790") @Nullable String endpoint,
+		@Schema(description = "The registration of an instance",
+				example = "5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11@127.0.0.1:8790@1767268800000") @Nullable String registration,
+		@Schema(description = "The first 100 characters of the property's value before. null if there was none",
+				example = "27.50") @Nullable String before,
+		@Schema(description = "The first 100 characters of the property's new value. null if it was deleted",
+				example = "2.75") @Nullable String value,
+		@Schema(description = "The principal. anonymous if the server has no credentials", example = "ann") String by,
+		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason) {
+
+	static ChangeView of(long revision, Instant at, Change change) {
+		return new ChangeView(Long.toString(revision), at, change.area(), change.action(), change.path(), change.name(),
+				change.detail(), change.endpoint(), change.registration(), change.before(), change.value(), change.by(),
+				change.reason());
+	}
+
+}

@@ -1,0 +1,58 @@
+package io.roster.registry.shared.changes;
+
+import java.util.List;
+
+import io.roster.http.access.Role;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.shared.changes.Change.Area;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The changes of operators.
+ */
+@Tag(name = "Changes", description = "Who changed what, and why.")
+@RestController
+@RequiredArgsConstructor
+class ChangesController {
+
+	private final ChangeLog log;
+
+	@Operation(summary = "List the changes of operators",
+			description = "Returns who changed the status of an instance, the configuration, a share or a znode over this "
+					+ "API, when, and why. The latest change comes first. The last 1,000 changes are kept. Only "
+					+ "an operator sees the changes of znodes.")
+	@GetMapping("/api/v1/changes")
+	ChangesView changes(
+			@Parameter(description = "Return only the changes of this znode.",
+					example = "/servers/bikesvc0000000010") @RequestParam(required = false) @Nullable String path,
+			@Parameter(description = "The maximum number of changes, from 1 to 1000.") @RequestParam(
+					defaultValue = "100") int limit,
+			HttpServletRequest request) {
+		int most = InvalidRequestException.checked("limit", limit, ChangeLog.KEPT);
+		boolean operator = request.isUserInRole(Role.OPERATOR.text());
+		this.log.requireLoaded();
+		return new ChangesView(this.log.latest()
+			.filter((change) -> operator || change.area() != Area.ZNODE)
+			.filter((change) -> path == null || path.equals(change.path()))
+			.limit(most)
+			.toList());
+	}
+
+	/**
+	 * Some changes.
+	 */
+	@Schema(name = "Changes", description = "Changes of operators.")
+	record ChangesView(@Schema(description = "The latest first") List<ChangeView> changes) {
+	}
+
+}

@@ -1,7 +1,0 @@
-/**
- * The checks of instances, one by one.
- */
-@NullMarked
-package io.roster.registry.check;
-
-import org.jspecify.annotations.NullMarked;

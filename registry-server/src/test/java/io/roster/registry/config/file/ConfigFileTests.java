@@ -1,0 +1,80 @@
+package io.roster.registry.config.file;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.roster.http.problem.InvalidRequestException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** In the texts, {@code ~} stands for the end of a line. */
+class ConfigFileTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+			`# prices~ride:~  price: 2.50~  open: on~  code: '010'` ; {={ride.price=2.5, ride.open=true, ride.code=010}}
+			a:~- x~- y: 1~b: []~c:                                  ; {={a[0]=x, a[1].y=1, b=, c=}}
+			a: |~  one~  two~b: >-~  one~  two                      ; {={a=one~two~, b=one two}}
+			a: &d {x: 1}~b:~  <<: *d                                ; {={a.x=1, b.x=1}}
+			---~a: [1, 2]~b: 1~---~a: [3]~---                       ; {={b=1, a[0]=3}}
+			a: 1~---~spring.config.activate.on-profile: x, y~a: 2   ; {={a=1}, x={a=2}, y={a=2}}
+			spring.config.activate.onProfile: [x]~a: 2~b: 2~---~a: 1; {={a=1}, x={b=2}}
+			! note~a = 2.50~b=one\\~  two~c=\\u00e9€                ; {={a=2.50, b=onetwo, c=é€}}
+			a[]=x,y~#---~spring.config.activate.on-profile=x~a=2    ; {={a[0]=x, a[1]=y}, x={a=2}}
+			`# nothing`                                             ; {}
+			""")
+	void aFileMeansWhatSpringBootReads(String text, String expected) {
+		for (String saved : new String[] { text.replace("~", "\n"), "\ufeff" + text.replace("~", "\r\n") }) {
+			assertThat(ConfigFile.read(saved, null).profiles()).hasToString(expected.replace("~", "\n"));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+			a: 1~a: 2                                          ; duplicate key a
+			a:~\tb: 1                                          ; line 2
+			a: 1~---~only text                                 ; line 3
+			a: &a [*a]                                         ; refers to itself
+			a: !!binary AAAA                                   ; no text
+			a: !!java.io.File x                                ; line 1
+			a=\\u12                                            ; Malformed
+			spring.config.activate.on-profile: '!prod'         ; !prod
+			spring.config.activate.on-cloud-platform: heroku   ; on-cloud-platform
+			spring.profiles: dev                               ; on-profile
+			""")
+	void whatCannotBeStoredIsRejectedWithItsCause(String text, String cause) {
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> ConfigFile.read(text.replace("~", "\n"), null))
+			.withMessageContaining(cause);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			m: {"[/a/**]": 1, "[/**]": 2}           ; 1
+			m: {"[/login]": 1, "[/**]": 2}          ; 1
+			m[b.*].x=1~m[a.*].x=2                   ; 1
+			m: {b*: 1, a*: 2}                       ; 1
+			m: {"[/a/**]": 1, "[/b/**]": 2}         ; 0
+			m: {"[/**]": {b: 1, a: 2}}              ; 0
+			mm.a*=1~m.a*=1~b=1~a=1                  ; 0
+			m: {a_b: 1, EUR: 1}~---~m: {ab: 2, eur: 2}; 2
+			a: [1, 2]~b: 1~---~a: [3]~b: 2          ; 0
+			""")
+	void reorderedPatternsAndDroppedSpellingsGetWarnings(String text, int count) {
+		assertThat(ConfigFile.read(text.replace("~", "\n"), null).warnings("shop")).hasSize(count);
+	}
+
+	@Test
+	void aliasesCannotFillTheMemory() {
+		String text = IntStream.range(0, 40)
+			.mapToObj((i) -> "a%d: &a%d [*a%d, *a%d]\n".formatted(i + 1, i + 1, i, i))
+			.collect(Collectors.joining("", "a0: &a0 [x]\n", ""));
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> ConfigFile.read(text, null))
+			.withMessageContaining("too many values");
+	}
+
+}

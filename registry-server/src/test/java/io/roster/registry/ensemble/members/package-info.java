@@ -1,0 +1,4 @@
+@NullMarked
+package io.roster.registry.ensemble.members;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.roster.registry.ensemble;
-
-import org.jspecify.annotations.NullMarked;

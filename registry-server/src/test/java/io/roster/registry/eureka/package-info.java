@@ -1,7 +1,0 @@
-/**
- * What Eureka's clients are sent, without a server.
- */
-@NullMarked
-package io.roster.registry.eureka;
-
-import org.jspecify.annotations.NullMarked;

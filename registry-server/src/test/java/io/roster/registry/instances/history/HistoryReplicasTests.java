@@ -1,0 +1,293 @@
+package io.roster.registry.instances.history;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.AppenderBase;
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.Node;
+import io.roster.discovery.InstanceParser;
+import io.roster.ensemble.LocalEnsemble;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.ZooDefs;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
+class HistoryReplicasTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private LocalEnsemble ensemble = LocalEnsemble.start(1);
+
+	private Coordination program = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(10));
+
+	@BeforeEach
+	void connect() throws Exception {
+		assertThat(this.program.awaitConnected(BOUND)).isTrue();
+	}
+
+	@AfterEach
+	void stop() {
+		this.program.close();
+		this.ensemble.close();
+	}
+
+	@Test
+	void replicasAnswerAlikeAndFindWhatHappenedWithoutThem() throws Exception {
+		String stays;
+		String goes;
+		List<HistoryEvent> before;
+		try (Replica one = new Replica(1000); Replica two = new Replica(1000)) {
+			stays = add("stays");
+			goes = add("goes");
+			String left = add("left");
+			// What is gone at once nobody reads.
+			one.await("JOINED stays", "JOINED goes", "JOINED left");
+			two.await("JOINED stays", "JOINED goes", "JOINED left");
+			remove(left);
+			one.await("JOINED stays", "JOINED goes", "JOINED left", "LEFT left");
+			two.await("JOINED stays", "JOINED goes", "JOINED left", "LEFT left");
+			await().atMost(BOUND).untilAsserted(() -> {
+				assertThat(one.written()).contains("JOINED stays", "JOINED goes", "JOINED left", "LEFT left");
+				assertThat(one.events()).isEqualTo(two.events());
+			});
+			before = one.events();
+		}
+		remove(goes);
+		add("comes");
+		try (Replica later = new Replica(1000)) {
+			await().atMost(BOUND).untilAsserted(() -> {
+				assertThat(later.told()).containsExactly("JOINED stays", "JOINED goes", "JOINED left", "LEFT left",
+						"JOINED comes", "LEFT goes");
+				assertThat(later.events()).startsWith(before.toArray(HistoryEvent[]::new));
+				assertThat(later.events().get(5).cause()).isEqualTo(HistoryEvent.Cause.UNSEEN);
+			});
+			assertThat(this.program.client().checkExists().forPath(stays)).isNotNull();
+		}
+	}
+
+	@Test
+	void whatJoinedBeforeTheOldestEventIsMissedWhenItLeaves() throws Exception {
+		String old = add("old");
+		try (Replica replica = new Replica(2)) {
+			await().atMost(BOUND).untilAsserted(() -> assertThat(replica.written()).containsExactly("JOINED old"));
+			String other = add("other");
+			replica.await("JOINED old", "JOINED other");
+			remove(other);
+			// The oldest batch is over the bound when both of the other are written.
+			await().atMost(BOUND)
+				.ignoreException(NoNodeException.class)
+				.untilAsserted(() -> assertThat(replica.written()).containsExactly("JOINED other", "LEFT other"));
+			replica.await("JOINED other", "LEFT other");
+			assertThat(this.program.client().checkExists().forPath(EventStore.ROOT + "/state")).isNotNull();
+		}
+		remove(old);
+		try (Replica later = new Replica(2)) {
+			await().atMost(BOUND)
+				.untilAsserted(() -> assertThat(later.told()).containsExactly("LEFT other", "LEFT old"));
+		}
+	}
+
+	@Test
+	void whoFollowsLearnsAfterARestartThatEventsAreMissing() throws Exception {
+		List<String> services = List.of("one", "two", "three", "four");
+		List<Long> revisions = new ArrayList<>();
+		try (Replica replica = new Replica(2)) {
+			for (String service : services) {
+				add(service);
+				// Each in a batch of its own.
+				await().atMost(BOUND)
+					.ignoreException(NoNodeException.class)
+					.untilAsserted(() -> assertThat(replica.written()).contains("JOINED " + service));
+				revisions.add(Long.valueOf(replica.history.recent(1).get(0).revision()));
+			}
+			await().atMost(BOUND)
+				.ignoreException(NoNodeException.class)
+				.untilAsserted(() -> assertThat(replica.written()).containsExactly("JOINED three", "JOINED four"));
+			assertThat(revisions).map(replica::hasGapAfter).containsExactly(true, false, false, false);
+		}
+		try (Replica later = new Replica(2)) {
+			later.await("JOINED three", "JOINED four");
+			assertThat(revisions).map(later::hasGapAfter).containsExactly(true, false, false, false);
+		}
+		// Roster 0.1.0 does not write it.
+		this.program.client().delete().forPath(EventStore.ROOT + "/deleted");
+		try (Replica later = new Replica(1000)) {
+			later.await("JOINED three", "JOINED four");
+			assertThat(revisions).map(later::hasGapAfter).startsWith(true).endsWith(false, false);
+		}
+	}
+
+	@Test
+	void whyTheHistoryCannotBeWrittenStandsInTheLog() throws Exception {
+		this.program.client().create().withACL(ZooDefs.Ids.READ_ACL_UNSAFE).forPath("/roster");
+		add("unwritten");
+		Logger logger = (Logger) LoggerFactory.getLogger(EventStore.class);
+		Queue<String> logged = new ConcurrentLinkedQueue<>();
+		Appender<ILoggingEvent> appender = new AppenderBase<>() {
+
+			@Override
+			protected void append(ILoggingEvent event) {
+				logged.add(event.getFormattedMessage());
+			}
+
+		};
+		appender.start();
+		logger.addAppender(appender);
+		try (Replica replica = new Replica(1000)) {
+			replica.await("JOINED unwritten");
+			await().atMost(BOUND).until(() -> logged.contains("cannot write the history down; trying on"));
+		}
+		finally {
+			logger.detachAppender(appender);
+		}
+	}
+
+	/** At one event per batch, their names would outgrow an answer of ZooKeeper. */
+	@Test
+	void aSlowStreamOfEventsLeavesFewBatches() throws Exception {
+		List<String> expected = new ArrayList<>();
+		try (Replica one = new Replica(5000); Replica two = new Replica(5000)) {
+			add("first");
+			await().atMost(BOUND).untilAsserted(() -> assertThat(one.written()).isNotEmpty());
+			Instant now = Instant.now();
+			for (int i = 0; i < 1_100; i++) {
+				EventRecord joined = new EventRecord(1_000_000 + i, now, "/servers/old" + i, i, "old" + i,
+						HistoryEvent.Change.JOINED, HistoryEvent.Cause.UNSEEN, null, null, null);
+				this.program.client()
+					.create()
+					.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
+					.forPath(EventStore.ROOT + "/batch-", EventFormat.write(List.of(joined)));
+				expected.add("JOINED old" + i);
+			}
+			await().atMost(BOUND)
+				.until(() -> this.program.client().getChildren().forPath(EventStore.ROOT).size() <= 1_000);
+			await().atMost(BOUND)
+				.untilAsserted(() -> assertThat(one.history.recent(5000)).hasSize(1_101)
+					.containsExactlyElementsOf(two.history.recent(5000)));
+			assertThat(one.written()).filteredOn((event) -> event.startsWith("JOINED old"))
+				.containsExactlyInAnyOrderElementsOf(expected);
+		}
+		try (Replica later = new Replica(5000)) {
+			await().atMost(BOUND).untilAsserted(() -> assertThat(later.history.recent(5000)).hasSize(1_101));
+		}
+	}
+
+	@Test
+	void anEnsembleThatHasLostItsDataHasLostItsHistoryToo() throws Exception {
+		try (Replica one = new Replica(1000); Replica two = new Replica(1000)) {
+			List<String> before = new ArrayList<>();
+			for (int i = 0; i < 20; i++) {
+				add("before" + i);
+				before.add("JOINED before" + i);
+			}
+			one.await(before.toArray(String[]::new));
+			two.await(before.toArray(String[]::new));
+			await().atMost(BOUND).untilAsserted(() -> assertThat(one.written()).containsAll(before));
+			long seen = Long.parseLong(one.history.recent(1).get(0).revision());
+			assertThat(one.hasGapAfter(seen)).isFalse();
+			this.ensemble.stop(1);
+			this.ensemble.start(1, true);
+			await().atMost(BOUND).ignoreExceptions().untilAsserted(() -> add("after"));
+			one.await("JOINED after");
+			two.await("JOINED after");
+			await().atMost(BOUND).untilAsserted(() -> assertThat(one.written()).contains("JOINED after"));
+			assertThat(one.events()).isEqualTo(two.events());
+			try (Replica later = new Replica(1000)) {
+				later.await("JOINED after");
+				for (Replica replica : List.of(one, two, later)) {
+					await().atMost(BOUND).until(() -> replica.hasGapAfter(seen));
+				}
+			}
+		}
+	}
+
+	private String add(String service) throws Exception {
+		return this.program.client()
+			.create()
+			.creatingParentsIfNeeded()
+			.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
+			.forPath("/servers/" + service, "127.0.0.1:9001".getBytes(StandardCharsets.UTF_8));
+	}
+
+	private void remove(String path) throws Exception {
+		this.program.client().delete().forPath(path);
+	}
+
+	/** What one registry server has. */
+	private final class Replica implements AutoCloseable {
+
+		private final Coordination coordination = Coordination
+			.connect(HistoryReplicasTests.this.ensemble.connectString(), Duration.ofSeconds(10));
+
+		private final InstanceHistory history;
+
+		Replica(int most) {
+			HistoryProperties properties = new HistoryProperties(most, Duration.ofHours(1));
+			Mirror instances = this.coordination.mirror("/servers", MirrorOptions.withData());
+			this.history = new InstanceHistory(properties, this.coordination,
+					new InstanceEvents(new InstanceParser("/servers", null), (id, czxid) -> false), List.of(instances));
+		}
+
+		List<HistoryEvent> events() {
+			return this.history.after(0, 1000, null).events();
+		}
+
+		boolean hasGapAfter(long revision) {
+			return this.history.after(revision, 1000, null).gap();
+		}
+
+		List<String> told() {
+			return events().stream().map((event) -> event.change() + " " + event.service()).toList();
+		}
+
+		void await(String... told) {
+			Awaitility.await().atMost(BOUND).untilAsserted(() -> assertThat(told()).containsExactly(told));
+		}
+
+		/** The events that stand in the ensemble, some perhaps twice. */
+		List<String> written() throws Exception {
+			List<String> events = new ArrayList<>();
+			if (this.coordination.client().checkExists().forPath(EventStore.ROOT) == null) {
+				return events;
+			}
+			List<String> names = this.coordination.client().getChildren().forPath(EventStore.ROOT);
+			for (String name : names.stream().filter((each) -> each.startsWith("batch-")).sorted().toList()) {
+				byte[] data = this.coordination.client().getData().forPath(EventStore.ROOT + "/" + name);
+				EventFormat.events(new Node(EventStore.ROOT + "/" + name, 1, null, data))
+					.forEach((entry) -> events.add(entry.change() + " " + entry.service()));
+			}
+			return events;
+		}
+
+		@Override
+		public void close() {
+			this.history.close();
+			this.coordination.close();
+		}
+
+	}
+
+}

@@ -1,0 +1,36 @@
+package io.roster.registry.instances.registration;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+import io.roster.coordination.MemoryConnection;
+import io.roster.coordination.MemoryEnsemble;
+import io.roster.coordination.Mirror;
+
+import org.springframework.util.unit.DataSize;
+
+/** The registrations of one replica, on a connection that passes messages by hand. */
+final class SimulatedReplica {
+
+	static final String INSTANCES = "/servers";
+
+	final MemoryConnection connection;
+
+	final Registrations registrations;
+
+	final RegistrationExpiry expiry;
+
+	SimulatedReplica(MemoryEnsemble ensemble, LongSupplier ticker, Clock clock) {
+		this.connection = new MemoryConnection(ensemble, true);
+		Mirror instances = this.connection.mirror(INSTANCES);
+		Mirror records = this.connection.mirror(RegistrationRecord.ROOT);
+		RegistrationNodes nodes = new RegistrationNodes(instances, records, this.connection::znodes);
+		RegistrationLimits limits = new RegistrationLimits(nodes, new RegistrationProperties(Duration.ofSeconds(30),
+				Duration.ofSeconds(1), Duration.ofDays(1), DataSize.ofKilobytes(768), DataSize.ofMegabytes(32), 75));
+		this.registrations = new Registrations(nodes, limits, ticker, clock);
+		this.expiry = new RegistrationExpiry(nodes, this.registrations, ticker, clock, Runnable::run);
+		this.expiry.start();
+	}
+
+}
