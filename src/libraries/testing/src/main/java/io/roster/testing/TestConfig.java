@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.roster.config.spring.ImportedConfig;
 import io.roster.discovery.ReportNode;
-import io.roster.discovery.spring.config.ImportedConfig;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ThreadUtils;
 import org.apache.curator.utils.ZKPaths;

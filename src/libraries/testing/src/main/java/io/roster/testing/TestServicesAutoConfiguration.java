@@ -3,9 +3,9 @@ package io.roster.testing;
 import java.util.Map;
 import java.util.Optional;
 
+import io.roster.config.spring.ImportedConfig;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
-import io.roster.discovery.spring.config.ImportedConfig;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ZKPaths;

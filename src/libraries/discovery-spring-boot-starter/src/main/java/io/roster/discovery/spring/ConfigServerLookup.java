@@ -2,12 +2,12 @@ package io.roster.discovery.spring;
 
 import java.util.List;
 
+import io.roster.config.spring.ConfigImportReader;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.discovery.Layout;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.DirectoryOptions;
-import io.roster.discovery.spring.config.ConfigImportReader;
 import org.apache.curator.framework.CuratorFramework;
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,12 @@ package io.roster.discovery.spring;
 
 import java.util.Objects;
 
+import io.roster.config.spring.ConfigMirrors;
+import io.roster.config.spring.ConnectString;
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
-import io.roster.discovery.spring.config.ConfigMirrors;
-import io.roster.discovery.spring.config.ConnectString;
 import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.slf4j.Logger;

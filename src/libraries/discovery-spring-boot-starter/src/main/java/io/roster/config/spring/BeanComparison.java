@@ -1,0 +1,97 @@
+package io.roster.config.spring;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Compares a bean with its copy by their fields, as few beans have an {@code equals}. */
+final class BeanComparison {
+
+	private static final int MAX_DEPTH = 20;
+
+	private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>();
+
+	private BeanComparison() {
+	}
+
+	/** Returns whether both have the same content, and {@code false} if in doubt. */
+	static boolean haveSameContent(Object bean, Object copy) {
+		try {
+			return new BeanComparison().same(bean, copy, 0);
+		}
+		catch (RuntimeException ex) {
+			// A field is inaccessible, or another thread has changed a collection.
+			return false;
+		}
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private boolean same(@Nullable Object live, @Nullable Object fresh, int depth) {
+		if (live == fresh) {
+			return true;
+		}
+		if (live == null || fresh == null || depth > MAX_DEPTH) {
+			return false;
+		}
+		if (this.visited.put(live, fresh) == fresh) {
+			return true;
+		}
+		if (live instanceof Map<?, ?> left && fresh instanceof Map<?, ?> right) {
+			return left.size() == right.size() && left.entrySet()
+				.stream()
+				.allMatch((entry) -> right.containsKey(entry.getKey())
+						&& same(entry.getValue(), right.get(entry.getKey()), depth + 1));
+		}
+		if (live instanceof Set && live.equals(fresh)) {
+			return true;
+		}
+		if (live instanceof Collection<?> left && fresh instanceof Collection<?> right) {
+			return same(left.toArray(), right.toArray(), depth);
+		}
+		if (live instanceof Object[] left && fresh instanceof Object[] right) {
+			return left.length == right.length
+					&& IntStream.range(0, left.length).allMatch((i) -> same(left[i], right[i], depth + 1));
+		}
+		if (live.getClass() != fresh.getClass()) {
+			return false;
+		}
+		if (live.getClass().getModule().isNamed()) {
+			// The JDK's fields are closed. Pattern and others show their content as text.
+			return isLockOrCounter(live) || Objects.deepEquals(live, fresh) || live.toString().equals(fresh.toString());
+		}
+		return fields(live.getClass()).stream()
+			.allMatch((field) -> same(ReflectionUtils.getField(field, live), ReflectionUtils.getField(field, fresh),
+					depth + 1));
+	}
+
+	private static boolean isLockOrCounter(Object value) {
+		return value.getClass() == Object.class || value instanceof Lock || value instanceof ReadWriteLock
+				|| value instanceof AtomicInteger || value instanceof AtomicLong;
+	}
+
+	/** Leaves out the fields that Spring adds to a {@code @Configuration} class. */
+	private static List<Field> fields(Class<?> type) {
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(ClassUtils.getUserClass(type), fields::add,
+				(field) -> !Modifier.isStatic(field.getModifiers()));
+		fields.forEach(ReflectionUtils::makeAccessible);
+		return fields;
+	}
+
+}

@@ -1,0 +1,40 @@
+package io.roster.config.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import org.springframework.boot.context.config.ConfigData;
+import org.springframework.boot.context.config.ConfigData.Option;
+import org.springframework.boot.context.config.ConfigDataLoader;
+import org.springframework.boot.context.config.ConfigDataLoaderContext;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Keeps the place of an import among the other sources of properties, until
+ * {@link ConfigImportReader} reads it.
+ */
+final class ConfigImportLoader implements ConfigDataLoader<ConfigImport> {
+
+	@Override
+	public ConfigData load(ConfigDataLoaderContext context, ConfigImport resource) {
+		List<Option> options = new ArrayList<>(List.of(Option.IGNORE_IMPORTS, Option.IGNORE_PROFILES));
+		if (resource.profile != null) {
+			options.add(Option.PROFILE_SPECIFIC);
+		}
+		return new ConfigData(List.of(new Unread(resource)), options.toArray(Option[]::new));
+	}
+
+	/** Has no properties yet. */
+	static final class Unread extends MapPropertySource {
+
+		final ConfigImport resource;
+
+		Unread(ConfigImport resource) {
+			super(resource.path, Map.of());
+			this.resource = resource;
+		}
+
+	}
+
+}

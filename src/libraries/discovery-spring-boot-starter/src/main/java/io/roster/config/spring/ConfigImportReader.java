@@ -1,0 +1,256 @@
+package io.roster.config.spring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import io.roster.config.spring.ConfigImportLoader.Unread;
+import io.roster.coordination.ClientTls;
+import io.roster.coordination.ConnectionProblem;
+import io.roster.coordination.Coordination;
+import io.roster.coordination.CoordinationOptions;
+import io.roster.coordination.ZnodeAccess;
+import org.apache.commons.logging.Log;
+import org.apache.curator.ensemble.EnsembleProvider;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
+import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.cloud.zookeeper.CuratorFactory;
+import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
+import org.springframework.cloud.zookeeper.ZookeeperProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.security.crypto.encrypt.TextEncryptor;
+
+/**
+ * Reads the configuration for {@code spring.config.import=zookeeper:}. This happens after
+ * all configuration files have been read. So any of these files may contain the address
+ * and the credentials of ZooKeeper. The connection becomes the {@link CuratorFramework}
+ * bean of the application.
+ * <p>
+ * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then an
+ * application with {@code optional:zookeeper:} starts without the imported values, and
+ * reads them as soon as ZooKeeper answers. Without {@code optional:}, the start fails.
+ * <p>
+ * In a test, an optional import does not wait if the connection is refused. A test slice
+ * skips an optional import, unless the test has its own address or import.
+ */
+@Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
+public final class ConfigImportReader implements EnvironmentPostProcessor {
+
+	private static final String CONNECT_STRING = "spring.cloud.zookeeper.connect-string";
+
+	/**
+	 * The names that Spring Cloud ZooKeeper gives to the client and to the paths that it
+	 * watches.
+	 */
+	private static final String CLIENT_BEAN = "configDataCuratorFramework";
+
+	private static final String WATCHED = "spring.cloud.zookeeper.config.property-source-contexts";
+
+	private final ConfigurableBootstrapContext bootstrap;
+
+	private final Log log;
+
+	ConfigImportReader(ConfigurableBootstrapContext bootstrap, DeferredLogFactory logs) {
+		this.bootstrap = bootstrap;
+		this.log = logs.getLog(ConfigImportReader.class);
+	}
+
+	@Override
+	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+		MutablePropertySources sources = environment.getPropertySources();
+		List<Unread> imports = sources.stream().filter(Unread.class::isInstance).map(Unread.class::cast).toList();
+		if (imports.isEmpty()) {
+			return;
+		}
+		if (this.bootstrap.isRegistered(ImportedConfig.class)) {
+			Objects.requireNonNull(this.bootstrap.get(ConfigUpdates.class)).onForeignRefresh();
+			fill(imports, sources, Objects.requireNonNull(this.bootstrap.get(ImportedConfig.class)));
+		}
+		else if (!ConfigImport.isEnabled(Binder.get(environment))) {
+			remove(imports, sources);
+		}
+		else if (isSkippedBySlice(new TestEnvironment(environment), imports)) {
+			this.log.info("This test slice skips the optional configuration in ZooKeeper. To read it, set "
+					+ CONNECT_STRING + " in the properties of the test");
+			remove(imports, sources);
+		}
+		else if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
+			leaveForTheStart(imports, sources);
+		}
+		else {
+			start(environment, imports);
+		}
+	}
+
+	private static boolean isSkippedBySlice(TestEnvironment test, List<Unread> imports) {
+		return test.isSlice() && imports.stream().allMatch((unread) -> unread.resource.optional)
+				&& !test.overrides(CONNECT_STRING) && !test.overrides("spring.config.import");
+	}
+
+	/**
+	 * The build that processes an application ahead of time has no ensemble. It needs the
+	 * bean of the client, because other beans depend on it.
+	 */
+	private void leaveForTheStart(List<Unread> imports, MutablePropertySources sources) {
+		keep(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
+		remove(imports, sources);
+	}
+
+	private static void remove(List<Unread> imports, MutablePropertySources sources) {
+		imports.forEach((unread) -> sources.remove(unread.getName()));
+	}
+
+	private void start(ConfigurableEnvironment environment, List<Unread> imports) {
+		ZookeeperProperties properties = Binder.get(environment)
+			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
+		imports.stream()
+			.map((unread) -> unread.resource.address)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.ifPresent(properties::setConnectString);
+		CuratorFramework client = this.bootstrap.getOrElse(CuratorFramework.class, null);
+		if (client == null) {
+			client = newClient(properties);
+			this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(client));
+		}
+		ImportedConfig config = new ImportedConfig(imports.stream().map(Unread::getName).toList(), environment,
+				this::decrypt);
+		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));
+		fill(imports, environment.getPropertySources(), config);
+		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, CoordinationOptions.defaults()
+			.withAccess(
+					Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null), ZnodeAccess::open))
+			.withTls(this.bootstrap.getOrElse(ClientTls.class, null))), config.values.contexts());
+		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
+		StartCheck check = new StartCheck(config, new ValueHistory(client));
+		config.withoutBeans().forEach(check::check);
+		keep(client, imports);
+		this.bootstrap.addCloseListener((event) -> this.bootstrap.register(ConfigUpdates.class,
+				InstanceSupplier.of(new ConfigUpdates(event.getApplicationContext(), config, mirrors, check))));
+	}
+
+	private static void fill(List<Unread> imports, MutablePropertySources sources, ImportedConfig config) {
+		imports.forEach((unread) -> sources.replace(unread.getName(), config.values.source(unread.getName())));
+	}
+
+	/** Spring Cloud's own decryption would hide each later value behind the first one. */
+	private String decrypt(String text) {
+		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
+	}
+
+	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, ZookeeperProperties properties,
+			boolean inTest) {
+		CuratorFramework client = mirrors.coordination().client();
+		List<String> needed = imports.stream()
+			.filter((unread) -> !unread.resource.optional)
+			.map((unread) -> ImportedValues.context(unread.getName()))
+			.toList();
+		try {
+			boolean skipsWait = inTest && needed.isEmpty()
+					&& ConnectString.isRefused(client.getZookeeperClient().getCurrentConnectionString());
+			if (!skipsWait && isConnected(client, properties)) {
+				return mirrors.read(StoredValues.NONE, (context, denial) -> {
+					if (needed.contains(context)) {
+						throw new IllegalStateException(denial);
+					}
+					this.log.error("The configuration in znode " + context + " was not read. " + denial);
+				});
+			}
+			String address = properties.getConnectString();
+			String problem = Objects.requireNonNullElse(ConnectionProblem.find(address, mirrors.coordination().tls()),
+					"No ZooKeeper ensemble answers at " + address);
+			String message = "The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")";
+			if (skipsWait) {
+				// Most tests are meant to run without ZooKeeper.
+				this.log.warn(message);
+			}
+			else {
+				this.log.error(message);
+			}
+			if (!needed.isEmpty()) {
+				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, address,
+						problem + ", and spring.config.import=zookeeper: needs one. "
+								+ "Write optional:zookeeper: for an application that may start without it.");
+			}
+		}
+		catch (RuntimeException ex) {
+			if (!needed.isEmpty()) {
+				mirrors.coordination().close();
+				client.close();
+				throw ex;
+			}
+			this.log.error("The configuration in ZooKeeper was not read", ex);
+		}
+		return StoredValues.NONE;
+	}
+
+	private CuratorFramework newClient(ZookeeperProperties properties) {
+		ConnectString.requireValid(properties.getConnectString());
+		CuratorFrameworkCustomizer own = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class, null);
+		try {
+			return CuratorFactory.curatorFramework(properties, CuratorFactory.retryPolicy(properties),
+					() -> Stream.of((builder) -> builder.ensembleTracker(false), own).filter(Objects::nonNull),
+					() -> this.bootstrap.getOrElse(EnsembleProvider.class, null), () -> null);
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException("No client of ZooKeeper could be made", ex);
+		}
+	}
+
+	private void keep(CuratorFramework client, List<Unread> imports) {
+		List<String> paths = imports.stream().map(Unread::getName).toList();
+		this.bootstrap.addCloseListener((event) -> {
+			event.getApplicationContext()
+				.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("zookeeperConfigData", Map.of(WATCHED, paths)));
+			promote(event.getApplicationContext(), client);
+		});
+	}
+
+	/**
+	 * Makes a client that is there before the beans the {@link CuratorFramework} bean. It
+	 * is closed after all other beans.
+	 * @param context the application's context, not refreshed yet
+	 * @param client the client
+	 */
+	public static void promote(ConfigurableApplicationContext context, CuratorFramework client) {
+		if (context.getBeanFactory() instanceof DefaultSingletonBeanRegistry beans) {
+			if (!beans.containsSingleton(CLIENT_BEAN)) {
+				beans.registerSingleton(CLIENT_BEAN, client);
+			}
+			// the first to be registered is the last to be destroyed
+			beans.registerDisposableBean(CLIENT_BEAN, client::close);
+		}
+	}
+
+	private static boolean isConnected(CuratorFramework client, ZookeeperProperties properties) {
+		try {
+			return client.blockUntilConnected((int) properties.getConnectionTimeout().toMillis(),
+					TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.roster.config.spring;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.config.ConfigDataLocation;
+import org.springframework.boot.context.config.ConfigDataLocationResolver;
+import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
+import org.springframework.boot.context.config.Profiles;
+import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.cloud.zookeeper.config.ZookeeperConfigDataLocationResolver;
+import org.springframework.cloud.zookeeper.config.ZookeeperConfigProperties;
+import org.springframework.cloud.zookeeper.config.ZookeeperPropertySources;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.CollectionUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.web.util.UriComponents;
+
+/**
+ * Finds out which znodes {@code spring.config.import=zookeeper:} means, by the rules of
+ * Spring Cloud ZooKeeper, whose own resolver it precedes. The files of profiles are not
+ * loaded yet, so {@link ConfigImportReader} decides whether the import is switched on.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImport> {
+
+	private static final boolean AVAILABLE = ClassUtils.isPresent(
+			"org.springframework.cloud.zookeeper.config.ZookeeperConfigDataLocationResolver",
+			ConfigImportResolver.class.getClassLoader());
+
+	private final DeferredLogFactory logs;
+
+	ConfigImportResolver(DeferredLogFactory logs) {
+		this.logs = logs;
+	}
+
+	@Override
+	public boolean isResolvable(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
+		return AVAILABLE && location.hasPrefix("zookeeper:");
+	}
+
+	@Override
+	public List<ConfigImport> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
+		return List.of();
+	}
+
+	@Override
+	public List<ConfigImport> resolveProfileSpecific(ConfigDataLocationResolverContext context,
+			ConfigDataLocation location, Profiles profiles) {
+		try {
+			return new Rules(this.logs).imports(context, location, profiles);
+		}
+		catch (IllegalArgumentException ex) {
+			if (ConfigImport.isEnabled(context.getBinder())) {
+				throw ex;
+			}
+			// The address of an unused import may be an unresolved placeholder.
+			return List.of();
+		}
+	}
+
+	/** Apart, for applications without spring-cloud-zookeeper-config. */
+	private static final class Rules extends ZookeeperConfigDataLocationResolver {
+
+		private final DeferredLogFactory logs;
+
+		Rules(DeferredLogFactory logs) {
+			super(logs);
+			this.logs = logs;
+		}
+
+		List<ConfigImport> imports(ConfigDataLocationResolverContext context, ConfigDataLocation location,
+				Profiles profiles) {
+			UriComponents uri = parseLocation(location);
+			ZookeeperConfigProperties properties = loadConfigProperties(context);
+			List<ZookeeperPropertySources.Context> znodes = (uri == null
+					|| CollectionUtils.isEmpty(uri.getPathSegments()))
+							? new ZookeeperPropertySources(properties, this.logs.getLog(ConfigImportResolver.class))
+								.generateAutomaticContexts(profiles.getAccepted(), false)
+							: getCustomContexts(uri);
+			return znodes.stream()
+				.map((znode) -> new ConfigImport(znode.getPath(), znode.getProfile(), address(uri),
+						location.isOptional()))
+				.toList();
+		}
+
+		private static @Nullable String address(@Nullable UriComponents uri) {
+			if (uri == null || !StringUtils.hasText(uri.getHost())) {
+				return null;
+			}
+			if (uri.getPort() < 0) {
+				throw new IllegalArgumentException("spring.config.import=zookeeper:" + uri.getHost()
+						+ " names no port: write zookeeper:" + uri.getHost() + ":2181");
+			}
+			return uri.getHost() + ":" + uri.getPort();
+		}
+
+	}
+
+}

@@ -1,0 +1,145 @@
+package io.roster.config.spring;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.roster.discovery.report.HiddenList;
+
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Finds the lists of an application that stored lists hide. Spring binds a list from the
+ * first source that has it, so one stored route removes all routes in the application's
+ * files.
+ */
+final class HiddenLists {
+
+	private final Environment environment;
+
+	private final ImportedValues values;
+
+	HiddenLists(Environment environment, ImportedValues values) {
+		this.environment = environment;
+		this.values = values;
+	}
+
+	/** Returns the stored lists that lack elements of the application's own list. */
+	List<HiddenList> find() {
+		Set<ValueAddress> storedLists = new LinkedHashSet<>();
+		for (ValueAddress key : this.values.used().keySet()) {
+			String list = HiddenList.listOf(key.property());
+			// A map with numbers as keys is merged, and usually has no key 0.
+			if (list != null && key.property().startsWith("[0]", list.length())) {
+				storedLists.add(new ValueAddress(key.context(), list));
+			}
+		}
+		List<SourceLists> sources = storedLists.isEmpty() ? List.of() : readSources();
+		List<HiddenList> hidden = new ArrayList<>();
+		for (ValueAddress list : storedLists) {
+			int elements = countHiddenElements(list, sources);
+			if (elements > 0) {
+				hidden.add(new HiddenList(list.context(), list.property(), elements));
+			}
+		}
+		return hidden;
+	}
+
+	/**
+	 * Returns whether a value seems to belong to a list that Spring takes from a higher
+	 * source, or from one comma-separated value. Only the reader knows whether it is a
+	 * list.
+	 */
+	boolean mayBeHidden(ValueAddress key) {
+		ConfigurationPropertyName name = key.name();
+		ConfigurationPropertyName list = ChangeCheck.listOf(name);
+		ConfigurationPropertyName first = list.append("[0]");
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			if (!(source.getUnderlyingSource() instanceof PropertySource<?> underlying)
+					|| underlying instanceof PropertyLookups) {
+				continue;
+			}
+			if (ImportedValues.context(underlying.getName()).equals(key.context())) {
+				return IntStream.range(1, name.getNumberOfElements())
+					.filter(name::isNumericIndex)
+					.anyMatch((index) -> source.getConfigurationProperty(name.chop(index)) != null);
+			}
+			if (source.getConfigurationProperty(list) != null || source.getConfigurationProperty(first) != null
+					|| source.containsDescendantOf(first) == ConfigurationPropertyState.PRESENT) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private List<SourceLists> readSources() {
+		List<SourceLists> sources = new ArrayList<>();
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			if (source instanceof IterableConfigurationPropertySource iterable
+					&& source.getUnderlyingSource() instanceof PropertySource<?> underlying) {
+				sources.add(new SourceLists(ImportedValues.context(underlying.getName()), iterable,
+						iterable.stream().collect(Collectors.groupingBy(ChangeCheck::listOf))));
+			}
+		}
+		return sources;
+	}
+
+	private int countHiddenElements(ValueAddress list, List<SourceLists> sources) {
+		ConfigurationPropertyName name = list.name();
+		List<SourceLists> withList = sources.stream().filter((each) -> each.namesByList().containsKey(name)).toList();
+		if (withList.isEmpty() || !withList.get(0).context().equals(list.context())) {
+			return 0;
+		}
+		for (SourceLists source : withList) {
+			if (!this.values.contexts().contains(source.context())) {
+				Set<Map<ConfigurationPropertyName, String>> own = source.elements(name);
+				own.removeAll(withList.get(0).elements(name));
+				return own.size();
+			}
+		}
+		return 0;
+	}
+
+	/** A property source, with the names of its properties grouped by their list. */
+	private record SourceLists(String context, ConfigurationPropertySource source,
+			Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> namesByList) {
+
+		/** Returns each element of a list as its values, by the name after the index. */
+		Set<Map<ConfigurationPropertyName, String>> elements(ConfigurationPropertyName list) {
+			Set<Map<ConfigurationPropertyName, String>> elements = new HashSet<>();
+			Map<ConfigurationPropertyName, Map<ConfigurationPropertyName, String>> byIndex = new HashMap<>();
+			int elementLength = list.getNumberOfElements() + 1;
+			for (ConfigurationPropertyName name : this.namesByList.getOrDefault(list, List.of())) {
+				ConfigurationProperty property = this.source.getConfigurationProperty(name);
+				String value = (property != null) ? property.getValue().toString() : "";
+				if (name.equals(list)) {
+					for (String element : StringUtils.tokenizeToStringArray(value, ",")) {
+						elements.add(Map.of(ConfigurationPropertyName.EMPTY, element));
+					}
+				}
+				else {
+					byIndex.computeIfAbsent(name.chop(elementLength), (index) -> new HashMap<>())
+						.put(name.subName(elementLength), value);
+				}
+			}
+			elements.addAll(byIndex.values());
+			return elements;
+		}
+
+	}
+
+}

@@ -1,0 +1,43 @@
+package io.roster.config.spring;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.roster.config.spring.Reasons.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The readers whose last trial failed both with and without the new values. Such a trial
+ * proves nothing about the values, so they are applied unchecked.
+ */
+final class InconclusiveTrials {
+
+	private static final Logger log = LoggerFactory.getLogger(InconclusiveTrials.class);
+
+	private final Set<PropertyReader> readers = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Records the outcome of a trial. Logs the first failure of each bean.
+	 * @param failure the failure that no value explains; {@code null} if there is none
+	 */
+	void record(PropertyReader reader, @Nullable Reason failure) {
+		if (failure == null) {
+			this.readers.remove(reader);
+			return;
+		}
+		this.readers.add(reader);
+		if (this.logged.add(reader.user())) {
+			log.warn("Values for {} are applied unchecked, because the check also fails without them: {}",
+					reader.user(), failure.logged());
+		}
+	}
+
+	boolean contains(PropertyReader reader) {
+		return this.readers.contains(reader);
+	}
+
+}

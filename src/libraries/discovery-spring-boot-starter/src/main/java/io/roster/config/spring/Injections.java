@@ -1,0 +1,132 @@
+package io.roster.config.spring;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.BeanExpressionContext;
+import org.springframework.beans.factory.config.BeanExpressionResolver;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.format.annotation.DurationFormat;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The placeholders in the annotations {@code @Value} and {@code @Scheduled} of a bean.
+ */
+final class Injections {
+
+	private final DefaultListableBeanFactory beans;
+
+	/** Each text, and what Spring does with it when it is resolved. */
+	private final List<Map.Entry<String, Consumer<@Nullable String>>> texts = new ArrayList<>();
+
+	private boolean schedules;
+
+	Injections(DefaultListableBeanFactory beans, Class<?> type, @Nullable Method factory) {
+		this.beans = beans;
+		((factory != null) ? Stream.of(factory) : Stream.of(type.getDeclaredConstructors()))
+			.forEach(this::addParameters);
+		if (AnnotationUtils.isCandidateClass(type, Value.class)) {
+			ReflectionUtils.doWithFields(type,
+					(field) -> add(AnnotatedElementUtils.getMergedAnnotation(field, Value.class),
+							() -> new TypeDescriptor(field)));
+			ReflectionUtils.doWithMethods(type, (method) -> {
+				if (method.getParameterCount() == 1) {
+					add(AnnotatedElementUtils.getMergedAnnotation(method, Value.class),
+							() -> new TypeDescriptor(new MethodParameter(method, 0)));
+				}
+				if (!method.isAnnotationPresent(Bean.class)) {
+					addParameters(method);
+				}
+				AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class).forEach(this::add);
+			}, ReflectionUtils.USER_DECLARED_METHODS);
+		}
+	}
+
+	private void addParameters(Executable executable) {
+		Stream.of(executable.getParameters())
+			.forEach((parameter) -> add(AnnotatedElementUtils.getMergedAnnotation(parameter, Value.class),
+					() -> new TypeDescriptor(MethodParameter.forParameter(parameter))));
+	}
+
+	private void add(@Nullable Value annotation, Supplier<TypeDescriptor> target) {
+		if (annotation != null) {
+			TypeDescriptor type = target.get();
+			this.texts.add(Map.entry(annotation.value(),
+					(text) -> this.beans.getTypeConverter().convertIfNecessary(evaluate(text), type.getType(), type)));
+		}
+	}
+
+	private void add(Scheduled schedule) {
+		this.schedules = true;
+		addText(schedule.cron(), (cron) -> {
+			if (!cron.equals(Scheduled.CRON_DISABLED)) {
+				CronExpression.parse(cron);
+			}
+		});
+		addText(schedule.zone(), StringUtils::parseTimeZoneString);
+		addText(schedule.initialDelayString(), Injections::duration);
+		addText(schedule.fixedDelayString(), Injections::requirePositive);
+		addText(schedule.fixedRateString(), Injections::requirePositive);
+	}
+
+	private void addText(String text, Consumer<String> check) {
+		this.texts.add(Map.entry(text,
+				(resolved) -> Optional.ofNullable(evaluate(resolved))
+					.map(Object::toString)
+					.filter(StringUtils::hasLength)
+					.ifPresent(check)));
+	}
+
+	private static Duration duration(String text) {
+		return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
+	}
+
+	private static void requirePositive(String text) {
+		if (duration(text).compareTo(Duration.ZERO) <= 0) {
+			throw new IllegalArgumentException("'" + text + "' is no time between two runs");
+		}
+	}
+
+	private @Nullable Object evaluate(@Nullable String text) {
+		BeanExpressionResolver expressions = this.beans.getBeanExpressionResolver();
+		return (expressions != null) ? expressions.evaluate(text, new BeanExpressionContext(this.beans, null)) : text;
+	}
+
+	boolean hasSchedules() {
+		return this.schedules;
+	}
+
+	Stream<ConfigurationPropertyName> names() {
+		return this.texts.stream().flatMap((text) -> Placeholders.in(text.getKey()).stream());
+	}
+
+	/** One use for each text that has placeholders. */
+	Stream<PropertyReader> uses(String user, PropertyReader.Kind kind) {
+		return this.texts.stream()
+			.filter((text) -> text.getKey().contains("${"))
+			.map((text) -> new PropertyReader(user, Placeholders.in(text.getKey())::contains, kind,
+					(changes) -> text.getValue().accept(this.beans.resolveEmbeddedValue(text.getKey()))));
+	}
+
+}

@@ -1,0 +1,112 @@
+package io.roster.config.spring;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggerGroup;
+import org.springframework.boot.logging.LoggerGroups;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.logging.LoggingRebinder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+
+/** The properties {@code logging.level.*}, which no bean has. */
+final class LogLevels {
+
+	static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("logging.level");
+
+	private static final String GROUPS = "logging.group";
+
+	private LogLevels() {
+	}
+
+	static PropertyReader use(Environment environment) {
+		return new PropertyReader("the logging", PREFIX::isAncestorOf, PropertyReader.Kind.LIVE,
+				(changes) -> levels(environment));
+	}
+
+	private static Map<String, LogLevel> levels(Environment environment) {
+		return Binder.get(environment).bind(PREFIX, Bindable.mapOf(String.class, LogLevel.class)).orElseGet(Map::of);
+	}
+
+	/**
+	 * Creates a replacement for Spring Cloud's listener, which sets all configured levels
+	 * after any change. The event of a push has the environment as its source.
+	 */
+	static LoggingRebinder rebinderThatIgnoresPushes(Environment environment) {
+		LoggingRebinder rebinder = new LoggingRebinder() {
+			@Override
+			public void onApplicationEvent(EnvironmentChangeEvent event) {
+				if (!environment.equals(event.getSource())) {
+					super.onApplicationEvent(event);
+				}
+			}
+		};
+		rebinder.setEnvironment(environment);
+		return rebinder;
+	}
+
+	/**
+	 * Sets the levels of the loggers that the changes concern. All other loggers keep
+	 * their levels, which an operator may have set.
+	 */
+	static void apply(List<Change> changes, ApplicationContext context) {
+		Set<String> changed = changes.stream()
+			.flatMap((change) -> change.names().stream())
+			.filter(PREFIX.getParent()::isAncestorOf)
+			.map((name) -> CopiedProperties.uniform(ChangeCheck.listOf(name)))
+			.collect(Collectors.toSet());
+		if (changed.isEmpty()) {
+			return;
+		}
+		LoggerGroups groups = context.getBean(LoggerGroups.class);
+		Map<String, @Nullable LogLevel> byLogger = new HashMap<>();
+		for (Change change : changes) {
+			if (change.after() == null && PREFIX.isAncestorOf(change.key().name())) {
+				String name = change.key().property().substring(PREFIX.toString().length());
+				put(name.replaceAll("^[.\\[]+|]$", ""), null, groups, byLogger::put);
+			}
+		}
+		Binder.get(context.getEnvironment())
+			.bind(GROUPS, Bindable.mapOf(String.class, String[].class))
+			.orElseGet(Map::of)
+			.forEach((name, members) -> groups.putAll(Map.of(name, List.of(members))));
+		Map<String, LogLevel> levels = levels(context.getEnvironment());
+		levels.forEach((name, level) -> {
+			if (changed.contains(CopiedProperties.uniform(PREFIX + name))
+					|| changed.contains(CopiedProperties.uniform(GROUPS + name))) {
+				put(name, level, groups, byLogger::put);
+			}
+		});
+		// A logger may also have a level from a group. The last one wins, as at a start.
+		levels.forEach((name, level) -> put(name, level, groups, byLogger::replace));
+		byLogger.forEach(context.getBean(LoggingSystem.class)::setLogLevel);
+	}
+
+	/** Passes on a level for a logger, or for each member of a group. */
+	private static void put(String name, @Nullable LogLevel level, LoggerGroups groups,
+			BiConsumer<String, @Nullable LogLevel> target) {
+		LoggerGroup group = groups.get(name);
+		if (group != null && group.hasMembers()) {
+			group.configureLogLevel(level, target);
+		}
+		else if (name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME)) {
+			target.accept(LoggingSystem.ROOT_LOGGER_NAME, (level != null) ? level : LogLevel.INFO);
+		}
+		else {
+			target.accept(name, level);
+		}
+	}
+
+}

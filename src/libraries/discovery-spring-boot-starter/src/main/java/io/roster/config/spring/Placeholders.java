@@ -1,0 +1,70 @@
+package io.roster.config.spring;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+
+/** Which properties refer to which others, as in <code>${ride.price}</code>. */
+final class Placeholders {
+
+	/** The name in a placeholder, without its default. */
+	private static final Pattern NAME = Pattern.compile("(?<!\\\\)\\$\\{([^{}:]+)");
+
+	private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
+
+	/** Finds the placeholders of the imported values, and of all other sources. */
+	Placeholders(ConfigurableEnvironment environment, Collection<String> contexts, Map<ValueAddress, String> imported) {
+		imported.forEach((key, value) -> add(key.property(), value));
+		for (PropertySource<?> source : environment.getPropertySources()) {
+			// Past the wrappers of other libraries, which would decrypt each value.
+			if (source.getSource() instanceof Map<?, ?> values) {
+				values.forEach((name, value) -> add(String.valueOf(name), value));
+			}
+			else if (source instanceof EnumerablePropertySource<?> values
+					&& !contexts.contains(ImportedValues.context(source.getName()))) {
+				Stream.of(values.getPropertyNames()).forEach((name) -> add(name, values.getProperty(name)));
+			}
+		}
+	}
+
+	private void add(String name, @Nullable Object value) {
+		in(String.valueOf(value)).forEach((target) -> this.referrers.computeIfAbsent(target, (key) -> new HashSet<>())
+			.add(ConfigurationPropertyName.adapt(name, '.')));
+	}
+
+	static Set<ConfigurationPropertyName> in(String text) {
+		return NAME.matcher(text)
+			.results()
+			.map((match) -> ConfigurationPropertyName.adapt(match.group(1), '.'))
+			.collect(Collectors.toSet());
+	}
+
+	/** The property of a key, and all properties whose placeholders lead to it. */
+	Set<ConfigurationPropertyName> leadingTo(ValueAddress key) {
+		Set<ConfigurationPropertyName> found = new HashSet<>();
+		Deque<ConfigurationPropertyName> open = new ArrayDeque<>(List.of(key.name()));
+		while (!open.isEmpty()) {
+			ConfigurationPropertyName name = open.pop();
+			if (found.add(name)) {
+				open.addAll(this.referrers.getOrDefault(name, Set.of()));
+			}
+		}
+		return found;
+	}
+
+}

@@ -1,0 +1,46 @@
+package io.roster.config.spring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.MapPropertySource;
+
+/** A source without values, which notes the names that code looks up. */
+final class PropertyLookups extends MapPropertySource {
+
+	/** Code may make a name of each request. */
+	private static final int MOST = 20_000;
+
+	private final Map<String, ConfigurationPropertyName> names = new ConcurrentHashMap<>();
+
+	PropertyLookups() {
+		super("rosterLookups", Map.of());
+	}
+
+	@Override
+	public @Nullable Object getProperty(String name) {
+		if (this.names.size() < MOST) {
+			this.names.computeIfAbsent(name, (text) -> ConfigurationPropertyName.adapt(text, '.'));
+		}
+		return null;
+	}
+
+	/** Returns the names such as {@code maxSize}, which Spring looks up literally. */
+	Map<ConfigurationPropertyName, List<String>> literalSpellings() {
+		return this.names.keySet()
+			.stream()
+			.filter((text) -> !ConfigurationPropertyName.isValid(text))
+			.collect(Collectors.groupingBy((text) -> ConfigurationPropertyName.adapt(text, '.')));
+	}
+
+	Set<ConfigurationPropertyName> names() {
+		return Set.copyOf(this.names.values());
+	}
+
+}

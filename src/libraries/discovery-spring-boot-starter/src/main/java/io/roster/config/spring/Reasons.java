@@ -1,0 +1,195 @@
+package io.roster.config.spring;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.TypeMismatchException;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.PlaceholderResolutionException;
+import org.springframework.util.unit.DataSize;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
+
+/**
+ * Says in words why a value cannot be bound. Every viewer reads a report, so it shows no
+ * value but a stored one, and no message of the application's code. Both may have a
+ * password.
+ */
+final class Reasons {
+
+	private static final int LONGEST = 200;
+
+	private static final Set<Class<?>> DECIMALS = Set.of(BigDecimal.class, Double.class, Float.class);
+
+	private static final Map<Class<?>, String> EXPECTED = Map.of(Boolean.class, "true or false", Duration.class,
+			"a duration such as 30s", DataSize.class, "a size such as 10MB");
+
+	static final String UNDECRYPTABLE = "it cannot be decrypted";
+
+	static final String SEE_LOG = " (see the application's log)";
+
+	/** Their messages are made of the annotation and the checked value. */
+	private static final Pattern CONSTRAINTS = Pattern
+		.compile("(Decimal)?(Min|Max)|(Positive|Negative)(OrZero)?|Not(Null|Empty|Blank)|Size|Digits|Pattern|Email");
+
+	private final List<Change> suspects;
+
+	private final boolean forLog;
+
+	private Reasons(List<Change> suspects, boolean forLog) {
+		this.suspects = suspects;
+		this.forLog = forLog;
+	}
+
+	static Reason of(String prefix, List<Change> suspects, Throwable failure) {
+		return new Reason(prefix + shortened(new Reasons(suspects, false).of(failure), 2 * LONGEST),
+				prefix + new Reasons(suspects, true).of(failure));
+	}
+
+	private String of(Throwable failure) {
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof PlaceholderResolutionException unresolved) {
+				String name = "${" + unresolved.getPlaceholder() + "}";
+				boolean known = this.suspects.stream()
+					.anyMatch((change) -> change.key().property().equals(unresolved.getPlaceholder())
+							|| (change.literal() && String.valueOf(change.after()).contains(name)));
+				return (this.forLog || known) ? "the placeholder " + name + " has no value"
+						: "a placeholder has no value" + SEE_LOG;
+			}
+			if (cause instanceof InvalidConfigurationPropertyValueException invalid
+					&& (this.forLog || UNDECRYPTABLE.equals(invalid.getReason()))) {
+				return String.valueOf(invalid.getReason());
+			}
+			if (cause instanceof UnboundConfigurationPropertiesException) {
+				return namedBy(cause).stream().allMatch((name) -> ChangeCheck.listOf(name).equals(name))
+						? "the application has no such property"
+						: "a list must be written as a whole, from [0] on and without a gap";
+			}
+			if (cause instanceof BindValidationException invalid) {
+				return invalid.getValidationErrors()
+					.getAllErrors()
+					.stream()
+					.map(this::of)
+					.sorted()
+					.collect(Collectors.joining("; "));
+			}
+			if (cause instanceof ConversionFailedException conversion) {
+				return isNot(conversion.getValue(), conversion.getTargetType().getType());
+			}
+			if (cause instanceof TypeMismatchException mismatch && mismatch.getRequiredType() != null) {
+				return isNot(mismatch.getValue(), mismatch.getRequiredType());
+			}
+		}
+		Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
+		// A pushed value must not bring a secret into the log either.
+		boolean secret = this.suspects.stream()
+			.anyMatch((change) -> !change.literal() || String.valueOf(change.after()).contains("${"));
+		return (this.forLog && !secret) ? String.valueOf(root.getMessage())
+				: root.getClass().getSimpleName() + (secret ? ", whose message may have a secret" : SEE_LOG);
+	}
+
+	private String of(ObjectError error) {
+		FieldError field = (error instanceof FieldError known) ? known : null;
+		boolean plain = field != null && isStored(field.getRejectedValue())
+				&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
+		return ((field != null) ? fieldName(field) + ": " + quoted(field.getRejectedValue()) + " " : "")
+				+ ((this.forLog || plain) ? error.getDefaultMessage() : "fails a validation" + SEE_LOG);
+	}
+
+	/**
+	 * Returns the path of a field. The key of a map can be a token or a URL from the
+	 * application's environment, so a report has the key only if a stored name has it.
+	 */
+	private String fieldName(FieldError error) {
+		String path = error.getField();
+		int start = path.indexOf('[');
+		int end = path.lastIndexOf(']');
+		if (this.forLog || start < 0 || end < start) {
+			return path;
+		}
+		String key = path.substring(start + 1, end);
+		boolean stored = this.suspects.stream().anyMatch((change) -> change.key().property().contains(key));
+		return stored ? path : path.substring(0, start + 1) + "…" + path.substring(end);
+	}
+
+	/** The properties that a failed binding names. */
+	static Set<ConfigurationPropertyName> namedBy(Throwable failure) {
+		Stream<ConfigurationPropertyName> named = Stream.empty();
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof BindException binding) {
+				named = Stream.ofNullable(binding.getProperty()).map(ConfigurationProperty::getName);
+			}
+			else if (cause instanceof InvalidConfigurationPropertyValueException invalid) {
+				named = Stream.of(ConfigurationPropertyName.adapt(invalid.getName(), '.'));
+			}
+			else if (cause instanceof UnboundConfigurationPropertiesException unbound) {
+				named = unbound.getUnboundProperties().stream().map(ConfigurationProperty::getName);
+			}
+			else if (cause instanceof BindValidationException invalid) {
+				named = invalid.getValidationErrors()
+					.getAllErrors()
+					.stream()
+					.filter(FieldError.class::isInstance)
+					.map((error) -> ConfigurationPropertyName
+						.adapt(invalid.getValidationErrors().getName() + "." + ((FieldError) error).getField(), '.'));
+			}
+		}
+		return named.collect(Collectors.toSet());
+	}
+
+	private String isNot(@Nullable Object value, Class<?> type) {
+		if (value instanceof String text && text.contains("${")) {
+			return "a placeholder in " + quoted(text) + " has no value";
+		}
+		return quoted(value) + " is not " + expected(ClassUtils.resolvePrimitiveIfNecessary(type));
+	}
+
+	private String quoted(@Nullable Object value) {
+		return isStored(value) ? "'" + shortened(Objects.toString(value, ""), LONGEST) + "'" : "its value";
+	}
+
+	private boolean isStored(@Nullable Object value) {
+		return value == null || this.suspects.stream()
+			.anyMatch((change) -> change.literal() && value.toString().equals(change.after()));
+	}
+
+	private static String expected(Class<?> type) {
+		if (type.isEnum()) {
+			return Arrays.stream(type.getEnumConstants())
+				.map(String::valueOf)
+				.collect(Collectors.joining(", ", "one of ", ""));
+		}
+		if (DECIMALS.contains(type)) {
+			return "a number such as 2.5";
+		}
+		String kind = Number.class.isAssignableFrom(type) ? "a whole number of the type " : "a ";
+		return EXPECTED.getOrDefault(type, kind + type.getSimpleName());
+	}
+
+	private static String shortened(String text, int longest) {
+		return (text.length() <= longest) ? text : text.substring(0, longest) + "…";
+	}
+
+	/** One reason, for the report and for the application's log. */
+	record Reason(String reported, String logged) {
+	}
+
+}

@@ -1,0 +1,155 @@
+package io.roster.config.spring;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+import io.roster.config.spring.ImportedConfig.Choice;
+import io.roster.config.spring.ValueHistory.Version;
+import org.apache.curator.utils.ZKPaths;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Gives an instance that starts the values of those that run. If a new reader fails, the
+ * check goes back to the last moment at which all stored values were good. From there it
+ * takes or refuses each step, as a running instance did.
+ */
+final class StartCheck {
+
+	/** Each step runs the code of beans. Older steps are checked together. */
+	private static final int MOST_STEPS = 500;
+
+	private final ImportedConfig config;
+
+	private final ValueHistory history;
+
+	private final List<PropertyReader> passed = new CopyOnWriteArrayList<>();
+
+	StartCheck(ImportedConfig config, ValueHistory history) {
+		this.config = config;
+		this.history = history;
+		listHistory();
+	}
+
+	private void listHistory() {
+		String root = ImportedValues
+			.context(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
+		this.config.values.contexts()
+			.stream()
+			.filter((context) -> ZKPaths.getPathAndNode(context).getPath().equals(root))
+			.forEach(this.history::list);
+	}
+
+	/** Whether the refusal of one value may take another one back. */
+	boolean hasSteps() {
+		Map<ValueAddress, StoredValues.Stored> stored = this.config.stored().values();
+		return stored.values().stream().map(StoredValues.Stored::zxid).distinct().count() < stored.size()
+				|| !stored.keySet().containsAll(this.history.keys());
+	}
+
+	/**
+	 * Checks the values before a reader takes them for the first time.
+	 * @return how the values in use have changed
+	 */
+	List<Change> check(PropertyReader reader) {
+		Map<ValueAddress, String> used = this.config.values.used();
+		if (this.config.inUse().stream().noneMatch((value) -> reader.reads(value.names())) && this.history.keys()
+			.stream()
+			.noneMatch((key) -> !used.containsKey(key) && reader.reads().test(key.name()))) {
+			return List.of();
+		}
+		RuntimeException failure = this.config.values.attempt(Map.of(), this.config.inUse(), reader);
+		if (failure == null) {
+			this.passed.add(reader);
+			return List.of();
+		}
+		List<PropertyReader> readers = Stream.concat(Stream.of(reader), this.passed.stream().filter(this::passes))
+			.toList();
+		Choice choice = replay(readers);
+		if (choice == null) {
+			this.config.inconclusive.record(reader, Reasons.of("", this.config.inUse(), failure));
+			return List.of();
+		}
+		this.passed.add(reader);
+		return this.config.use(choice, Level.ERROR);
+	}
+
+	/** Also adds the transactions that have a history to the moments. */
+	private Map<ValueAddress, NavigableMap<Long, Version>> readVersions(Set<Long> moments) {
+		listHistory();
+		Map<ValueAddress, NavigableMap<Long, Version>> versions = new HashMap<>();
+		StoredValues stored = this.config.stored();
+		Stream.of(stored.values().keySet(), this.history.keys(), this.config.values.used().keySet())
+			.flatMap(Set::stream)
+			.forEach((key) -> versions.computeIfAbsent(key, (same) -> this.history.read(key, stored)));
+		versions.forEach((key, known) -> {
+			String used = this.config.values.used().get(key);
+			if (used != null && known.values()
+				.stream()
+				.noneMatch((each) -> each.text() != null && used.equals(this.config.decrypted(each.text())))) {
+				// A lazy bean must not take away a last good value that has no record.
+				known.put(known.lastKey() - 1, new Version(used, known.lastKey() - 1));
+			}
+			if (known.size() > 1 || this.history.keys().contains(key)) {
+				moments.addAll(known.keySet());
+			}
+		});
+		return versions;
+	}
+
+	private @Nullable Choice replay(List<PropertyReader> readers) {
+		NavigableSet<Long> moments = new TreeSet<>(Set.of(Long.MAX_VALUE));
+		Map<ValueAddress, NavigableMap<Long, Version>> versions = readVersions(moments);
+		Deque<Long> later = new ArrayDeque<>();
+		Choice good = null;
+		for (Iterator<Long> back = moments.descendingIterator(); good == null && back.hasNext()
+				&& later.size() < MOST_STEPS;) {
+			later.push(back.next());
+			good = ifGood(new Choice(this.config.texts(at(later.element(), versions)), Map.of()), readers);
+		}
+		// A refusal names what the earliest reader says, such as the decryption.
+		List<PropertyReader> inOrder = new ArrayList<>(readers);
+		Collections.rotate(inOrder, -1);
+		for (long moment : later) {
+			Choice next = this.config.check((good != null) ? good : Choice.NONE, at(moment, versions))
+				.run(inOrder, (reader, pastFailure) -> {
+				});
+			good = (good != null) ? next : ifGood(next, readers);
+		}
+		return good;
+	}
+
+	private static Map<ValueAddress, Version> at(long moment, Map<ValueAddress, NavigableMap<Long, Version>> versions) {
+		Map<ValueAddress, Version> values = new HashMap<>();
+		versions.forEach((key, known) -> Optional.ofNullable(known.floorEntry(moment))
+			.ifPresent((version) -> values.put(key, version.getValue())));
+		return values;
+	}
+
+	private @Nullable Choice ifGood(Choice choice, List<PropertyReader> readers) {
+		List<Change> values = this.config.changes(Map.of(), choice.values(), Map.of());
+		return readers.stream().allMatch((reader) -> passes(reader, values)) ? choice : null;
+	}
+
+	private boolean passes(PropertyReader reader) {
+		return passes(reader, this.config.inUse());
+	}
+
+	private boolean passes(PropertyReader reader, List<Change> values) {
+		return this.config.values.attempt(Map.of(), values, reader) == null;
+	}
+
+}

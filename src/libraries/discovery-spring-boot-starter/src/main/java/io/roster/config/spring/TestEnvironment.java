@@ -1,0 +1,62 @@
+package io.roster.config.spring;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+
+/**
+ * Recognizes the environment of a Spring Boot test. Imports are read before any context
+ * customizer runs, so only the properties show that a test starts the application.
+ */
+final class TestEnvironment {
+
+	/** See {@code TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME}. */
+	private static final String TEST_PROPERTIES = "Inlined Test Properties";
+
+	/** Each test has a property that is named after the class of its bootstrapper. */
+	private static final Pattern SLICE_BOOTSTRAPPER = Pattern
+		.compile("org\\.springframework\\.boot\\..*test\\.autoconfigure\\..*TestContextBootstrapper");
+
+	private final ConfigurableEnvironment environment;
+
+	TestEnvironment(ConfigurableEnvironment environment) {
+		this.environment = environment;
+	}
+
+	boolean isTest() {
+		return this.environment.getPropertySources().contains(TEST_PROPERTIES);
+	}
+
+	/** Returns whether the test is a slice of Spring Boot, such as a WebMvcTest. */
+	boolean isSlice() {
+		return this.environment.getPropertySources().get(TEST_PROPERTIES) instanceof EnumerablePropertySource<?> source
+				&& Stream.of(source.getPropertyNames()).anyMatch(SLICE_BOOTSTRAPPER.asMatchPredicate());
+	}
+
+	/**
+	 * Returns whether a property is set for this run, and not only in a file that every
+	 * start of the application reads.
+	 */
+	boolean overrides(String property) {
+		ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			if (source.getConfigurationProperty(name) != null) {
+				return !isFileForAllProfiles(source);
+			}
+		}
+		return false;
+	}
+
+	private boolean isFileForAllProfiles(ConfigurationPropertySource source) {
+		return source.getUnderlyingSource() instanceof OriginTrackedMapPropertySource file
+				&& Stream.of(this.environment.getActiveProfiles())
+					.noneMatch((profile) -> file.getName().contains("-" + profile + "."));
+	}
+
+}

@@ -1,0 +1,183 @@
+package io.roster.config.spring;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+import io.roster.ensemble.LocalEnsemble;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.autoconfigure.json.JsonTest;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestPropertySource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The import in the tests of an application, which Spring's test framework starts.
+ */
+@Timeout(120)
+class TestEnvironmentTests {
+
+	private static final String FOLDER = "test-environment.folder";
+
+	private static final String OPTIONAL = "optional:zookeeper:";
+
+	@TempDir
+	static Path folder;
+
+	private static LocalEnsemble ensemble;
+
+	@BeforeAll
+	static void start() throws Exception {
+		System.setProperty(FOLDER, folder.toString());
+		ensemble = LocalEnsemble.start(1);
+		try (CuratorFramework client = CuratorFrameworkFactory.newClient(ensemble.connectString(),
+				new RetryOneTime(100))) {
+			client.start();
+			client.create()
+				.creatingParentsIfNeeded()
+				.forPath("/config/shop/database", "stored".getBytes(StandardCharsets.UTF_8));
+		}
+	}
+
+	@AfterAll
+	static void stop() {
+		System.clearProperty(FOLDER);
+		ensemble.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "optional:zookeeper:,enabled", "zookeeper:,config.enabled" })
+	void aProfileSwitchesTheImportOff(String location, String property) throws IOException {
+		writeFiles(location, "", "spring.cloud.zookeeper." + property + "=false");
+		run(Full.class, hasDatabase("own"));
+	}
+
+	@Test
+	void aProfileSwitchesTheImportOn() throws IOException {
+		writeFiles(OPTIONAL, "spring.cloud.zookeeper.enabled=false", "spring.cloud.zookeeper.enabled=true");
+		run(Full.class, hasDatabase("stored"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "zookeeper:", "optional:zookeeper:no-port" })
+	void anImportThatIsSwitchedOffDoesNotFail(String location) throws IOException {
+		writeFiles(location, "spring.cloud.zookeeper.enabled=false", "");
+		run(JsonSlice.class, hasDatabase("own"));
+	}
+
+	@Test
+	void aTestStartsAndStopsWhenTheConnectionIsRefused() throws IOException {
+		try (Socket notListening = new Socket()) {
+			notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+			writeFiles(OPTIONAL, "spring.cloud.zookeeper.connection-timeout=1h",
+					"spring.cloud.zookeeper.connect-string=127.0.0.1:" + notListening.getLocalPort());
+			run(Full.class, hasDatabase("own"));
+		}
+	}
+
+	@Test
+	void slicesDoNotConnect() throws IOException {
+		writeFiles(OPTIONAL, "", "");
+		run(WebSlice.class, (context) -> assertThat(context.getBeansOfType(CuratorFramework.class)).isEmpty());
+		run(JsonSlice.class, hasDatabase("own"));
+	}
+
+	@Test
+	void aSliceReadsARequiredImport() throws IOException {
+		writeFiles("zookeeper:", "", "");
+		run(JsonSlice.class, hasDatabase("stored"));
+	}
+
+	@Test
+	void aSliceReadsFromItsOwnEnsemble() throws IOException {
+		writeFiles(OPTIONAL, "", "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
+		run(JsonSlice.class, hasDatabase("stored"));
+		writeFiles(OPTIONAL, "ensemble=" + ensemble.connectString(), "");
+		run(SliceWithAddress.class, hasDatabase("stored"));
+	}
+
+	private static void writeFiles(String location, String forAllProfiles, String forTests) throws IOException {
+		Files.writeString(folder.resolve("application.properties"), """
+				spring.application.name=shop
+				spring.config.import=%s
+				spring.cloud.zookeeper.config.enabled=true
+				spring.cloud.zookeeper.connect-string=%s
+				spring.cloud.zookeeper.discovery.instance-host=127.0.0.1
+				server.address=127.0.0.1
+				roster.discovery.drain-grace=0s
+				database=own
+				%s
+				""".formatted(location, ensemble.connectString(), forAllProfiles));
+		Files.writeString(folder.resolve("application-test.properties"), forTests);
+	}
+
+	private static Consumer<ApplicationContext> hasDatabase(String expected) {
+		return (context) -> assertThat(context.getEnvironment().getProperty("database")).isEqualTo(expected);
+	}
+
+	private static void run(Class<?> testClass, Consumer<ApplicationContext> assertions) {
+		TestContext test = new TestContextManager(testClass).getTestContext();
+		try {
+			assertions.accept(test.getApplicationContext());
+		}
+		finally {
+			test.markApplicationContextDirty(null);
+		}
+	}
+
+	@EnableAutoConfiguration
+	static class Shop {
+
+	}
+
+	@ActiveProfiles("test")
+	@ContextConfiguration(classes = Shop.class)
+	@TestPropertySource(properties = "spring.config.additional-location=file:${" + FOLDER + "}/")
+	abstract static class WithFiles {
+
+	}
+
+	@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+	static class Full extends WithFiles {
+
+	}
+
+	@WebMvcTest
+	static class WebSlice extends WithFiles {
+
+	}
+
+	@JsonTest
+	static class JsonSlice extends WithFiles {
+
+	}
+
+	@JsonTest(properties = "spring.cloud.zookeeper.connect-string=${ensemble}")
+	static class SliceWithAddress extends WithFiles {
+
+	}
+
+}
