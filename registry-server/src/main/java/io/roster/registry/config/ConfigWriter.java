@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.WriterThreads;

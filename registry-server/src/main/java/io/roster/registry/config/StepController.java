@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.roster.coordination.znode.Tasks;
+import io.roster.coordination.thread.Tasks;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.config.file.ConfigFile;
 import io.roster.registry.config.file.RepositoryFiles;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus;

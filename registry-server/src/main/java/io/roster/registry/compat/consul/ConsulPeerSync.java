@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
 import io.roster.http.problem.InvalidRequestException;

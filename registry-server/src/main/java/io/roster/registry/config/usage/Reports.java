@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.reports.ReportChanges;
 import io.roster.registry.shared.reports.ReportData;

@@ -21,7 +21,7 @@ import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.ensemble.ElectionWatch;
 import io.roster.ensemble.EmbeddedMember;
 import io.roster.ensemble.MemberConfig;

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.SubtreeWalk;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
 import lombok.RequiredArgsConstructor;

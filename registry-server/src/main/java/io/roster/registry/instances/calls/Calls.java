@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.shared.problem.Problem;
 import io.roster.registry.shared.reports.ReportChanges;

@@ -17,7 +17,7 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.registry.instances.history.InstanceEvents.Observation;
 import io.roster.registry.instances.history.InstanceEvents.Standing;
 import lombok.extern.slf4j.Slf4j;

@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.instances.check.CheckingReplicas;
 import io.roster.registry.instances.imports.ImportProperties.Registry;

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import io.roster.coordination.Coordination;
-import io.roster.coordination.znode.Tasks;
+import io.roster.coordination.thread.Tasks;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceEdit;
 import io.roster.discovery.InstanceEditor;

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 import io.roster.coordination.Node;
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceFormat;
 import io.roster.registry.instances.registration.Heartbeats.Registered;

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.roster.coordination.Node;
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;

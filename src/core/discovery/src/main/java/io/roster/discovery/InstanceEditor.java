@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionException;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Outcome;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;

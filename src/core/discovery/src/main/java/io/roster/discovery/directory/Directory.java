@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.DeregistrationMarker;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceParser;

@@ -13,8 +13,8 @@ import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.Tasks;
 import io.roster.coordination.znode.Znodes;
 
 /**

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.http.access.Caller;
 import io.roster.http.problem.ProblemException;
 import jakarta.servlet.ServletException;

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.roster.coordination.ReadableNames;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.locks.AuditPage;
 import io.roster.locks.AuditRecord;
 import io.roster.locks.LeaseState;

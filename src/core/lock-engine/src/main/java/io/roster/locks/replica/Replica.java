@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.roster.coordination.znode.Tasks;
+import io.roster.coordination.thread.Tasks;
 import io.roster.locks.LockEvent;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.audit.AuditRecords;

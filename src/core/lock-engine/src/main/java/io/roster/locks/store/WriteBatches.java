@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Snapshot;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.TaskThread;
 import io.roster.coordination.znode.Znodes;
 import org.jspecify.annotations.Nullable;
 

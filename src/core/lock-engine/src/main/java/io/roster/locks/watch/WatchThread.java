@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.locks.QueueEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

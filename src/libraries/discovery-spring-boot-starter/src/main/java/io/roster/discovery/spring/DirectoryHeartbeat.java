@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.coordination.Subscription;
-import io.roster.coordination.znode.TaskThread;
+import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.directory.Directory;
 import org.jspecify.annotations.Nullable;
 

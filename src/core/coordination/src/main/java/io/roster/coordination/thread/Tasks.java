@@ -1,4 +1,4 @@
-package io.roster.coordination.znode;
+package io.roster.coordination.thread;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package io.roster.coordination.znode;
+package io.roster.coordination.thread;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -7,7 +7,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.roster.coordination.thread.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
