@@ -250,7 +250,7 @@
                 <skip>${fuzz.skip}</skip>
                 <argLine>${fuzz.jvm}</argLine>
                 <includes>
-                  <include>**/*FuzzTest.java</include>
+                  <include>**/*FuzzTests.java</include>
                 </includes>
                 <groups>jazzer</groups>
                 <forkCount>1</forkCount>
@@ -539,7 +539,7 @@
       <!-- ./mvnw -Preference writes the generated sections of src/docs/reference. The same tests check them in each build. -->
       <id>reference</id>
       <properties>
-        <test>HttpSurfaceTests#theReferencePage*,OperationsTest#theReferencePage*,PropertiesPageTests,ReferencePageTest</test>
+        <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PropertiesPageTests,ReferencePageTests</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.excluded>jazzer</test.excluded>
         <reference.write>true</reference.write>

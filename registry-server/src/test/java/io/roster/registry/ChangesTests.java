@@ -16,7 +16,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Each change over the API is recorded, with its reason.
  */
-class ChangesTests extends RegistryTest {
+class ChangesTests extends AbstractRegistryTests {
 
 	private final String name = "c" + UUID.randomUUID();
 

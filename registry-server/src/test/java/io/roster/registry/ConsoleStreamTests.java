@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-class ConsoleStreamTests extends RegistryTest {
+class ConsoleStreamTests extends AbstractRegistryTests {
 
 	@Test
 	void beginsWithAllThatIsRegisteredAndTellsWhatComesAndGoes() throws Exception {

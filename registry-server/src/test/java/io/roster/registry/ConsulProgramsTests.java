@@ -15,7 +15,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * The package consul in Node.js and Debian's clients in Python, where they are installed.
  */
-class ConsulProgramsTests extends RegistryTest {
+class ConsulProgramsTests extends AbstractRegistryTests {
 
 	private static final String JAVASCRIPT = """
 			const Consul = require('consul');

@@ -18,7 +18,7 @@ import static org.awaitility.Awaitility.await;
  * Debian's Prometheus, and eureka-js-client in Node.js, where they are installed.
  */
 @Tag("slow")
-class EurekaProgramsTests extends RegistryTest {
+class EurekaProgramsTests extends AbstractRegistryTests {
 
 	private static final String JAVASCRIPT = """
 			const { Eureka } = require('eureka-js-client');

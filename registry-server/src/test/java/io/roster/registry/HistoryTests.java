@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-class HistoryTests extends RegistryTest {
+class HistoryTests extends AbstractRegistryTests {
 
 	@Autowired
 	private InstanceHistory instanceHistory;

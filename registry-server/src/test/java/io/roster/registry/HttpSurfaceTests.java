@@ -31,7 +31,7 @@ import org.springframework.http.ProblemDetail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-class HttpSurfaceTests extends RegistryTest {
+class HttpSurfaceTests extends AbstractRegistryTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/api/v1/nothing", "/nothing", "/error" })

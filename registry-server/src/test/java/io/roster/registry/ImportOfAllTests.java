@@ -16,7 +16,7 @@ import static org.awaitility.Awaitility.await;
 
 /** A team imports all services of another registry-server. */
 @Tag("slow")
-class ImportOfAllTests extends RegistryTest {
+class ImportOfAllTests extends AbstractRegistryTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 

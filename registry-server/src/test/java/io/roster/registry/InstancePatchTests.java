@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-class InstancePatchTests extends RegistryTest {
+class InstancePatchTests extends AbstractRegistryTests {
 
 	@Test
 	void anInstanceIsDrainedAndPutBack() throws Exception {

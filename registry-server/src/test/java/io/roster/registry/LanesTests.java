@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Lanes and their shares over HTTP. */
-class LanesTests extends RegistryTest {
+class LanesTests extends AbstractRegistryTests {
 
 	private final String lane = "l" + UUID.randomUUID();
 

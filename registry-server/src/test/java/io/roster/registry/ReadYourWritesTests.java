@@ -14,7 +14,7 @@ import static org.awaitility.Awaitility.await;
  * Go's {@code fargo} read an instance, change it, and write it back.
  */
 @Tag("slow")
-class ReadYourWritesTests extends RegistryTest {
+class ReadYourWritesTests extends AbstractRegistryTests {
 
 	private static final int ROUNDS = 50;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-class ServiceStreamTests extends RegistryTest {
+class ServiceStreamTests extends AbstractRegistryTests {
 
 	@Test
 	void tellsWhatComesChangesAndGoes() throws Exception {

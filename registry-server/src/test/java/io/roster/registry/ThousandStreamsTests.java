@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * reads all of them on one thread.
  */
 @Tag("slow")
-class ThousandStreamsTests extends RegistryTest {
+class ThousandStreamsTests extends AbstractRegistryTests {
 
 	private static final int STREAMS = 1_000;
 

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @TestPropertySource(properties = "test.own=znodes")
-class ZnodesTests extends ServerTest {
+class ZnodesTests extends ServerTests {
 
 	private static final String API = "/api/v1/znodes";
 

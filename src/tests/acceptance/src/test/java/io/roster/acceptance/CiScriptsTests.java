@@ -69,7 +69,7 @@ class CiScriptsTests {
 		for (Path file : files(".*/src/test/.*\\.(java|kt)")) {
 			String source = Files.readString(file);
 			if (test.matcher(source).find() && !inherited.matcher(source).find()) {
-				assertThat(file.getFileName().toString()).matches(".*(Test|Tests|IT)\\.java|.*Tests\\.kt");
+				assertThat(file.getFileName().toString()).matches(".*(Tests|IT)\\.java|.*Tests\\.kt");
 			}
 		}
 	}

@@ -1,0 +1,15 @@
+package io.roster.lockservice;
+
+import org.junit.jupiter.api.Order;
+
+/** The contract, with one HTTP request for each call. */
+@Order(1)
+class ContractOverHttpTests extends RemoteContract {
+
+	private static final Transport http = Transport.http();
+
+	ContractOverHttpTests(SharedReplicas shared) {
+		super(shared, http);
+	}
+
+}

@@ -1,0 +1,83 @@
+package io.roster.command;
+
+import java.io.IOException;
+import java.io.OutputStream;
+
+import io.roster.command.terminal.Terminal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The help, and command lines that are rejected before any call. */
+class ArgumentsTests {
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@Test
+	void withoutArgumentsTheHelpIsShown() {
+		assertThat(Run.of().lines()).anyMatch((line) -> line.startsWith("Usage: roster")).contains("Exit codes:");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "status", "events", "services", "drain", "undrain", "lock", "locks", "revoke", "config",
+			"config set", "backup", "restore", "teams", "teams add", "doctor", "completion", "manual" })
+	void eachCommandHasAHelp(String command) {
+		assertThat(this.server.run((command + " --help").split(" ")).lines()).first()
+			.asString()
+			.startsWith("Usage: roster " + command);
+		assertThat(this.server.calls()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			servces                              | roster services
+			services --colour                    | --colour
+			services one two                     | two
+			drain bikesvc                        | INSTANCE
+			revoke invoices                      | --why
+			config                               | subcommand
+			config set bikesvc price             | VALUE
+			events --since yesterday             | yesterday
+			lock invoices                        | COMMAND
+			lock invoices --wait 5 -- true       | no duration
+			lock invoices --ttl 9s -- true       | --ttl must be at least 10s
+			lock a --wait 0s --keep 1m -- true   | --keep cannot be longer than --ttl
+			teams add a --max-data much          | no size
+			teams add a --max-znodes many        | --max-znodes
+			""")
+	void aWrongCommandLineExitsWith64(String line, String message) {
+		Run run = this.server.run(line.split(" "));
+		run.assertFailed(64, message);
+		assertThat(run.out()).isEmpty();
+		assertThat(this.server.calls()).isEmpty();
+	}
+
+	@Test
+	void anArgumentThatIsNotUtf8IsRejected() {
+		this.server.run("services", "Z\ufffdrich").assertFailed(64, "UTF-8");
+	}
+
+	@Test
+	void commonOptionsMayFollowTheCommand() throws Exception {
+		this.server.answer("GET /services", "{'services':[]}");
+		assertThat(Run.of("services", "--json", "--url", this.server.url()).json()).containsKey("services");
+	}
+
+	@Test
+	void theCompletionHasCommandsAndOptions() {
+		assertThat(String.join("\n", this.server.run("completion").lines())).contains("undrain", "--key-file", "--ttl");
+	}
+
+	@Test
+	void anOutputThatCannotBeWrittenExitsWith1() throws IOException {
+		OutputStream closed = OutputStream.nullOutputStream();
+		closed.close();
+		assertThat(Roster.run(new Terminal(closed, OutputStream.nullOutputStream()), "completion")).isOne();
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.roster.coordination.znode;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.CoordinationOptions;
+import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.ensemble.LocalEnsemble;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Znodes of a real ensemble, below a chroot. */
+class SessionZnodesTests extends ZnodesContract {
+
+	private static LocalEnsemble ensemble;
+
+	private static Coordination coordination;
+
+	private final String root = "/" + UUID.randomUUID();
+
+	@BeforeAll
+	static void start() throws Exception {
+		ensemble = LocalEnsemble.start(1);
+		coordination = connect(ZnodeAccess.open());
+	}
+
+	private static Coordination connect(ZnodeAccess access) throws Exception {
+		Coordination connected = Coordination.connect(ensemble.connectString() + "/below", Duration.ofSeconds(10),
+				new CoordinationOptions(System::nanoTime, Duration.ofMillis(100), access));
+		assertThat(connected.awaitConnected(Duration.ofSeconds(30))).isTrue();
+		connected.ensurePath("/any").get(30, TimeUnit.SECONDS);
+		return connected;
+	}
+
+	@AfterAll
+	static void stop() {
+		coordination.close();
+		ensemble.close();
+	}
+
+	@Override
+	String root() {
+		return this.root;
+	}
+
+	@Override
+	Znodes znodes() {
+		return Znodes.of(coordination);
+	}
+
+	@Test
+	void theMirrorHasWhatAReplyTellsOf() throws Exception {
+		try (Mirror mirror = coordination.mirror(this.root, MirrorOptions.namesOnly())) {
+			mirror.firstSnapshot().get(30, TimeUnit.SECONDS);
+			Znodes znodes = Znodes.inStepWith(mirror, mirror);
+			assertThat(znodes.ensure(this.root + "/here", ZnodeGrant.SHARED)
+				.thenApply((reply) -> mirror.snapshot().node(this.root + "/here").isPresent())
+				.get(30, TimeUnit.SECONDS)).isTrue();
+		}
+	}
+
+	@Test
+	void nothingIsSentWithoutAConnectionThatAllMirrorsShare() throws Exception {
+		try (Mirror mirror = coordination.mirror("/", MirrorOptions.namesOnly());
+				Coordination other = connect(ZnodeAccess.open());
+				Mirror others = other.mirror("/", MirrorOptions.namesOnly())) {
+			mirror.firstSnapshot().get(30, TimeUnit.SECONDS);
+			others.firstSnapshot().get(30, TimeUnit.SECONDS);
+			assertThat(Znodes.inStepWith(mirror).sync().get(30, TimeUnit.SECONDS).isDone()).isTrue();
+			assertThat(Znodes.inStepWith(mirror, others).sync().get(30, TimeUnit.SECONDS).outcome())
+				.isEqualTo(Outcome.LOST);
+		}
+	}
+
+	@Test
+	void aRefusalAboveIsTheReasonForWhatIsMissing() throws Exception {
+		DigestCredentials roster = new DigestCredentials("roster", UUID.randomUUID().toString());
+		try (Coordination closed = connect(ZnodeAccess.as(roster))) {
+			Znodes own = Znodes.of(closed);
+			assertThat(own.ensure(this.root, ZnodeGrant.PRIVATE).get(30, TimeUnit.SECONDS).isDone()).isTrue();
+		}
+		String path = this.root + "/refused/below";
+		Reply reply = znodes()
+			.commit(List.of(znodes().creation(path, new byte[0], ZnodeGrant.SHARED, CreateMode.PERSISTENT)),
+					java.util.Map.of(this.root + "/refused", ZnodeGrant.SHARED))
+			.get(30, TimeUnit.SECONDS);
+		assertThat(reply.outcome()).isEqualTo(Outcome.REFUSED);
+		assertThat(reply.failure()).isInstanceOf(KeeperException.NoAuthException.class);
+	}
+
+}

@@ -1,0 +1,245 @@
+package io.roster.locks.replica;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.coordination.Coordination;
+import io.roster.ensemble.LocalEnsemble;
+import io.roster.locks.AcquireRequest;
+import io.roster.locks.AcquireResult;
+import io.roster.locks.Lease;
+import io.roster.locks.Mode;
+import io.roster.locks.contract.Results;
+import io.roster.locks.queue.FencingFloor;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Most raises of the floor are needless, and must do no harm. */
+@SuppressWarnings("NullAway.Init")
+class FloorKeeperTests {
+
+	private static LocalEnsemble ensemble;
+
+	private static Coordination coordination;
+
+	private final CuratorFramework raw = coordination.client();
+
+	private final String root = "/" + UUID.randomUUID();
+
+	private final UUID holder = UUID.randomUUID();
+
+	private final List<TestReplica> replicas = new ArrayList<>();
+
+	@BeforeAll
+	static void startEnsemble() {
+		ensemble = LocalEnsemble.start(1);
+		coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(30));
+	}
+
+	@AfterAll
+	static void stopEnsemble() {
+		coordination.close();
+		ensemble.close();
+	}
+
+	@AfterEach
+	void stopReplicas() throws Exception {
+		for (TestReplica replica : this.replicas) {
+			replica.close();
+		}
+	}
+
+	@Test
+	void aHolderKeepsItsTokenAtReplicasThatStartLater() throws Exception {
+		String token = start().held("lock", this.holder).fencingToken();
+		for (int i = 0; i < 3; i++) {
+			TestReplica later = start();
+			assertThat(TestReplica.get(later.locks.view("lock")).holders().get(0).fencingToken()).isEqualTo(token);
+			assertThat(Results.renewed(later.renew("lock", this.holder, null)).fencingToken()).isEqualTo(token);
+			assertThat(later.held("lock", this.holder).fencingToken()).isEqualTo(token);
+		}
+	}
+
+	/** A lagging replica creates the second node when the client repeats its acquire. */
+	@ParameterizedTest
+	@EnumSource(Mode.class)
+	void aHolderWithASecondNodeKeepsItsTokenWhenTheFloorRises(Mode mode) throws Exception {
+		TestReplica first = start();
+		TestReplica lagging = start();
+		AcquireRequest request = new AcquireRequest("lock", this.holder, "alice", mode, TestReplica.TTL, Duration.ZERO,
+				Map.of(), null);
+		lagging.link.holdAnswers();
+		long token = token(Results.held(TestReplica.get(first.locks.acquire(request))));
+		CompletableFuture<AcquireResult> repeated = lagging.locks.acquire(request);
+		first.awaitPlaces("lock", 2);
+
+		// Each start raises the floor.
+		start();
+		lagging.link.passAnswers();
+		assertThat(token(Results.held(TestReplica.get(repeated)))).isEqualTo(token);
+	}
+
+	@Test
+	void tokensGrowAlongAQueueWhoseHoldersUseOldAndNewReplicas() throws Exception {
+		TestReplica first = start();
+		List<UUID> queue = List.of(this.holder, UUID.randomUUID(), UUID.randomUUID(), UUID.randomUUID());
+		first.held("lock", this.holder);
+		for (UUID waiter : queue.subList(1, queue.size())) {
+			first.waiting("lock", waiter);
+		}
+		List<Long> tokens = new ArrayList<>();
+		for (UUID lease : queue) {
+			TestReplica later = start();
+			tokens.add(token(later.held("lock", lease)));
+			assertThat(token(first.held("lock", lease))).isEqualTo(tokens.get(tokens.size() - 1));
+			first.release("lock", lease);
+		}
+		assertThat(tokens).isSorted().doesNotHaveDuplicates();
+	}
+
+	/** The replica has not seen the raise, or the grant that came after it. */
+	@Test
+	void aLaggingReplicaDoesNotHandOverFromALeaseThatWasGrantedElsewhere() throws Exception {
+		TestReplica lagging = start();
+		UUID second = UUID.randomUUID();
+		lagging.held("lock", this.holder);
+		lagging.waiting("lock", second);
+		CompletableFuture<AcquireResult> third = lagging.acquire("lock", UUID.randomUUID(), TestReplica.LONG);
+		lagging.awaitPlaces("lock", 3);
+		lagging.awaitReplies();
+		lagging.link.holdAnswers();
+
+		TestReplica other = start();
+		CompletableFuture<?> released = lagging.locks.release("lock", this.holder);
+		long before = token(Results.held(TestReplica.get(other.acquire("lock", second, TestReplica.LONG))));
+		CompletableFuture<?> releasedToo = lagging.locks.release("lock", second);
+		lagging.link.passAnswers();
+		TestReplica.get(CompletableFuture.allOf(released, releasedToo));
+		assertThat(token(Results.held(TestReplica.get(third)))).isGreaterThan(before);
+	}
+
+	@Test
+	void basesAreDeletedWhenNoLeaseCanUseThem() throws Exception {
+		start();
+		TestReplica replica = start();
+		awaitBases(1);
+		replica.held("lock", this.holder);
+		start();
+		start();
+		awaitBases(3);
+		replica.release("lock", this.holder);
+		start();
+		awaitBases(1);
+	}
+
+	@Test
+	void aLeaseOutlivesTheBaseOfItsToken() throws Exception {
+		String token = start().held("lock", this.holder).fencingToken();
+		long base = floor().base();
+		for (int i = 1; i <= 120; i++) {
+			this.raw.create().forPath(new FencingFloor(0, base + i).paths(this.root).get(0));
+		}
+		start();
+		awaitBases(100);
+		assertThat(Results.renewed(start().renew("lock", this.holder, token)).fencingToken()).isEqualTo(token);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1970, 2075, 2093, 2099, 2200 })
+	void aWrongClockRaisesTheFloorByTheLeastStep(int year) throws Exception {
+		long before = token(start().held("first", UUID.randomUUID()));
+		long base = floor().base();
+		assertThat(token(startIn(year).held("second", this.holder))).isGreaterThan(before);
+		assertThat(floor().base()).isEqualTo(base + 1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1970, 2093, 2200 })
+	void aWrongClockGivesANewEnsembleTheLowestFloor(int year) throws Exception {
+		startIn(year).held("lock", this.holder);
+		assertThat(floor().base()).isOne();
+	}
+
+	/** A replica of 0.1.0-preview ignores the floor, and may still be running. */
+	@Test
+	void locksThatWereUsedWithoutAFloorWaitForTheOperatorsFirstRaise() throws Exception {
+		this.raw.create().creatingParentsIfNeeded().forPath(this.root + "/idle");
+		this.raw.delete().forPath(this.root + "/idle");
+		Lease held = start().held("lock", this.holder);
+		String node = this.root + "/lock/" + this.raw.getChildren().forPath(this.root + "/lock").get(0);
+		assertThat(token(held)).isEqualTo(this.raw.checkExists().forPath(node).getCzxid());
+
+		FencingFloor first = FencingFloor.NONE.raised(Instant.now(), 0, FencingFloor.NONE, 0);
+		this.raw.create().forPath(first.paths(this.root).get(0));
+		start().held("other", UUID.randomUUID());
+		assertThat(floor().base()).isGreaterThan(first.base());
+	}
+
+	@Test
+	void aRefusedRaiseStopsNoLockAndIsRepeated() throws Exception {
+		TestReplica first = start();
+		long before = token(first.held("lock", this.holder));
+		first.release("lock", this.holder);
+		FencingFloor floor = floor();
+		List<ACL> readOnly = new ArrayList<>(List.of(new ACL(Perms.READ | Perms.ADMIN, Ids.ANYONE_ID_UNSAFE)));
+		this.raw.setACL().withACL(readOnly).forPath(this.root);
+		TestReplica refused = start();
+		assertThat(token(refused.held("lock", UUID.randomUUID()))).isGreaterThan(before);
+		assertThat(floor()).isEqualTo(floor);
+
+		this.raw.setACL().withACL(Ids.OPEN_ACL_UNSAFE).forPath(this.root);
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> floor().base() > floor.base());
+	}
+
+	private TestReplica start() throws Exception {
+		return start(Duration.ZERO);
+	}
+
+	private TestReplica startIn(int year) throws Exception {
+		return start(Duration.between(Instant.now(), Instant.parse(year + "-06-01T00:00:00Z")));
+	}
+
+	private TestReplica start(Duration later) throws Exception {
+		TestReplica replica = TestReplica.startLater(ensemble, TestReplica.below(this.root), later);
+		this.replicas.add(replica);
+		return replica;
+	}
+
+	private FencingFloor floor() throws Exception {
+		FencingFloor floor = FencingFloor.NONE;
+		for (String name : this.raw.getChildren().forPath(this.root)) {
+			floor = floor.with(name);
+		}
+		return floor;
+	}
+
+	private void awaitBases(int count) {
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.untilAsserted(
+					() -> assertThat(this.raw.getChildren().forPath(this.root)).filteredOn(FencingFloor::isStoredIn)
+						.hasSize(count));
+	}
+
+	private static long token(Lease lease) {
+		return Long.parseLong(lease.fencingToken());
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.roster.locks.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Plays many histories. {@code -Dsimulation.histories} says how many, and
+ * {@code -Dsimulation.seed} with which one to begin.
+ */
+class LeaseSimulationTests {
+
+	private static final int HISTORIES = Integer.getInteger("simulation.histories", 1_000);
+
+	private static final long FIRST = Long.getLong("simulation.seed", 0);
+
+	/** Each fault is found in far fewer. */
+	private static final int WITH_A_FAULT = 3_000;
+
+	/** A rare fault shows in one of some 2,000 histories, and soon after this one. */
+	private static final long FIRST_WITH_A_FAULT = 3_000;
+
+	/** The rarest fault shows in one of some 5,000 histories, and soon after this one. */
+	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 7_900;
+
+	@Test
+	void oneHoldsAtATimeWhoeverLagsOrDies() {
+		long grants = LongStream.range(FIRST, FIRST + HISTORIES).map((seed) -> run(seed, Fault.NONE)).sum();
+		assertThat(grants).isGreaterThan(HISTORIES);
+	}
+
+	private static int run(long seed, Fault fault) {
+		try {
+			return new Simulation(seed, fault, null).run();
+		}
+		catch (AssertionError | RuntimeException ex) {
+			List<String> story = new ArrayList<>();
+			breaksARule(seed, fault, story);
+			throw new AssertionError(
+					"The history of seed %d breaks a rule:%n%s".formatted(seed, String.join("\n", story)), ex);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+	@Tag("slow")
+	void theSimulationFinds(Fault fault) {
+		long first = (fault == Fault.HAND_OVER_AT_EXPIRY) ? FIRST_WITH_HAND_OVER_AT_EXPIRY : FIRST_WITH_A_FAULT;
+		boolean isFound = LongStream.range(first, first + WITH_A_FAULT)
+			.anyMatch((seed) -> breaksARule(seed, fault, null));
+		assertThat(isFound).isTrue();
+	}
+
+	private static boolean breaksARule(long seed, Fault fault, @Nullable List<String> story) {
+		try {
+			new Simulation(seed, fault, story).run();
+			return false;
+		}
+		catch (AssertionError | RuntimeException ex) {
+			return true;
+		}
+	}
+
+}
