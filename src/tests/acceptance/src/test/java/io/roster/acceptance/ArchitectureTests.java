@@ -301,6 +301,7 @@ class ArchitectureTests {
 	@Test
 	void packagesHaveNoCycles() {
 		slices().matching("io.roster.(**)").should().beFreeOfCycles().check(product);
+		slices().matching("io.roster.registry.(*)..").should().beFreeOfCycles().check(product);
 	}
 
 	@Test
