@@ -75,7 +75,7 @@
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>4.0.0</mybatis-spring.version>
 
-    <!-- The tests of src/tests/acceptance with real processes: each tag has a command of its own, such as ./mvnw -Pfaults. -->
+    <!-- The tests of src/tests/acceptance with real processes: a tag selects them, as in ./mvnw -Dsuite=faults. -->
     <acceptance.skip>true</acceptance.skip>
     <!-- Whether the tests with other versions and libraries than the usual ones are left out: Spring Boot, the order of the BOMs,
          ShedLock, HTTP clients. -->
@@ -281,6 +281,8 @@
             </goals>
             <configuration>
               <rules>
+                <!-- Maven would only warn about a mistyped profile, and report success without its tests. -->
+                <requireProfileIdsExist/>
                 <requireJavaVersion>
                   <version>[17,)</version>
                 </requireJavaVersion>
@@ -730,44 +732,6 @@
         <skipTests>true</skipTests>
       </properties>
     </profile>
-
-    <!-- So do these, which then run the tests of src/tests/acceptance with one JUnit tag. -->
-    <profile>
-      <!-- ./mvnw -Pfaults: every fault of discovery. -->
-      <id>faults</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>faults</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Plock-faults: random faults of the locks. -->
-      <id>lock-faults</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>lock-faults</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Pmigration: moves applications from Eureka and Consul to Roster and back. -->
-      <id>migration</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>migration</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Pupgrade: an upgrade from the last release, and the way back. -->
-      <id>upgrade</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>upgrade</acceptance.groups>
-      </properties>
-    </profile>
     <profile>
       <!-- ./mvnw -Pconsole: the console in a browser. See src/tests/acceptance. -->
       <id>console</id>
@@ -776,48 +740,17 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Pkeycloak: the sign-in with a real Keycloak. -->
-      <id>keycloak</id>
+      <!-- ./mvnw -Dsuite=TAG: the tests of src/tests/acceptance with this JUnit tag. src/docs/how-to/develop.md lists the tags. -->
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+        </property>
+      </activation>
       <properties>
         <skipTests>true</skipTests>
         <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>keycloak</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Pscreenshots: takes pictures of the console. -->
-      <id>screenshots</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>screenshots</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Pgenerated-client: a client of the registry, generated from its OpenAPI document. -->
-      <id>generated-client</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>generated-client</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Psiege: attacks both services. -->
-      <id>siege</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>siege</acceptance.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- ./mvnw -Pcluster: the chart on the cluster of KUBECONFIG. -->
-      <id>cluster</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <acceptance.skip>false</acceptance.skip>
-        <acceptance.groups>cluster</acceptance.groups>
+        <acceptance.groups>${suite}</acceptance.groups>
       </properties>
     </profile>
   </profiles>

@@ -139,8 +139,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Pupgrade builds programs of the last release with these libraries. -->
-      <id>upgrade</id>
+      <!-- ./mvnw -Dsuite=upgrade builds programs of the last release with these libraries. -->
+      <id>upgrade-suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>upgrade</value>
+        </property>
+      </activation>
       <properties>
         <samples.installation.skip>false</samples.installation.skip>
       </properties>

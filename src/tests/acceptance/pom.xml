@@ -498,6 +498,8 @@
         <configuration>
           <skipTests>${acceptance.skip}</skipTests>
           <groups>${acceptance.groups}</groups>
+          <!-- A mistyped tag must not look like a success. -->
+          <failIfNoTests>true</failIfNoTests>
           <forkCount>${acceptance.forks}</forkCount>
           <!-- The longest are not the last then. -->
           <runOrder>reversealphabetical</runOrder>
@@ -528,8 +530,14 @@
 
   <profiles>
     <profile>
-      <!-- ./mvnw -Plock-faults -->
-      <id>lock-faults</id>
+      <!-- ./mvnw -Dsuite=lock-faults -->
+      <id>lock-faults-suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>lock-faults</value>
+        </property>
+      </activation>
       <properties>
         <lock-faults.seconds>600</lock-faults.seconds>
         <lock-faults.hosts>true</lock-faults.hosts>
@@ -563,8 +571,14 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Pkeycloak -->
-      <id>keycloak</id>
+      <!-- ./mvnw -Dsuite=keycloak -->
+      <id>keycloak-suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>keycloak</value>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
@@ -621,8 +635,14 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Pgenerated-client -->
-      <id>generated-client</id>
+      <!-- ./mvnw -Dsuite=generated-client -->
+      <id>generated-client-suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>generated-client</value>
+        </property>
+      </activation>
       <properties>
         <openapi-generator.version>7.17.0</openapi-generator.version>
         <!-- What the pom that the generator writes beside the client asks for. -->

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A client that OpenAPI Generator makes from the running server's document, compiled as
- * it is: {@code ./mvnw -Pgenerated-client} brings the generator and the client's
+ * it is: {@code ./mvnw -Dsuite=generated-client} brings the generator and the client's
  * libraries.
  */
 @Tag("generated-client")

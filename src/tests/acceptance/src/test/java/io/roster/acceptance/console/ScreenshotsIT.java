@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Takes pictures of every view, to be looked at: {@code ./mvnw -Pscreenshots} leaves them
- * in {@code src/tests/acceptance/target/screenshots}.
+ * Takes pictures of every view, to be looked at: {@code ./mvnw -Dsuite=screenshots}
+ * leaves them in {@code src/tests/acceptance/target/screenshots}.
  */
 @Tag("screenshots")
 class ScreenshotsIT {

@@ -1,7 +1,7 @@
 /**
  * Faults, each a named test: an ensemble, providers and a consumer, each a process of its
  * own, and the consumer's requests counted while something goes wrong. {@code ./mvnw
- * -Pfaults} runs all of them. Continuous integration runs those that are tagged
+ * -Dsuite=faults} runs all of them. Continuous integration runs those that are tagged
  * {@code core}.
  */
 @NullMarked

@@ -2,9 +2,9 @@
  * The lock service under faults that come at random: two replicas, three members, sixteen
  * clients on eight locks of every kind. What the clients saw is written down and checked
  * afterwards, together with the transactions that the members have logged. {@code ./mvnw
- * -Plock-faults} runs it for ten minutes, with members and replicas on hosts of their own
- * that are cut off from each other; continuous integration runs it for a part of one, on
- * loopback.
+ * -Dsuite=lock-faults} runs it for ten minutes, with members and replicas on hosts of
+ * their own that are cut off from each other; continuous integration runs it for a part
+ * of one, on loopback.
  * <p>
  * Two replicas of the lock service, three ZooKeeper members and sixteen clients, in Java
  * and over HTTP, run as processes. They share eight locks of all kinds, with TTLs of 2 to

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Writes the files of the last release into its folder in src/release:
- * {@code ./mvnw -Pupgrade -Dacceptance.groups=record-release}.
+ * {@code ./mvnw -Dsuite=upgrade -Dacceptance.groups=record-release}.
  */
 @Tag("record-release")
 class RecordReleaseIT {

@@ -1,6 +1,6 @@
 /**
  * Tests a rolling upgrade from each release to this build, and back, under load:
- * {@code ./mvnw -Pupgrade}.
+ * {@code ./mvnw -Dsuite=upgrade}.
  */
 @NullMarked
 package io.roster.acceptance.upgrade;
