@@ -17,12 +17,12 @@ import org.springframework.test.context.ContextConfiguration;
  * The application on an ensemble that is there already. Spring gives both to all classes
  * with the same properties, so a class that runs beside others has a property of its own.
  */
-@ContextConfiguration(initializers = ServerTests.OwnEnsemble.class)
+@ContextConfiguration(initializers = AbstractServerTests.OwnEnsemble.class)
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "roster.stream.heartbeat=200ms", "roster.stream.buffer=100", "encrypt.key=of-all-applications",
 				// Tomcat cuts off a reader that does not read for so long.
 				"server.tomcat.connection-timeout=2m" })
-abstract class ServerTests {
+abstract class AbstractServerTests {
 
 	@LocalServerPort
 	private int port;

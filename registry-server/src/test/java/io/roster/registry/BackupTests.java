@@ -35,7 +35,7 @@ import static org.awaitility.Awaitility.await;
 /** A backup, and its restore into the same ensemble. */
 @TestPropertySource(properties = "test.own=backup")
 @Tag("slow")
-class BackupTests extends ServerTests {
+class BackupTests extends AbstractServerTests {
 
 	private final String top = "/t" + UUID.randomUUID();
 

@@ -18,7 +18,7 @@ import static org.awaitility.Awaitility.await;
 
 /** Reports of calls, from the znode to the API, the stream and the meter. */
 @TestPropertySource(properties = "test.own=calls")
-class CallsTests extends ServerTests {
+class CallsTests extends AbstractServerTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 

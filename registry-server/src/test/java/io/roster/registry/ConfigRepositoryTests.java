@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks src/docs/how-to/move-from-config-server.md with applications that start. */
 @TestPropertySource(properties = "test.own=config-repository")
-class ConfigRepositoryTests extends ServerTests {
+class ConfigRepositoryTests extends AbstractServerTests {
 
 	private static final String KEY = "of-all-applications";
 

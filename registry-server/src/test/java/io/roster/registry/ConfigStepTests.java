@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What one transaction changes. In the JSON, {@code '} stands for {@code "}. */
 @TestPropertySource(properties = "test.own=config-steps")
-class ConfigStepTests extends ServerTests {
+class ConfigStepTests extends AbstractServerTests {
 
 	@Test
 	void aWriteRemovesTheTwinInFolders() throws Exception {

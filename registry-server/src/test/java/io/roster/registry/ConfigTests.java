@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @TestPropertySource(properties = "test.own=config")
-class ConfigTests extends ServerTests {
+class ConfigTests extends AbstractServerTests {
 
 	@Autowired
 	private ConfigTree tree;

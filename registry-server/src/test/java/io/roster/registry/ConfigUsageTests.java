@@ -23,7 +23,7 @@ import static org.awaitility.Awaitility.await;
  * {@code "}.
  */
 @TestPropertySource(properties = "test.own=config-usage")
-class ConfigUsageTests extends ServerTests {
+class ConfigUsageTests extends AbstractServerTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 

@@ -25,7 +25,7 @@ import static org.awaitility.Awaitility.await;
  * in src/tests/acceptance.
  */
 @TestPropertySource(properties = "test.own=consul")
-class ConsulTests extends ServerTests {
+class ConsulTests extends AbstractServerTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 

@@ -41,7 +41,7 @@ import static org.awaitility.Awaitility.await;
  * in src/tests/acceptance.
  */
 @TestPropertySource(properties = "test.own=eureka")
-class EurekaTests extends ServerTests {
+class EurekaTests extends AbstractServerTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @TestPropertySource(properties = "test.own=rest")
-class RestRegistrationTests extends ServerTests {
+class RestRegistrationTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/api/v1/services/pay;eu/instances", "/api/v1/services/pay;/instances",

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @TestPropertySource(properties = "test.own=services")
-class ServicesTests extends ServerTests {
+class ServicesTests extends AbstractServerTests {
 
 	@Test
 	void listsInstancesWithAllThatTheirNodesSay() throws Exception {

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @TestPropertySource(properties = "test.own=znodes")
-class ZnodesTests extends ServerTests {
+class ZnodesTests extends AbstractServerTests {
 
 	private static final String API = "/api/v1/znodes";
 
