@@ -9,6 +9,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * after the other, beside those with applications of their own.
  */
 @Execution(ExecutionMode.SAME_THREAD)
-abstract class AbstractRegistryTests extends AbstractServerTests {
+public abstract class AbstractRegistryTests extends AbstractServerTests {
 
 }

@@ -22,7 +22,7 @@ import org.springframework.test.context.ContextConfiguration;
 		properties = { "roster.stream.heartbeat=200ms", "roster.stream.buffer=100", "encrypt.key=of-all-applications",
 				// Tomcat cuts off a reader that does not read for so long.
 				"server.tomcat.connection-timeout=2m" })
-abstract class AbstractServerTests {
+public abstract class AbstractServerTests {
 
 	@LocalServerPort
 	private int port;
@@ -32,27 +32,27 @@ abstract class AbstractServerTests {
 	private String connectString;
 
 	@SuppressWarnings("NullAway.Init")
-	ApiClient api;
+	protected ApiClient api;
 
 	@SuppressWarnings("NullAway.Init")
-	Nodes nodes;
+	protected Nodes nodes;
 
 	@BeforeEach
-	void open() throws InterruptedException {
+	protected void open() throws InterruptedException {
 		this.api = new ApiClient(this.port);
 		this.nodes = new Nodes(this.connectString);
 	}
 
 	@AfterEach
-	void close() {
+	protected void close() {
 		this.nodes.close();
 	}
 
-	String connectString() {
+	protected String connectString() {
 		return this.connectString;
 	}
 
-	int port() {
+	protected int port() {
 		return this.port;
 	}
 

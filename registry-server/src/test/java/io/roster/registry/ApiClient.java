@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Calls a registry server as any program would.
  */
-final class ApiClient {
+public final class ApiClient {
 
 	private static final JsonMapper json = JsonMapper.builder().build();
 
@@ -27,20 +27,20 @@ final class ApiClient {
 
 	private final String base;
 
-	ApiClient(int port) {
+	public ApiClient(int port) {
 		this.base = "http://127.0.0.1:" + port;
 	}
 
-	HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
+	public HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
 		return this.http.send(request(path, headers).build(), BodyHandlers.ofString());
 	}
 
-	HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
+	public HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
 		return this.http.send(request(path).method(method, HttpRequest.BodyPublishers.noBody()).build(),
 				BodyHandlers.ofString());
 	}
 
-	HttpResponse<String> send(String method, String path, String body, String... headers)
+	public HttpResponse<String> send(String method, String path, String body, String... headers)
 			throws IOException, InterruptedException {
 		HttpRequest.Builder request = request(path, "Content-Type", "application/json");
 		for (int i = 0; i < headers.length; i += 2) {
@@ -50,17 +50,17 @@ final class ApiClient {
 				BodyHandlers.ofString());
 	}
 
-	CompletableFuture<HttpResponse<String>> getLater(String path) {
+	public CompletableFuture<HttpResponse<String>> getLater(String path) {
 		return this.http.sendAsync(request(path).build(), BodyHandlers.ofString());
 	}
 
-	JsonNode json(String path) throws IOException, InterruptedException {
+	public JsonNode json(String path) throws IOException, InterruptedException {
 		HttpResponse<String> response = get(path);
 		assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(200);
 		return json(response);
 	}
 
-	EventReader stream(String path, String... headers) {
+	public EventReader stream(String path, String... headers) {
 		return EventReader.open(this.http, request(path, headers)).awaitOpen();
 	}
 
@@ -73,12 +73,12 @@ final class ApiClient {
 		return request;
 	}
 
-	static JsonNode json(HttpResponse<String> response) {
+	public static JsonNode json(HttpResponse<String> response) {
 		return json.readTree(response.body());
 	}
 
 	/** An object of texts, each behind its name. */
-	static String body(String... namesAndTexts) {
+	public static String body(String... namesAndTexts) {
 		ObjectNode body = json.createObjectNode();
 		for (int i = 0; i < namesAndTexts.length; i += 2) {
 			body.put(namesAndTexts[i], namesAndTexts[i + 1]);
@@ -86,7 +86,7 @@ final class ApiClient {
 		return body.toString();
 	}
 
-	static JsonNode parse(String text) {
+	public static JsonNode parse(String text) {
 		return json.readTree(text);
 	}
 

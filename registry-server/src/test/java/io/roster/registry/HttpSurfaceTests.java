@@ -18,6 +18,7 @@ import io.roster.http.openapi.OpenApiLines;
 import io.roster.http.openapi.OpenApiLint;
 import io.roster.http.openapi.ReleasedLines;
 import io.roster.http.problem.ProblemCatalog;
+import io.roster.registry.ensemble.members.ElectionsTests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -20,22 +20,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Makes and deletes instances as other programs do, with a session of its own.
  */
-final class Nodes implements AutoCloseable {
+public final class Nodes implements AutoCloseable {
 
 	private final CuratorFramework client;
 
-	Nodes(String connectString) throws InterruptedException {
+	public Nodes(String connectString) throws InterruptedException {
 		this.client = CuratorFrameworkFactory.newClient(connectString, 10_000, 10_000, new RetryForever(100));
 		this.client.start();
 		assertThat(this.client.blockUntilConnected(30, TimeUnit.SECONDS)).isTrue();
 	}
 
 	/** Creates an instance with the data of Curator's serializer; returns its id. */
-	String add(String service, int port) throws Exception {
+	public String add(String service, int port) throws Exception {
 		return add(service, instance(service, port, "UP"));
 	}
 
-	String add(String service, String data) throws Exception {
+	public String add(String service, String data) throws Exception {
 		String path = this.client.create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
@@ -43,36 +43,36 @@ final class Nodes implements AutoCloseable {
 		return path.substring(path.lastIndexOf('/') + 1);
 	}
 
-	void addPersistent(String service, int port) throws Exception {
+	public void addPersistent(String service, int port) throws Exception {
 		this.client.create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
 			.forPath("/servers/" + service, instance(service, port, "UP").getBytes(StandardCharsets.UTF_8));
 	}
 
-	void set(String id, String data) throws Exception {
+	public void set(String id, String data) throws Exception {
 		this.client.setData().forPath("/servers/" + id, data.getBytes(StandardCharsets.UTF_8));
 	}
 
-	void remove(String id) throws Exception {
+	public void remove(String id) throws Exception {
 		this.client.delete().forPath("/servers/" + id);
 	}
 
 	/** Writes a persistent znode, whether it is there or not. */
-	void write(String path, String data) throws Exception {
+	public void write(String path, String data) throws Exception {
 		this.client.create().orSetData().creatingParentsIfNeeded().forPath(path, data.getBytes(StandardCharsets.UTF_8));
 	}
 
 	/** Deletes a znode and all below it. */
-	void delete(String path) throws Exception {
+	public void delete(String path) throws Exception {
 		this.client.delete().deletingChildrenIfNeeded().forPath(path);
 	}
 
-	void addMany(String prefix, int count) throws Exception {
+	public void addMany(String prefix, int count) throws Exception {
 		inTransactions(count, (i) -> Op.create(prefix + i, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
 	}
 
-	void deleteMany(String prefix, int count) throws Exception {
+	public void deleteMany(String prefix, int count) throws Exception {
 		inTransactions(count, (i) -> Op.delete(prefix + i, -1));
 	}
 
@@ -82,24 +82,24 @@ final class Nodes implements AutoCloseable {
 		}
 	}
 
-	void commit(List<Op> changes) throws Exception {
+	public void commit(List<Op> changes) throws Exception {
 		this.client.getZookeeperClient().getZooKeeper().multi(changes);
 	}
 
-	boolean exists(String path) throws Exception {
+	public boolean exists(String path) throws Exception {
 		return this.client.checkExists().forPath(path) != null;
 	}
 
 	/** Permits something to everybody, and nothing else to anybody. */
-	void permit(String path, int permissions) throws Exception {
+	public void permit(String path, int permissions) throws Exception {
 		this.client.setACL().withACL(List.of(new ACL(permissions, Ids.ANYONE_ID_UNSAFE))).forPath(path);
 	}
 
-	String read(String path, Stat stat) throws Exception {
+	public String read(String path, Stat stat) throws Exception {
 		return new String(this.client.getData().storingStatIn(stat).forPath(path), StandardCharsets.UTF_8);
 	}
 
-	static String instance(String service, int port, String status) {
+	public static String instance(String service, int port, String status) {
 		return """
 				{"name":"%s","id":"x","address":"127.0.0.1","port":%d,"sslPort":null,"payload":{"@class":\
 				"org.springframework.cloud.zookeeper.discovery.ZookeeperInstance","id":"x","name":"%s","metadata":\

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What every error must be.
  */
-final class Problems {
+public final class Problems {
 
 	private Problems() {
 	}
 
-	static void assertProblem(HttpResponse<String> response, int status, String type) {
+	public static void assertProblem(HttpResponse<String> response, int status, String type) {
 		assertThat(response.statusCode()).as("%s", response.body()).isEqualTo(status);
 		assertThat(response.headers().firstValue("content-type")).hasValue("application/problem+json");
 		JsonNode problem = ApiClient.json(response);

@@ -1,0 +1,187 @@
+package io.roster.registry.config;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.roster.registry.AbstractServerTests;
+import io.roster.registry.ApiClient;
+import io.roster.registry.Problems;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.web.util.UriUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What one transaction changes. In the JSON, {@code '} stands for {@code "}. */
+@TestPropertySource(properties = "test.own=config-steps")
+class ConfigStepTests extends AbstractServerTests {
+
+	@Test
+	void aWriteRemovesTheTwinInFolders() throws Exception {
+		this.nodes.write("/config/twins/pay/limit", "200");
+		this.nodes.write("/config/twins/pay.limit", "100");
+		assertThat(values("twins")).containsExactly("pay.limit=100");
+		this.api.send("PUT", "/api/v1/config/twins/pay.limit", ApiClient.body("value", "101"));
+		assertThat(this.nodes.exists("/config/twins/pay")).isFalse();
+		assertThat(values("twins")).containsExactly("pay.limit=101");
+	}
+
+	@Test
+	void aDeletionRemovesAllTwinsAndTheirEmptyFoldersButNotTheApplication() throws Exception {
+		for (String path : List.of("logging/level/probe", "logging.level/probe", "logging.level.probe")) {
+			this.nodes.write("/config/folders/" + path, "DEBUG");
+		}
+		assertThat(this.api.send("DELETE", "/api/v1/config/folders/logging.level.probe").statusCode()).isEqualTo(204);
+		assertThat(values("folders")).isEmpty();
+		assertThat(this.nodes.exists("/config/folders")).isTrue();
+	}
+
+	@Test
+	void aFolderStaysWithItsValueOrAnotherChild() throws Exception {
+		for (String path : List.of("a", "a/b", "c/d", "c/e", "f/g", "f/h")) {
+			this.nodes.write("/config/stays/" + path, "1");
+		}
+		assertThat(step("stays",
+				"{'key':'a.b','delete':true},{'key':'c.d','delete':true},"
+						+ "{'key':'f.g','delete':true},{'key':'f.h','delete':true},{'key':'f','value':''}")
+			.statusCode()).isEqualTo(200);
+		assertThat(values("stays")).containsExactly("a=1", "c.e=1", "f=");
+		Problems.assertProblem(step("stays", "{'key':'c','value':''}"), 400, "invalid-request");
+	}
+
+	@Test
+	void aStepIsOneTransactionWithHistoryAndChangeLog() throws Exception {
+		this.nodes.write("/config/step/old", "1");
+		HttpResponse<String> written = step("step",
+				"{'key':'a','value':'1','version':'0'},{'key':'old','delete':true},{'key':'a','value':'2','profile':'dev'}");
+		String version = ApiClient.json(written).get("version").asString();
+		for (String path : List.of("/config/step/a", "/config/step,dev/a")) {
+			Stat stat = new Stat();
+			this.nodes.read(path, stat);
+			assertThat(stat.getMzxid()).hasToString(version);
+		}
+		assertThat(values("step")).containsExactly("a=1");
+		JsonNode versions = this.api.json("/api/v1/config/step/old/versions").get("versions");
+		assertThat(versions.findValuesAsString("version")).hasSize(2).startsWith(version);
+		assertThat(versions.get(0).get("reason").asString()).isEqualTo("together");
+		assertThat(this.api.json("/api/v1/changes?limit=1000").findValuesAsString("revision"))
+			.filteredOn(version::equals)
+			.hasSize(3);
+	}
+
+	@Test
+	void oneConditionThatFailsStopsTheWholeStep() throws Exception {
+		this.nodes.write("/config/whole/b", "1");
+		for (String version : List.of("0", "1")) {
+			Problems.assertProblem(
+					step("whole", "{'key':'a','value':'2'},{'key':'b','value':'2','version':'" + version + "'}"), 412,
+					"config-changed");
+		}
+		assertThat(values("whole")).containsExactly("b=1");
+	}
+
+	@Test
+	void theRulesSeeTheValuesOfAStepTogether() throws Exception {
+		Problems.assertProblem(step("cycle", "{'key':'a','value':'${b}'},{'key':'b','value':'${a}'}"), 400,
+				"invalid-request");
+		this.nodes.write("/config/cycle/b", "${a}");
+		assertThat(values("cycle")).containsExactly("b=${a}");
+		assertThat(step("cycle", "{'key':'a','value':'${b}'},{'key':'b','value':'1'}").statusCode()).isEqualTo(200);
+	}
+
+	@Test
+	@Tag("slow")
+	void aStepThatIsTooLargeIsRejectedAndALargeOneIsWritten() throws Exception {
+		HttpResponse<String> rejected = step("huge", many(10, 60_000));
+		Problems.assertProblem(rejected, 413, "too-large-for-zookeeper");
+		assertThat(rejected.body()).contains("smaller steps");
+		assertThat(values("huge")).isEmpty();
+		assertThat(step("huge", many(300, 10)).statusCode()).isEqualTo(200);
+		assertThat(values("huge")).hasSize(300);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "null", "{'key':'a'}", "{'value':'1'}", "{'key':'a','value':'1','delete':true}",
+			"{'key':'a','value':'1'},{'key':'a','value':'2'}", "{'key':'a/b','value':'1'}",
+			"{'key':'a','value':'1','version':'x'}", "{'key':'a','value':'1','profile':'a/b'}" })
+	void aStepThatCannotBeIsRejected(String changes) throws Exception {
+		Problems.assertProblem(step("invalid", changes), 400, "invalid-request");
+	}
+
+	@Test
+	void aFileReplacesListsAndOtherSpellingsAndLeavesTheRest() throws Exception {
+		for (String key : List.of("stops[0]", "stops[1]", "max-wait", "other")) {
+			this.nodes.write("/config/file/" + key, "a");
+		}
+		JsonNode diff = ApiClient
+			.json(diff("file", "stops: [a]\nmaxWait: 3s\n---\nspring.config.activate.on-profile: dev\nb: 1"));
+		assertThat(diff.get("changes").valueStream())
+			.map((line) -> line.path("profile").asString("") + " " + line.get("key").asString() + "="
+					+ line.path("value").asString("(none)"))
+			.containsExactly(" max-wait=(none)", " maxWait=3s", " stops[1]=(none)", "dev b=1");
+		assertThat(diff.get("unchanged").findValuesAsString("key")).containsExactly("stops[0]");
+		assertThat(values("file")).hasSize(4);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a: ${a}", "a b: 1", "a: [", "a: 1\n---\nspring.config.activate.on-profile: test\nb: 1" })
+	void aFileThatCannotBeWrittenIsRejectedByItsDiff(String text) throws Exception {
+		Problems.assertProblem(diff("file,dev", text), 400, "invalid-request");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "errors: {503: later}", "errors: {0: none}", "errors[503]=later", "errors: {503: [a]}",
+			"errors: {}" })
+	void aFileLeavesTheOtherEntriesOfAMapWithNumbers(String text) throws Exception {
+		String application = "numbers" + text.hashCode();
+		step(application, "{'key':'errors[404]','value':'gone'},{'key':'errors[500]','value':'sorry'}");
+		assertThat(values(application)).hasSize(2);
+		assertThat(ApiClient.json(diff(application, text)).get("changes").findValuesAsString("key"))
+			.doesNotContain("errors[404]", "errors[500]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cors[/**].origin", "cors.[/a/{id:[0-9]+}]", "fares.Köln", "fares.New York", "[404]" })
+	void aKeyThatSpringBootReadsIsImportedListedAndDeleted(String key) throws Exception {
+		String application = "keys" + key.hashCode();
+		assertThat(ApiClient.json(diff(application, "'" + key + "': x")).findValuesAsString("key"))
+			.containsExactly(key);
+		step(application, "{'key':'" + key + "','value':'x'}");
+		assertThat(values(application)).containsExactly(key + "=x");
+		String path = "/api/v1/config/" + application + "/" + UriUtils.encode(key, "UTF-8");
+		assertThat(this.api.send("DELETE", path).statusCode()).isEqualTo(204);
+		assertThat(this.api.json(path + "/versions").get("versions")).hasSize(2);
+	}
+
+	private static String many(int count, int size) {
+		return IntStream.range(0, count)
+			.mapToObj((i) -> "{'key':'k%d','value':'%s'}".formatted(i, "x".repeat(size)))
+			.collect(Collectors.joining(","));
+	}
+
+	private HttpResponse<String> step(String application, String changes) throws Exception {
+		return this.api.send("POST", "/api/v1/config/" + application,
+				("{'reason':'together','changes':[" + changes + "]}").replace('\'', '"'));
+	}
+
+	private HttpResponse<String> diff(String application, String text) throws Exception {
+		return this.api.send("POST", "/api/v1/config/" + application + "/file/diff", ApiClient.body("text", text));
+	}
+
+	private List<String> values(String application) throws Exception {
+		return this.api.json("/api/v1/config/" + application)
+			.get("properties")
+			.propertyStream()
+			.map((each) -> each.getKey() + "=" + each.getValue().get("value").asString())
+			.toList();
+	}
+
+}
