@@ -83,10 +83,10 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * @param ttl how long the instance stays when no replica renews it
 	 */
 	ClientRegistration replicated(boolean works, Duration ttl) {
-		ObjectNode fields = ((ObjectNode) this.registration.fields()).put(REPLICATED, true);
+		((ObjectNode) this.registration.fields()).put(REPLICATED, true);
 		InstanceData data = this.registration.data()
 			.withStatus(works ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE);
-		return new ClientRegistration(this.registration.service(), data, ttl, fields);
+		return this.registration.copy(data, ttl, List.of());
 	}
 
 	/** In Consul, an id is always unique at its node alone. */

@@ -64,7 +64,19 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	 */
 	ClientRegistration withChecks(List<HealthCheck> checks) {
 		InstanceData own = this.checks.isEmpty() ? this.data : this.data.withStatus(InstanceStatus.UP);
-		return new ClientRegistration(this.service, own, this.ttl, this.fields, checks);
+		return copy(own, this.ttl, checks);
+	}
+
+	/**
+	 * Returns a copy with the given values. Every copy is created here, so that a new
+	 * component is passed on in one place.
+	 * @param data what every consumer sees
+	 * @param ttl how long the instance stays without a heartbeat
+	 * @param checks the checks of the instance
+	 * @return the copy, which shares its {@link #fields()} with this registration
+	 */
+	public ClientRegistration copy(InstanceData data, Duration ttl, List<HealthCheck> checks) {
+		return new ClientRegistration(this.service, data, ttl, this.fields, checks);
 	}
 
 }

@@ -65,6 +65,36 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	private static final int USUAL_WEIGHT = 1;
 
 	/**
+	 * Creates an instance from its registered data and the details of its znode.
+	 * @param id the name of the znode
+	 * @param name the name of the service
+	 * @param sequence see {@link #sequence()}
+	 * @param path the absolute path of the znode
+	 * @param data the registered data
+	 * @param registeredAt see {@link #registeredAt()}
+	 * @param layout the layout in which the instance was found
+	 * @param czxid see {@link #czxid()}
+	 * @param registrationId see {@link #registrationId()}
+	 * @param registrationTime see {@link #registrationTime()}
+	 * @param suspect see {@link #suspect()}
+	 * @return the instance
+	 */
+	public static Instance of(String id, String name, @Nullable Integer sequence, String path, InstanceData data,
+			@Nullable Instant registeredAt, Layout layout, long czxid, @Nullable String registrationId,
+			@Nullable Instant registrationTime, boolean suspect) {
+		return new Instance(id, name, sequence, path, data.address(), data.port(), data.secure(), data.status(),
+				data.metadata(), registeredAt, layout, czxid, registrationId, registrationTime, suspect);
+	}
+
+	/**
+	 * Returns the registered data, without the details of the znode.
+	 * @return a copy of the data
+	 */
+	public InstanceData data() {
+		return new InstanceData(this.address, this.port, this.secure, this.status, this.metadata);
+	}
+
+	/**
 	 * Whether the instance can get new requests.
 	 * @return {@code true} if the instance has an address and is UP
 	 */
@@ -103,16 +133,18 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	}
 
 	Instance asSuspect() {
-		return new Instance(this.id, this.name, this.sequence, this.path, this.address, this.port, this.secure,
-				this.status, this.metadata, this.registeredAt, this.layout, this.czxid, this.registrationId,
-				this.registrationTime, true);
+		return copy(data(), true);
 	}
 
 	/** The same instance, with other data. */
 	Instance withData(InstanceData data) {
-		return new Instance(this.id, this.name, this.sequence, this.path, data.address(), data.port(), data.secure(),
-				data.status(), data.metadata(), this.registeredAt, this.layout, this.czxid, this.registrationId,
-				this.registrationTime, this.suspect);
+		return copy(data, this.suspect);
+	}
+
+	/** Creates every copy, so that a new component is passed on in one place. */
+	private Instance copy(InstanceData data, boolean suspect) {
+		return of(this.id, this.name, this.sequence, this.path, data, this.registeredAt, this.layout, this.czxid,
+				this.registrationId, this.registrationTime, suspect);
 	}
 
 }

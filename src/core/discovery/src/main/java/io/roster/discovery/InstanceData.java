@@ -97,12 +97,23 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	}
 
 	/**
+	 * Returns the same data with another address.
+	 * @param address a host name or an IP address; {@code null} only if there is no port
+	 * @return the new data
+	 * @throws IllegalArgumentException if the address is not a host, or if the new data
+	 * would have only an address or only a port
+	 */
+	public InstanceData withAddress(@Nullable String address) {
+		return copy(address, this.secure, this.status, this.metadata);
+	}
+
+	/**
 	 * Returns the same data with or without TLS.
 	 * @param secure whether the instance uses TLS
 	 * @return the new data
 	 */
 	public InstanceData withSecure(boolean secure) {
-		return new InstanceData(this.address, this.port, secure, this.status, this.metadata);
+		return copy(this.address, secure, this.status, this.metadata);
 	}
 
 	/**
@@ -111,7 +122,7 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	 * @return the new data
 	 */
 	public InstanceData withStatus(InstanceStatus status) {
-		return new InstanceData(this.address, this.port, this.secure, status, this.metadata);
+		return copy(this.address, this.secure, status, this.metadata);
 	}
 
 	/**
@@ -120,7 +131,13 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	 * @return the new data
 	 */
 	public InstanceData withMetadata(Map<String, String> metadata) {
-		return new InstanceData(this.address, this.port, this.secure, this.status, metadata);
+		return copy(this.address, this.secure, this.status, metadata);
+	}
+
+	/** Creates every copy, so that a new component is passed on in one place. */
+	private InstanceData copy(@Nullable String address, boolean secure, InstanceStatus status,
+			Map<String, String> metadata) {
+		return new InstanceData(address, this.port, secure, status, metadata);
 	}
 
 }

@@ -47,9 +47,8 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		}
 		Stat stat = node.stat();
 		Instant registeredAt = (stat != null) ? Instant.ofEpochMilli(stat.getCtime()) : null;
-		Instance instance = new Instance(node.name(), place.service(), place.sequence(), node.path(), data.address(),
-				data.port(), data.secure(), data.status(), data.metadata(), registeredAt, place.layout(), node.czxid(),
-				content.registrationId(), content.registrationTime(), false);
+		Instance instance = Instance.of(node.name(), place.service(), place.sequence(), node.path(), data, registeredAt,
+				place.layout(), node.czxid(), content.registrationId(), content.registrationTime(), false);
 		return new InstanceVersion(instance, InstanceVersion.revision(node));
 	}
 

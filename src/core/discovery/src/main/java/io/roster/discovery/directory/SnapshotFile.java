@@ -159,10 +159,9 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 		InstanceVersion read() {
 			InstanceData data = new InstanceData(this.address, this.port, this.secure, required(this.status),
 					required(this.metadata));
-			Instance instance = new Instance(required(this.id), required(this.service), this.sequence,
-					required(this.path), data.address(), data.port(), data.secure(), data.status(), data.metadata(),
-					instant(this.registeredAt), required(this.layout), this.czxid, this.registrationId,
-					instant(this.registrationTime), this.suspect);
+			Instance instance = Instance.of(required(this.id), required(this.service), this.sequence,
+					required(this.path), data, instant(this.registeredAt), required(this.layout), this.czxid,
+					this.registrationId, instant(this.registrationTime), this.suspect);
 			return new InstanceVersion(instance, this.revision);
 		}
 

@@ -129,9 +129,8 @@ public final class Reserves implements AutoCloseable {
 	private static Stream<Instance> instances(String service, Node centre) {
 		return ReserveFormat.read(centre).entrySet().stream().map((each) -> {
 			InstanceData data = each.getValue();
-			return new Instance(centre.name() + "/" + each.getKey(), Lanes.registeredName(service, Lanes.RESERVE), null,
-					centre.path() + "/" + each.getKey(), data.address(), data.port(), data.secure(), data.status(),
-					data.metadata(), null, Layout.SEQUENTIAL, 0, null, null, false);
+			return Instance.of(centre.name() + "/" + each.getKey(), Lanes.registeredName(service, Lanes.RESERVE), null,
+					centre.path() + "/" + each.getKey(), data, null, Layout.SEQUENTIAL, 0, null, null, false);
 		});
 	}
 

@@ -282,8 +282,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 			return;
 		}
 		InstanceData own = this.ownData.of(added.instance, added.localPort, this.localPort);
-		InstanceData data = new InstanceData(this.address.now(added.instance.getAddress()), own.port(), own.secure(),
-				own.status(), own.metadata());
+		InstanceData data = own.withAddress(this.address.now(added.instance.getAddress()));
 		String reason = reasonForOutOfService();
 		InstanceData effective = (reason != null && data.status() == InstanceStatus.UP) ? outOfService(data, reason)
 				: data;
