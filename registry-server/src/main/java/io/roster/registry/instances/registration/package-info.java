@@ -23,6 +23,23 @@
  * {@code Heartbeats} renews the record. Without heartbeats, {@code RegistrationExpiry}
  * ends the registration.
  * <p>
+ * <b>The two mirrors lag behind each other.</b> One transaction writes the instance and
+ * the record, but each znode has its own mirror, and either mirror may show the change
+ * first. For a moment, a registration then looks as if one of its znodes were deleted.
+ * <ul>
+ * <li>A request does not conclude from the mirrors that a znode is missing.
+ * {@code RegistrationLookup} asks ZooKeeper. The record does not name its instance, so
+ * the lookup waits until the mirror of the instances has reached the record.</li>
+ * <li>A change names the versions that it has read. It fails if a mirror was behind, and
+ * is planned again.</li>
+ * <li>{@code RegistrationLimits} keeps the room for a write reserved until both znodes
+ * show.</li>
+ * <li>An expiry moves the address from the instance to the record. In between, the
+ * registration is still found at its last address.</li>
+ * <li>{@code RegistrationRepair} waits for two seconds, and asks ZooKeeper, before it
+ * restores a znode.</li>
+ * </ul>
+ * <p>
  * <b>A click on Drain stops the requests to an instance.</b> The scripts of the console
  * are in {@code registry-server/src/main/resources/static/assets}.
  * <ol>

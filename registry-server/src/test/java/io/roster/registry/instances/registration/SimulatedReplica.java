@@ -2,6 +2,7 @@ package io.roster.registry.instances.registration;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 import io.roster.coordination.MemoryConnection;
@@ -17,19 +18,30 @@ final class SimulatedReplica {
 
 	final MemoryConnection connection;
 
+	final RegistrationNodes nodes;
+
 	final Registrations registrations;
 
 	final RegistrationExpiry expiry;
 
 	SimulatedReplica(MemoryEnsemble ensemble, LongSupplier ticker, Clock clock) {
-		this.connection = new MemoryConnection(ensemble, true);
-		Mirror instances = this.connection.mirror(INSTANCES);
-		Mirror records = this.connection.mirror(RegistrationRecord.ROOT);
-		RegistrationNodes nodes = new RegistrationNodes(instances, records, this.connection::znodes);
-		RegistrationLimits limits = new RegistrationLimits(nodes, new RegistrationProperties(Duration.ofSeconds(30),
-				Duration.ofSeconds(1), Duration.ofDays(1), DataSize.ofKilobytes(768), DataSize.ofMegabytes(32), 75));
-		this.registrations = new Registrations(nodes, limits, ticker, clock);
-		this.expiry = new RegistrationExpiry(nodes, this.registrations, ticker, clock, Runnable::run);
+		this(new MemoryConnection(ensemble, true), Map.of(), ticker, clock);
+	}
+
+	/**
+	 * Creates a replica that mirrors some roots over other connections, which may lag.
+	 */
+	SimulatedReplica(MemoryConnection connection, Map<String, MemoryConnection> byRoot, LongSupplier ticker,
+			Clock clock) {
+		this.connection = connection;
+		Mirror instances = byRoot.getOrDefault(INSTANCES, connection).mirror(INSTANCES);
+		Mirror records = byRoot.getOrDefault(RegistrationRecord.ROOT, connection).mirror(RegistrationRecord.ROOT);
+		this.nodes = new RegistrationNodes(instances, records, this.connection::znodes);
+		RegistrationLimits limits = new RegistrationLimits(this.nodes,
+				new RegistrationProperties(Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofDays(1),
+						DataSize.ofKilobytes(768), DataSize.ofMegabytes(32), 75));
+		this.registrations = new Registrations(this.nodes, limits, ticker, clock);
+		this.expiry = new RegistrationExpiry(this.nodes, this.registrations, ticker, clock, Runnable::run);
 		this.expiry.start();
 	}
 
