@@ -1,21 +1,18 @@
 package io.roster.registry.instances.registration;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.roster.coordination.Node;
-import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
+import io.roster.registry.instances.registration.RegistrationWriter.Write;
+import io.roster.registry.instances.registration.RegistrationWriter.Written;
 import lombok.RequiredArgsConstructor;
-import org.apache.zookeeper.Op;
 
 /**
  * Keeps registrations for another TTL. A heartbeat writes the record and leaves the
@@ -26,15 +23,11 @@ import org.apache.zookeeper.Op;
 @RequiredArgsConstructor
 final class Heartbeats {
 
-	/** A record is written at most so often in its TTL. */
-	private static final int WRITES_PER_TTL = 3;
-
 	private final RegistrationNodes nodes;
 
-	private final LongSupplier ticker;
+	private final RegistrationWriter writer;
 
-	/** By record, when the last write of this replica was sent that was confirmed. */
-	private final Map<String, Long> written = new ConcurrentHashMap<>();
+	private final LongSupplier ticker;
 
 	/**
 	 * Keeps a registration.
@@ -48,62 +41,37 @@ final class Heartbeats {
 	CompletableFuture<Supplier<Registered>> heartbeat(String id, RegistrationLookup lookup,
 			Predicate<Registration> expected, RegistrationOwner caller) {
 		Znodes znodes = this.nodes.znodes();
-		Registration mirrored = lookup.mirrored();
-		return ((mirrored.isComplete() && expected.test(mirrored)) ? CompletableFuture.completedFuture(mirrored)
-				: lookup.ask(znodes).thenApply((asked) -> {
-					if (asked.isComplete() && !expected.test(asked)) {
-						throw Registrations.gone(id);
-					}
-					return asked;
-				}))
-			.thenCompose((found) -> write(znodes, id, lookup, found, caller, Registrations.TRIES));
+		Write write = new Write(znodes, null, () -> lookup.ask(znodes), (found, last) -> found.heartbeat(id, caller));
+		return find(znodes, id, lookup, expected).thenCompose((found) -> this.writer.write(write, found))
+			.thenApply((written) -> kept(id, written));
 	}
 
-	private CompletableFuture<Supplier<Registered>> write(Znodes znodes, String id, RegistrationLookup lookup,
-			Registration found, RegistrationOwner caller, int tries) {
-		Node instance = found.instanceNode();
-		String recordPath = found.recordPath();
-		RegistrationRecord record = found.record();
-		if (instance == null || (recordPath != null && record == null)) {
-			throw Registrations.gone(id);
+	private static CompletableFuture<Registration> find(Znodes znodes, String id, RegistrationLookup lookup,
+			Predicate<Registration> expected) {
+		Registration mirrored = lookup.mirrored();
+		if (mirrored.isComplete() && expected.test(mirrored)) {
+			return CompletableFuture.completedFuture(mirrored);
 		}
-		if (recordPath == null || record == null) {
-			throw Registrations.foreign(id);
-		}
-		caller.requireOwn(id, record);
-		long now = this.ticker.getAsLong();
-		Long last = this.written.get(recordPath);
-		if (last != null && now - last < record.ttl().toNanos() / WRITES_PER_TTL) {
-			return CompletableFuture.completedFuture(() -> registered(instance, record.ttl(), last));
-		}
-		List<Op> ops = List.of(Op.check(instance.path(), Znodes.ANY), Op.setData(recordPath,
-				Objects.requireNonNull(found.recordNode()).data(), Registration.version(found.recordNode())));
-		return znodes.commit(ops).thenCompose((reply) -> {
-			if (reply.outcome() == Outcome.BAD_VERSION && tries > 1) {
-				// Another replica has written, perhaps more than a heartbeat.
-				return lookup.ask(znodes).thenCompose((asked) -> write(znodes, id, lookup, asked, caller, tries - 1));
+		return lookup.ask(znodes).thenApply((asked) -> {
+			if (asked.isComplete() && !expected.test(asked)) {
+				throw Registration.gone(id);
 			}
-			if (!reply.decided().isDone()) {
-				this.written.remove(recordPath);
-				throw Registrations.gone(id);
-			}
-			this.written.put(recordPath, now);
-			return CompletableFuture.completedFuture(() -> registered(instance, record.ttl(), now));
+			return asked;
 		});
 	}
 
-	/** A write to a record was confirmed, which was sent at a time of the ticker. */
-	void wrote(String recordPath, long sent) {
-		this.written.put(recordPath, sent);
-	}
-
-	/** The record is gone. */
-	void forget(String recordPath) {
-		this.written.remove(recordPath);
+	private Supplier<Registered> kept(String id, Written written) {
+		if (!written.reply().isDone()) {
+			throw Registration.gone(id);
+		}
+		Registration result = written.plan().result();
+		Node instance = Objects.requireNonNull(result.instanceNode());
+		Duration ttl = Objects.requireNonNull(result.record()).ttl();
+		return () -> registered(instance, ttl, written.sent());
 	}
 
 	Registered registered(Node node, Duration ttl, long sent) {
-		Instance instance = this.nodes.parse(node);
+		Instance instance = this.nodes.layout().parse(node);
 		if (instance == null) {
 			throw new IllegalStateException(node.path() + " is no instance");
 		}

@@ -2,10 +2,10 @@ package io.roster.registry.instances.registration;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.thread.Tasks;
@@ -13,9 +13,9 @@ import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceFormat;
 import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.RegistrationWriter.Write;
+import io.roster.registry.instances.registration.RegistrationWriter.Written;
 import lombok.RequiredArgsConstructor;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.proto.CreateRequest;
 
 /**
  * Registers the instances of Roster's own API for {@link Registrations}. Each call gets a
@@ -26,11 +26,9 @@ final class OwnApiRegistrations {
 
 	private final RegistrationNodes nodes;
 
-	private final RegistrationLimits limits;
+	private final RegistrationWriter writer;
 
 	private final Heartbeats heartbeats;
-
-	private final LongSupplier ticker;
 
 	private final Clock clock;
 
@@ -45,49 +43,48 @@ final class OwnApiRegistrations {
 		// The work needs the answer, so the answer is made first.
 		CompletableFuture<CompletableFuture<Registered>> work = new CompletableFuture<>();
 		CompletableFuture<Registered> answer = Tasks.bounded(work.thenCompose(Function.identity()));
-		work.complete(register(this.nodes.znodes(), said, caller, answer, Registrations.TRIES));
+		Znodes znodes = this.nodes.znodes();
+		Write write = new Write(znodes, caller, () -> withNewId(znodes),
+				(none, last) -> plan(none, said, caller, answer, last));
+		work.complete(withNewId(znodes).thenCompose((none) -> this.writer.write(write, none))
+			.thenCompose((written) -> registered(znodes, said, written)));
 		return answer;
 	}
 
 	/**
-	 * The mirrors first catch up with other replicas, because they show the predecessors.
-	 * @param answer what the client gets
+	 * Returns an empty registration. Each try has a new id, because the random number of
+	 * the last one may be taken. The mirrors first catch up with other replicas, because
+	 * they show the predecessors.
 	 */
-	private CompletableFuture<Registered> register(Znodes znodes, ClientRegistration said, RegistrationOwner caller,
-			CompletableFuture<?> answer, int tries) {
+	private CompletableFuture<Registration> withNewId(Znodes znodes) {
+		String recordPath = RegistrationRecord.path(RegistrationKey.newRegistrationId());
 		return znodes.sync()
 			.thenApply(Reply::required)
 			.thenCompose((synced) -> this.nodes.caughtUp())
-			.thenCompose((done) -> create(znodes, said, caller, answer, tries));
+			.thenApply((done) -> Registration.of(this.nodes.layout(), null, recordPath, null, List.of()));
 	}
 
-	private CompletableFuture<Registered> create(Znodes znodes, ClientRegistration said, RegistrationOwner caller,
-			CompletableFuture<?> answer, int tries) {
-		String id = RegistrationKey.newRegistrationId();
-		String recordPath = RegistrationRecord.path(id);
-		Registration none = Registration.of(this.nodes, null, recordPath, null, List.of());
+	private RegistrationPlan plan(Registration none, ClientRegistration said, RegistrationOwner caller,
+			CompletableFuture<?> answer, boolean isLastTry) {
+		String recordPath = Objects.requireNonNull(none.recordPath());
 		Predecessors predecessors = Predecessors.find(this.nodes, recordPath, said, caller);
 		ClientRegistration next = said.withChecks(predecessors.continuing(said.checks()));
-		List<Op> ops = predecessors.succession(none, next, caller, this.clock.instant(), tries == 1);
+		RegistrationPlan plan = predecessors.succession(none, next, caller, this.clock.instant(), isLastTry);
 		if (!said.checks().isEmpty() && !predecessors.replacesInstance()) {
 			this.endIfUnconfirmed.accept(recordPath, answer);
 		}
-		long sent = this.ticker.getAsLong();
-		return this.limits.write(caller.name(), recordPath, none, ops, () -> this.nodes.commit(znodes, ops))
-			.thenCompose((reply) -> {
-				if (!reply.isDone() && tries > 1) {
-					// A predecessor has changed, or the random number is taken.
-					return register(znodes, said, caller, answer, tries - 1);
-				}
-				String path = reply.node().path();
-				this.heartbeats.wrote(recordPath, sent);
-				return znodes.read(path)
-					.thenApply((read) -> read.isDone() ? read.node()
-							: new Node(path, Node.UNKNOWN, null,
-									((CreateRequest) ops.get(0).toRequestRecord()).getData()))
-					.thenCompose((instance) -> this.nodes.caughtUp()
-						.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), sent)));
-			});
+		return plan;
+	}
+
+	/**
+	 * Reads the new instance for its stat. If that fails, the planned znode is enough.
+	 */
+	private CompletableFuture<Registered> registered(Znodes znodes, ClientRegistration said, Written written) {
+		Node planned = Objects.requireNonNull(written.plan().result().instanceNode());
+		return znodes.read(written.reply().node().path())
+			.thenApply((read) -> read.isDone() ? read.node() : planned)
+			.thenCompose((instance) -> this.nodes.caughtUp()
+				.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), written.sent())));
 	}
 
 }

@@ -75,15 +75,16 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * @param now the time of day
 	 * @param last whether this is the last try. Then the predecessors stay as they are,
 	 * so that many registrations at one address do not refuse each other
-	 * @return the operations; the first one is about the instance if it is new
+	 * @return the plan
 	 */
-	List<Op> succession(Registration found, ClientRegistration said, RegistrationOwner caller, Instant now,
+	RegistrationPlan succession(Registration found, ClientRegistration said, RegistrationOwner caller, Instant now,
 			boolean last) {
 		ClientData inherited = this.all.isEmpty() ? null : this.all.get(0).operatorData();
-		List<Op> ops = new ArrayList<>(found.register(said, inherited, caller, now));
+		RegistrationPlan plan = found.register(said, inherited, caller, now);
 		if (last) {
-			return ops;
+			return plan;
 		}
+		List<Op> ops = new ArrayList<>();
 		if (!this.all.isEmpty()) {
 			// Heartbeats write the record all the time, and operators write the instance.
 			Registration newest = this.all.get(0);
@@ -92,7 +93,7 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 			ops.add(Op.check(read.path(), Registration.version(read)));
 		}
 		this.replaced.forEach((each) -> ops.addAll(each.deletion(Registration::version)));
-		return ops;
+		return plan.followedBy(ops);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -16,8 +17,11 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.registration.RegistrationPlan.Kind;
 import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import io.roster.registry.instances.registration.RegistrationRecord.Former;
+import io.roster.registry.shared.problem.Problem;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  * two znodes: the instance, which the callers of the service read, and a record, which
  * only registry-server reads. Both are created in one transaction and deleted in one.
  * <p>
- * Immutable. {@link Registrations} sends the transactions.
+ * A value, which reads neither a mirror nor ZooKeeper. Each change returns a
+ * {@link RegistrationPlan}.
  *
- * @param nodes where it stands
+ * @param layout the paths and the ACLs of its znodes
  * @param instanceNode the znode of the instance, {@code null} if it is gone
  * @param recordPath where its record stands, {@code null} for an instance that was not
  * registered over HTTP
@@ -37,24 +42,24 @@ import org.jspecify.annotations.Nullable;
  * @param record what the record says, {@code null} if it is gone
  * @param others further instances of the same record, which nobody keeps any more
  */
-record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nullable String recordPath,
+record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nullable String recordPath,
 		@Nullable Node recordNode, @Nullable RegistrationRecord record, List<Node> others) {
 
-	static Registration of(RegistrationNodes nodes, @Nullable Node instance, @Nullable String recordPath,
+	static Registration of(RegistrationLayout layout, @Nullable Node instance, @Nullable String recordPath,
 			@Nullable Node recordNode, List<Node> others) {
-		return new Registration(nodes, instance, recordPath, recordNode,
+		return new Registration(layout, instance, recordPath, recordNode,
 				(recordNode != null) ? RegistrationRecord.read(recordNode.data()) : null, others);
 	}
 
 	/**
 	 * Of several instances, the one that was created with the record counts, or the last.
 	 */
-	static Registration ofRecord(RegistrationNodes nodes, List<Node> instances, String recordPath,
+	static Registration ofRecord(RegistrationLayout layout, List<Node> instances, String recordPath,
 			@Nullable Node recordNode) {
 		Node own = (recordNode == null) ? null : instances.stream()
 			.max(Comparator.comparing((Node each) -> each.czxid() == recordNode.czxid()).thenComparing(Node::czxid))
 			.orElse(null);
-		return of(nodes, own, recordPath, recordNode, instances.stream().filter((each) -> !each.equals(own)).toList());
+		return of(layout, own, recordPath, recordNode, instances.stream().filter((each) -> !each.equals(own)).toList());
 	}
 
 	/** Whether the instance and its record stand. */
@@ -71,7 +76,7 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	}
 
 	@Nullable Instance instance() {
-		return (this.instanceNode != null) ? this.nodes.parse(this.instanceNode) : null;
+		return (this.instanceNode != null) ? this.layout.parse(this.instanceNode) : null;
 	}
 
 	@Nullable ClientData client() {
@@ -130,9 +135,10 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 * there is no record yet
 	 * @param caller who registers it
 	 * @param now the time of day
-	 * @return the operations; the first one is about the instance if it is new
+	 * @return the plan
 	 */
-	List<Op> register(ClientRegistration said, @Nullable ClientData inherited, RegistrationOwner caller, Instant now) {
+	RegistrationPlan register(ClientRegistration said, @Nullable ClientData inherited, RegistrationOwner caller,
+			Instant now) {
 		Instance current = instance();
 		ClientData before = client();
 		if (this.record != null && before != null && current != null && isJoined()
@@ -145,28 +151,56 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 		String path = String.valueOf(this.recordPath);
 		String id = RegistrationRecord.id(path);
 		byte[] data = InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()));
-		List<Op> ops = new ArrayList<>(List.of(this.nodes.createInstance(said.service(), id, data)));
+		Op creation = this.layout.createInstance(said.service(), id, data);
+		List<Op> ops = new ArrayList<>(List.of(creation));
 		// If an operator has said something meanwhile, it is read first.
 		ops.addAll(deletion(Registration::version));
 		boolean saysNoMore = RegistrationRecord.isOfOwnApi(path) && said.checks().isEmpty();
-		ops.add(this.nodes.createRecord(path, new RegistrationRecord(said.ttl().toMillis(), caller.name(),
-				caller.type(), saysNoMore ? null : client)));
-		return ops;
+		Registration result = with(planned(creation.getPath(), data),
+				new RegistrationRecord(said.ttl().toMillis(), caller.name(), caller.type(), saysNoMore ? null : client),
+				List.of());
+		ops.add(this.layout.createRecord(path, bytes(result.recordNode)));
+		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
 	/** Keeps a registration that stands for another TTL. */
-	List<Op> renew() {
-		return (this.record != null) ? List.of(writeRecord(this.record)) : List.of();
+	RegistrationPlan renew() {
+		if (this.record == null) {
+			return unchanged();
+		}
+		Registration result = with(this.instanceNode, this.record, this.others);
+		return new RegistrationPlan(Kind.CHANGE, List.of(writeRecord(result)), result);
 	}
 
-	private List<Op> change(Instance current, ClientData before, ClientRegistration said, RegistrationOwner owner,
-			Instant now) {
+	/** Writes the same bytes into the record again, provided that the instance exists. */
+	RegistrationPlan heartbeat(String name, RegistrationOwner caller) {
+		if (this.instanceNode != null && this.recordPath == null) {
+			throw foreign(name);
+		}
+		if (this.instanceNode == null || this.record == null) {
+			throw gone(name);
+		}
+		caller.requireOwn(name, this.record);
+		List<Op> ops = List.of(Op.check(this.instanceNode.path(), Znodes.ANY), writeRecord(this));
+		return new RegistrationPlan(Kind.HEARTBEAT, ops, this);
+	}
+
+	private RegistrationPlan unchanged() {
+		return new RegistrationPlan(Kind.CHANGE, List.of(), this);
+	}
+
+	private RegistrationPlan change(Instance current, ClientData before, ClientRegistration said,
+			RegistrationOwner owner, Instant now) {
 		ClientData after = before.next(said, data(current));
-		Op instance = writeInstance(current, after.withOperatorData(said.data()), now);
-		Op record = writeRecord(new RegistrationRecord(said.ttl().toMillis(), owner.name(), owner.type(), after));
+		Registration result = with(instanceWith(current, after.withOperatorData(said.data()), now),
+				new RegistrationRecord(said.ttl().toMillis(), owner.name(), owner.type(), after), this.others);
+		Op instance = writeInstance(result);
+		Op record = writeRecord(result);
 		// Readers of both see one a moment before the other: never a failing instance
 		// without a failing check.
-		return (after.effectiveStatus() == InstanceStatus.UP) ? List.of(instance, record) : List.of(record, instance);
+		List<Op> ops = (after.effectiveStatus() == InstanceStatus.UP) ? List.of(instance, record)
+				: List.of(record, instance);
+		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
 	/**
@@ -175,18 +209,19 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 * @param change makes the checks of those that are there
 	 * @param caller who asks
 	 * @param now the time of day
-	 * @return the operations, none if the checks stay the same
+	 * @return the plan, without operations if the checks stay the same
 	 */
-	List<Op> changeChecks(String name, UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller, Instant now) {
+	RegistrationPlan changeChecks(String name, UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller,
+			Instant now) {
 		Instance current = instance();
 		ClientData before = client();
 		if (current == null || this.record == null || before == null) {
-			throw Registrations.gone(name);
+			throw gone(name);
 		}
 		caller.requireOwn(name, this.record);
 		List<HealthCheck> checks = change.apply(before.checks());
 		if (checks.equals(before.checks())) {
-			return List.of();
+			return unchanged();
 		}
 		InstanceData own = data(current).withStatus(InstanceStatus.UP).withMetadata(before.metadata());
 		var said = new ClientRegistration(current.name(), own, this.record.ttl(), before.fields(), checks);
@@ -199,43 +234,96 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 * @param edit what is to be different
 	 * @param caller who asks
 	 * @param now the time of day
-	 * @return the operations
+	 * @return the plan
 	 */
-	List<Op> edit(String name, OperatorEdit edit, RegistrationOwner caller, Instant now) {
+	RegistrationPlan edit(String name, OperatorEdit edit, RegistrationOwner caller, Instant now) {
 		Instance current = instance();
 		ClientData before = client();
 		if (current == null || this.record == null || before == null || current.czxid() > edit.newest()) {
-			throw Registrations.gone(name);
+			throw gone(name);
 		}
 		caller.requireControl(name, this.record);
 		Map<String, String> metadata = ClientData.edited(data(current).metadata(), edit.metadata());
 		ClientData after = edit.setsStatus() ? before.with(edit.status(), edit.text(), metadata)
 				: before.with(before.override(), before.overrideText(), metadata);
 		InstanceStatus status = edit.setsStatus() ? after.effectiveStatus() : current.status();
-		List<Op> ops = new ArrayList<>(
-				List.of(writeInstance(current, data(current).withStatus(status).withMetadata(metadata), now),
-						writeRecord(new RegistrationRecord(this.record.ttlMs(), this.record.principal(),
-								this.record.principalType(), after))));
+		Registration result = with(instanceWith(current, data(current).withStatus(status).withMetadata(metadata), now),
+				new RegistrationRecord(this.record.ttlMs(), this.record.principal(), this.record.principalType(),
+						after),
+				List.of());
+		List<Op> ops = new ArrayList<>(List.of(writeInstance(result), writeRecord(result)));
 		// What an operator says is true for all that callers see.
 		this.others.forEach((other) -> ops.add(Op.delete(other.path(), version(other))));
-		return ops;
+		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
-	/** Writes the instance, unless it says that already. */
-	private Op writeInstance(Instance current, InstanceData data, Instant now) {
-		int version = version(this.instanceNode);
+	/** Returns the result of a plan. A znode that the plan deletes is {@code null}. */
+	private Registration with(@Nullable Node instance, @Nullable RegistrationRecord record, List<Node> others) {
+		Node node = (record != null) ? planned(String.valueOf(this.recordPath), record.bytes()) : null;
+		return new Registration(this.layout, instance, this.recordPath, node, record, others);
+	}
+
+	/** Returns the znode of the instance with this data: the same znode if it has it. */
+	private Node instanceWith(Instance current, InstanceData data, Instant now) {
+		if (data.equals(data(current))) {
+			return Objects.requireNonNull(this.instanceNode);
+		}
 		Instant since = (current.registeredAt() != null) ? current.registeredAt() : now;
-		return data.equals(data(current)) ? Op.check(current.path(), version) : Op.setData(current.path(),
-				InstanceFormat.write(current.name(), String.valueOf(current.registrationId()), since, data), version);
+		return planned(current.path(),
+				InstanceFormat.write(current.name(), String.valueOf(current.registrationId()), since, data));
 	}
 
-	private Op writeRecord(RegistrationRecord record) {
-		return Op.setData(String.valueOf(this.recordPath), record.bytes(), version(this.recordNode));
+	private static Node planned(String path, byte[] data) {
+		return new Node(path, Node.UNKNOWN, null, data);
+	}
+
+	/** Writes the instance, or only checks its version if it stays the same. */
+	private Op writeInstance(Registration result) {
+		Node next = Objects.requireNonNull(result.instanceNode);
+		if (next.equals(this.instanceNode)) {
+			return Op.check(next.path(), version(this.instanceNode));
+		}
+		return Op.setData(next.path(), bytes(next), version(this.instanceNode));
+	}
+
+	private Op writeRecord(Registration result) {
+		return Op.setData(String.valueOf(this.recordPath), bytes(result.recordNode), version(this.recordNode));
+	}
+
+	private static byte[] bytes(@Nullable Node node) {
+		return Objects.requireNonNull(Objects.requireNonNull(node).data());
 	}
 
 	private static InstanceData data(Instance instance) {
 		return new InstanceData(instance.address(), instance.port(), instance.secure(), instance.status(),
 				instance.metadata());
+	}
+
+	/** Ends the registration on request, together with what operators have said. */
+	RegistrationPlan deregister(String name, RegistrationOwner caller) {
+		if (this.instanceNode == null) {
+			return discard(caller);
+		}
+		caller.requireControl(name, this.record);
+		if (this.recordPath == null) {
+			throw foreign(name);
+		}
+		return new RegistrationPlan(Kind.END, deletion((node) -> Znodes.ANY), plainDeletion(Znodes.ANY), ended(null));
+	}
+
+	/**
+	 * Deletes what operators have said of an expired instance, if its former owner or an
+	 * operator asks. For others, the instance is just not there.
+	 */
+	private RegistrationPlan discard(RegistrationOwner caller) {
+		if (this.record == null || !isAway() || !caller.controls(this.record.withFormerOwner())) {
+			return unchanged();
+		}
+		return new RegistrationPlan(Kind.DISCARD, deletion(Registration::version), ended(null));
+	}
+
+	private Registration ended(@Nullable RegistrationRecord left) {
+		return with(null, left, List.of());
 	}
 
 	/**
@@ -253,7 +341,7 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	}
 
 	/** Ends the registration without a write, which a full quota would refuse. */
-	List<Op> plainDeletion(int version) {
+	private List<Op> plainDeletion(int version) {
 		List<Op> ops = new ArrayList<>();
 		if (this.recordNode != null) {
 			ops.add(Op.delete(this.recordNode.path(), version));
@@ -266,40 +354,46 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 	 * Ends the registration because its time has passed. What operators have said stays
 	 * in the record, until the client registers the instance again.
 	 * @param version the version of the record that has expired
+	 * @param neighbours the registrations at the same address
 	 */
-	List<Op> expiry(int version) {
+	RegistrationPlan expire(int version, List<Registration> neighbours) {
 		String path = String.valueOf(this.recordPath);
-		RegistrationRecord left = left();
+		Registration result = ended(left(neighbours));
 		List<Op> ops = new ArrayList<>();
-		ops.add((left != null) ? Op.setData(path, left.bytes(), version) : Op.delete(path, version));
+		ops.add((result.record != null) ? Op.setData(path, bytes(result.recordNode), version)
+				: Op.delete(path, version));
 		// Without client data, only the instance's version shows an operator's change.
 		instanceNodes().forEach(
 				(instance) -> ops.add(Op.delete(instance.path(), (client() != null) ? Znodes.ANY : version(instance))));
-		return ops;
+		return new RegistrationPlan(Kind.END, ops, plainDeletion(version), result);
 	}
 
 	/**
 	 * Ends the instance with a {@link DeregistrationMarker}, although its client has not
 	 * deregistered. What operators have said stays, as after an expiry.
+	 * @param neighbours the registrations at the same address
 	 */
-	List<Op> withdrawal() {
-		RegistrationRecord left = left();
-		if (left == null) {
-			return deletion(Registration::version);
+	RegistrationPlan withdraw(List<Registration> neighbours) {
+		if (this.instanceNode == null) {
+			return unchanged();
 		}
-		List<Op> ops = new ArrayList<>(List.of(writeRecord(left)));
+		Registration result = ended(left(neighbours));
+		if (result.record == null) {
+			return new RegistrationPlan(Kind.END, deletion(Registration::version), plainDeletion(Znodes.ANY), result);
+		}
+		List<Op> ops = new ArrayList<>(List.of(writeRecord(result)));
 		instanceNodes()
 			.forEach((instance) -> ops.addAll(DeregistrationMarker.andDelete(instance.path(), version(instance))));
-		return ops;
+		return new RegistrationPlan(Kind.END, ops, plainDeletion(Znodes.ANY), result);
 	}
 
 	/**
 	 * The record that stays when the instance is gone. Nothing stays if a successor has
 	 * taken it over: an operator may have set UP there since.
 	 */
-	private @Nullable RegistrationRecord left() {
+	private @Nullable RegistrationRecord left(List<Registration> neighbours) {
 		RegistrationRecord left = expired();
-		return (left != null && this.nodes.at(address()).stream().noneMatch(this::precedes)) ? left : null;
+		return (left != null && neighbours.stream().noneMatch(this::precedes)) ? left : null;
 	}
 
 	private boolean precedes(Registration other) {
@@ -310,6 +404,14 @@ record Registration(RegistrationNodes nodes, @Nullable Node instanceNode, @Nulla
 
 	Stream<Node> instanceNodes() {
 		return Stream.concat(Stream.ofNullable(this.instanceNode), this.others.stream());
+	}
+
+	private static ProblemException foreign(String id) {
+		return Problem.FOREIGN_INSTANCE.exception("Instance '" + id + "' was not registered over REST.");
+	}
+
+	static ProblemException gone(String id) {
+		return Problem.INSTANCE_GONE.exception("There is no registration '" + id + "'.");
 	}
 
 	/**

@@ -242,8 +242,8 @@ final class RegistrationExpiry implements AutoCloseable {
 
 	private void expire(Deadline due) {
 		Registration found = this.nodes.mirrored(due.path());
-		CompletableFuture<Void> unused = this.nodes.znodes()
-			.commitOrDelete(found.expiry(due.version()), found.plainDeletion(due.version()))
+		RegistrationPlan plan = found.expire(due.version(), this.nodes.at(found.address()));
+		CompletableFuture<Void> unused = RegistrationWriter.commit(this.nodes.znodes(), plan)
 			.thenAccept((reply) -> this.thread.execute(() -> expired(due, found, reply)));
 	}
 

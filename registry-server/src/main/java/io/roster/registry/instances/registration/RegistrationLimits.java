@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -19,11 +20,6 @@ import io.roster.coordination.znode.Reply;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.shared.problem.Problem;
-import org.apache.jute.Record;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.proto.CreateRequest;
-import org.apache.zookeeper.proto.DeleteRequest;
-import org.apache.zookeeper.proto.SetDataRequest;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.ProblemDetail;
@@ -125,7 +121,7 @@ final class RegistrationLimits implements AutoCloseable {
 		}
 		Registration found = this.nodes.mirrored(record);
 		RegistrationRecord stands = found.record();
-		Size size = Size.of(nodes(found));
+		Size size = Size.of(found);
 		boolean copy = isCopy(record, () -> stands);
 		synchronized (this) {
 			replace(this.registrations, record, (stands != null) ? new Share(stands.principal(), copy, size) : null);
@@ -196,21 +192,20 @@ final class RegistrationLimits implements AutoCloseable {
 	 * there is always room, so that a client can register a running instance again, or
 	 * say that it is down.
 	 * @param principal to whom it belongs, {@code null} for nobody
-	 * @param record the path of its record
 	 * @param found what stands of it
-	 * @param ops what is to be written
+	 * @param result the registration after the write
 	 * @param write writes it
 	 * @return the outcome
 	 * @throws ProblemException if a limit would be exceeded. Nothing is written then
 	 */
-	CompletableFuture<Reply> write(@Nullable String principal, String record, Registration found, List<Op> ops,
+	CompletableFuture<Reply> write(@Nullable String principal, Registration found, Registration result,
 			Supplier<CompletableFuture<Reply>> write) {
-		Map<String, byte[]> nodes = nodes(found);
-		Size more = Size.apply(nodes, ops, free(record, found));
+		String record = Objects.requireNonNull(found.recordPath());
+		Size more = Size.of(result).growthSince(Size.of(found), free(record, found));
 		if (more.equals(Size.NONE)) {
 			return write.get();
 		}
-		Share adding = new Share(principal, isCopy(record, () -> RegistrationRecord.read(nodes.get(record))), more);
+		Share adding = new Share(principal, isCopy(record, result::record), more);
 		reserve(record, adding);
 		return CompletableFuture.completedFuture(adding)
 			.thenCompose((reserved) -> write.get())
@@ -249,7 +244,7 @@ final class RegistrationLimits implements AutoCloseable {
 
 	/** So much data a registration may always have. */
 	private synchronized long free(String record, Registration found) {
-		return found.isComplete() ? this.admitted.getOrDefault(record, Size.of(nodes(found)).data()) + GROWTH : 0;
+		return found.isComplete() ? this.admitted.getOrDefault(record, Size.of(found).data()) + GROWTH : 0;
 	}
 
 	private void require(String whose, Size now, Size more, int percent) {
@@ -265,16 +260,6 @@ final class RegistrationLimits implements AutoCloseable {
 						what, more, limit));
 			throw new ProblemException(problem, RETRY_AFTER_SECONDS).with("limit", limit);
 		}
-	}
-
-	private static Map<String, byte[]> nodes(Registration found) {
-		Map<String, byte[]> nodes = new HashMap<>();
-		for (Node node : Arrays.asList(found.instanceNode(), found.recordNode())) {
-			if (node != null && node.data() != null) {
-				nodes.put(node.path(), node.data());
-			}
-		}
-		return nodes;
 	}
 
 	@Override
@@ -298,9 +283,16 @@ final class RegistrationLimits implements AutoCloseable {
 		/** In a list, the length of each name takes as many bytes. */
 		private static final int LENGTH = 4;
 
-		static Size of(Map<String, byte[]> nodes) {
-			return new Size(nodes.keySet().stream().mapToInt(Size::ofName).max().orElse(0),
-					nodes.values().stream().mapToInt((data) -> data.length).sum());
+		static Size of(Registration registration) {
+			long names = 0;
+			long data = 0;
+			for (Node node : Arrays.asList(registration.instanceNode(), registration.recordNode())) {
+				if (node != null && node.data() != null) {
+					names = Math.max(names, ofName(node.path()));
+					data += node.data().length;
+				}
+			}
+			return new Size(names, data);
 		}
 
 		private static int ofName(String path) {
@@ -308,26 +300,11 @@ final class RegistrationLimits implements AutoCloseable {
 		}
 
 		/**
-		 * Applies a transaction to the nodes of a registration. Returns what it adds, if
-		 * they have more data than is free.
+		 * Returns the added bytes. The data counts only if there is more than is free.
 		 */
-		static Size apply(Map<String, byte[]> nodes, List<Op> ops, long free) {
-			Size before = of(nodes);
-			for (Op op : ops) {
-				Record request = op.toRequestRecord();
-				if (request instanceof CreateRequest create) {
-					nodes.put(create.getPath(), create.getData());
-				}
-				else if (request instanceof SetDataRequest write) {
-					nodes.put(write.getPath(), write.getData());
-				}
-				else if (request instanceof DeleteRequest delete) {
-					nodes.remove(delete.getPath());
-				}
-			}
-			Size after = of(nodes);
-			return new Size(Math.max(0, after.names() - before.names()),
-					(after.data() <= free) ? 0 : Math.max(0, after.data() - before.data()));
+		Size growthSince(Size before, long free) {
+			long moreData = (this.data <= free) ? 0 : Math.max(0, this.data - before.data);
+			return new Size(Math.max(0, this.names - before.names), moreData);
 		}
 
 		Size plus(Size other) {

@@ -61,14 +61,14 @@ record RegistrationLookup(RegistrationNodes nodes, String path) {
 		Node instance = this.nodes.instances().snapshot().node(this.path).orElse(null);
 		String recordPath = (instance != null) ? RegistrationNodes.recordPath(instance) : null;
 		Node record = (recordPath != null) ? this.nodes.records().snapshot().node(recordPath).orElse(null) : null;
-		return Registration.of(this.nodes, instance, recordPath, record, List.of());
+		return Registration.of(this.nodes.layout(), instance, recordPath, record, List.of());
 	}
 
 	/** The data of the instance names the record. */
 	private CompletableFuture<Registration> addRecord(Znodes znodes, @Nullable Node instance) {
 		String recordPath = (instance != null) ? RegistrationNodes.recordPath(instance) : null;
-		return read(znodes, recordPath)
-			.thenApply((record) -> Registration.of(this.nodes, instance, recordPath, record.orElse(null), List.of()));
+		return read(znodes, recordPath).thenApply(
+				(record) -> Registration.of(this.nodes.layout(), instance, recordPath, record.orElse(null), List.of()));
 	}
 
 	/** The mirror of the instances tells which of them has the record. */
@@ -78,8 +78,9 @@ record RegistrationLookup(RegistrationNodes nodes, String path) {
 		}
 		Registration mirrored = this.nodes.withRecord(this.path, record);
 		Node instance = mirrored.instanceNode();
-		return (instance == null) ? CompletableFuture.completedFuture(mirrored) : read(znodes, instance.path())
-			.thenApply((node) -> Registration.of(this.nodes, node.orElse(null), this.path, record, mirrored.others()));
+		return (instance == null) ? CompletableFuture.completedFuture(mirrored)
+				: read(znodes, instance.path()).thenApply((node) -> Registration.of(this.nodes.layout(),
+						node.orElse(null), this.path, record, mirrored.others()));
 	}
 
 	/** Reads a znode that may not be there. Without a path, there is none. */

@@ -16,14 +16,8 @@ import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
-import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
-import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;
-import io.roster.discovery.InstanceParser;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrationNodes implements AutoCloseable {
 
-	private static final int FIRST_RANDOM = 1_000_000_000;
-
 	/**
 	 * Reading more registrations at one address would hold up ZooKeeper's event thread.
 	 */
@@ -51,7 +43,7 @@ final class RegistrationNodes implements AutoCloseable {
 
 	private final Supplier<Znodes> znodes;
 
-	private final InstanceParser instanceParser;
+	private final RegistrationLayout layout;
 
 	private final RegistrationAddresses addresses = new RegistrationAddresses(this::mirrored);
 
@@ -73,7 +65,7 @@ final class RegistrationNodes implements AutoCloseable {
 		this.instances = instances;
 		this.records = records;
 		this.znodes = znodes;
-		this.instanceParser = new InstanceParser(instances.root(), null);
+		this.layout = new RegistrationLayout(instances.root(), instances.access());
 		this.subscriptions = List.of(instances.subscribe(this::take), instances.subscribe(this.addresses::take),
 				records.subscribe(this.addresses::take));
 	}
@@ -84,6 +76,10 @@ final class RegistrationNodes implements AutoCloseable {
 
 	Mirror records() {
 		return this.records;
+	}
+
+	RegistrationLayout layout() {
+		return this.layout;
 	}
 
 	/** For one task. */
@@ -209,41 +205,7 @@ final class RegistrationNodes implements AutoCloseable {
 	Registration withRecord(String recordPath, @Nullable Node record) {
 		Snapshot snapshot = this.instances.snapshot();
 		List<Node> known = instancePaths(recordPath).stream().flatMap((path) -> snapshot.node(path).stream()).toList();
-		return Registration.ofRecord(this, known, recordPath, record);
-	}
-
-	@Nullable Instance parse(Node instance) {
-		return this.instanceParser.parse(instance).orElse(null);
-	}
-
-	/**
-	 * The id of an instance of Roster's own API is all that its heartbeats show.
-	 * ZooKeeper would give the same ids again after a loss of data. So their numbers are
-	 * random, and above those that ZooKeeper gives.
-	 */
-	Op createInstance(String service, String registrationId, byte[] data) {
-		String path = this.instances.child(service);
-		if (!RegistrationKey.clientOf(registrationId).equals(RegistrationKey.REST)) {
-			return znodes().creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL);
-		}
-		int number = FIRST_RANDOM + Math.floorMod(registrationId.hashCode(), FIRST_RANDOM);
-		return znodes().creation(path + number, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
-	}
-
-	Op createRecord(String path, RegistrationRecord record) {
-		return znodes().creation(path, record.bytes(), ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
-	}
-
-	/**
-	 * Makes changes, all or none, and the roots if they are not there.
-	 * @return what was done, or which of the znodes stands in the way; exceptionally with
-	 * what else the ensemble answers
-	 */
-	CompletableFuture<Reply> commit(Znodes znodes, List<Op> changes) {
-		return znodes
-			.commit(changes,
-					Map.of(this.instances.root(), ZnodeGrant.SHARED, RegistrationRecord.ROOT, ZnodeGrant.PRIVATE))
-			.thenApply(Reply::decided);
+		return Registration.ofRecord(this.layout, known, recordPath, record);
 	}
 
 	@Override

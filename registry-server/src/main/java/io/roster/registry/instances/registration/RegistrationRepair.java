@@ -107,7 +107,7 @@ final class RegistrationRepair {
 		}
 		else {
 			// There is still no record.
-			ops.add(this.nodes.createRecord(path, new RegistrationRecord(1, null, null, null)));
+			ops.add(found.layout().createRecord(path, new RegistrationRecord(1, null, null, null).bytes()));
 			ops.add(Op.delete(path, Znodes.ANY));
 		}
 		// If somebody has deleted both halves, the first half is unknown.

@@ -1,23 +1,19 @@
 package io.roster.registry.instances.registration;
 
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-import io.roster.coordination.Node;
 import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Outcome;
-import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;
@@ -25,8 +21,10 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.instances.registration.Heartbeats.Registered;
 import io.roster.registry.instances.registration.Registration.OperatorEdit;
+import io.roster.registry.instances.registration.RegistrationPlan.Kind;
 import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
-import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.instances.registration.RegistrationWriter.Planner;
+import io.roster.registry.instances.registration.RegistrationWriter.Write;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +35,9 @@ import tools.jackson.databind.JsonNode;
  * of Roster's own API get an id. Clients of other protocols choose the id themselves, and
  * repeat the registration: that changes the instance in its place.
  * <p>
- * {@link Registration} says what stands in ZooKeeper, and what to write. This class sends
- * it, and looks again if somebody else was first. {@link ClientStates} reads what was
- * written.
+ * {@link Registration} says what stands in ZooKeeper, and what to write.
+ * {@link RegistrationWriter} sends it, and looks again if somebody else was first.
+ * {@link ClientStates} reads what was written.
  * <p>
  * When a change completes, the lists of this replica have it. All calls end within ten
  * seconds: exceptionally with {@link ProblemException}, with a {@link KeeperException},
@@ -48,18 +46,15 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Registrations {
 
-	/** How often somebody else may be first with a write. */
-	static final int TRIES = 10;
-
 	private final RegistrationNodes nodes;
 
 	private final RegistrationLimits limits;
 
+	private final RegistrationWriter writer;
+
 	private final Heartbeats heartbeats;
 
 	private final OwnApiRegistrations ownApi;
-
-	private final LongSupplier ticker;
 
 	private final Clock clock;
 
@@ -79,9 +74,9 @@ public final class Registrations {
 	Registrations(RegistrationNodes nodes, RegistrationLimits limits, LongSupplier ticker, Clock clock) {
 		this.nodes = nodes;
 		this.limits = limits;
-		this.heartbeats = new Heartbeats(nodes, ticker);
-		this.ownApi = new OwnApiRegistrations(nodes, limits, this.heartbeats, ticker, clock, this::endIfUnconfirmed);
-		this.ticker = ticker;
+		this.writer = new RegistrationWriter(limits, ticker);
+		this.heartbeats = new Heartbeats(nodes, this.writer, ticker);
+		this.ownApi = new OwnApiRegistrations(nodes, this.writer, this.heartbeats, clock, this::endIfUnconfirmed);
 		this.clock = clock;
 	}
 
@@ -142,10 +137,11 @@ public final class Registrations {
 		RegistrationOwner server = RegistrationOwner.SERVER;
 		RegistrationLookup lookup = lookup(key.registrationId());
 		Registration found = lookup.mirrored();
-		return (found.recordNode() != null) ? register(key, said, server)
-				: Tasks.bounded(change(this.nodes.znodes(), lookup, found, server,
-						registering(key, said, (fields) -> false, (before) -> said.checks(), server), TRIES)
-					.thenCompose((done) -> this.nodes.caughtUp()));
+		if (found.recordNode() != null) {
+			return register(key, said, server);
+		}
+		Planner planner = registering(key, said, (fields) -> false, (before) -> said.checks(), server);
+		return Tasks.bounded(change(this.nodes.znodes(), lookup, found, server, planner));
 	}
 
 	/**
@@ -156,8 +152,8 @@ public final class Registrations {
 		return this.limits.isCrowded();
 	}
 
-	private BiFunction<Registration, Boolean, List<Op>> registering(RegistrationKey key, ClientRegistration said,
-			Predicate<JsonNode> newer, UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
+	private Planner registering(RegistrationKey key, ClientRegistration said, Predicate<JsonNode> newer,
+			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
 		return (found, last) -> {
 			ClientData before = found.client();
 			caller.requireOwn(key.id(), found.record());
@@ -171,44 +167,23 @@ public final class Registrations {
 		};
 	}
 
-	/**
-	 * Reads, changes, and reads again if somebody else was first.
-	 * @param limited whose share of the {@link RegistrationLimits} counts; {@code null}
-	 * for a change that is always possible, such as the result of a check
-	 * @param change says what to write, and learns whether this is the last try; nothing
-	 * if there is nothing to change
-	 */
+	/** Finds a registration, and changes it with a {@link Write}. */
 	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
-			BiFunction<Registration, Boolean, List<Op>> change) {
+			Planner planner) {
 		RegistrationLookup lookup = lookup(registrationId);
 		Znodes znodes = this.nodes.znodes();
 		return Tasks.bounded(lookup.find(znodes)
 			.thenCompose(this::withPredecessorsShown)
-			.thenCompose((found) -> change(znodes, lookup, found, limited, change, TRIES))
-			.thenCompose((done) -> this.nodes.caughtUp()));
+			.thenCompose((found) -> change(znodes, lookup, found, limited, planner)));
 	}
 
 	private CompletableFuture<Void> change(Znodes znodes, RegistrationLookup lookup, Registration found,
-			@Nullable RegistrationOwner limited, BiFunction<Registration, Boolean, List<Op>> change, int tries) {
-		long sent = this.ticker.getAsLong();
-		List<Op> ops = change.apply(found, tries == 1);
-		if (ops.isEmpty()) {
-			return CompletableFuture.completedFuture(null);
-		}
-		Supplier<CompletableFuture<Reply>> commit = () -> this.nodes.commit(znodes, ops);
-		return ((limited != null) ? this.limits.write(limited.name(), lookup.path(), found, ops, commit) : commit.get())
-			.thenCompose((reply) -> {
-				if (reply.isDone()) {
-					this.heartbeats.wrote(lookup.path(), sent);
-					return CompletableFuture.completedFuture(null);
-				}
-				if (tries == 1) {
-					reply.required();
-				}
-				return lookup.ask(znodes)
-					.thenCompose(this::withPredecessorsShown)
-					.thenCompose((asked) -> change(znodes, lookup, asked, limited, change, tries - 1));
-			});
+			@Nullable RegistrationOwner limited, Planner planner) {
+		Write write = new Write(znodes, limited, () -> lookup.ask(znodes).thenCompose(this::withPredecessorsShown),
+				planner);
+		return this.writer.write(write, found)
+			.thenApply((written) -> written.reply().required())
+			.thenCompose((done) -> this.nodes.caughtUp());
 	}
 
 	/**
@@ -250,8 +225,7 @@ public final class Registrations {
 		}
 		for (String recordPath : List.copyOf(this.unconfirmed)) {
 			this.unconfirmed.remove(recordPath);
-			endIfUnconfirmed(recordPath,
-					end(recordPath, new RegistrationLookup(this.nodes, recordPath), RegistrationOwner.SERVER, true));
+			endIfUnconfirmed(recordPath, withdraw(new RegistrationLookup(this.nodes, recordPath)));
 		}
 	}
 
@@ -358,12 +332,13 @@ public final class Registrations {
 			Map<String, @Nullable String> metadata, List<Op> together) {
 		OperatorEdit edit = new OperatorEdit(status != null, (status != InstanceStatus.UP) ? status : null, null,
 				metadata, instance.czxid());
-		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, (found, last) -> {
-			List<Op> ops = new ArrayList<>(together);
-			ops.addAll(found.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant()));
-			return ops;
-		}).thenCompose((done) -> RegistrationLookup.read(this.nodes.znodes(), instance.path()))
-			.thenApply((node) -> node.map(this.nodes::parse).orElseThrow(() -> gone(instance.id()))));
+		Planner planner = (found, last) -> found
+			.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant())
+			.precededBy(together);
+		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, planner)
+			.thenCompose((done) -> RegistrationLookup.read(this.nodes.znodes(), instance.path()))
+			.thenApply((node) -> node.map(this.nodes.layout()::parse)
+				.orElseThrow(() -> Registration.gone(instance.id()))));
 	}
 
 	/**
@@ -402,7 +377,7 @@ public final class Registrations {
 	 * @return whether it was there, when it is gone
 	 */
 	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
-		return end(id, RegistrationLookup.ofInstance(this.nodes, id), caller, false);
+		return end(RegistrationLookup.ofInstance(this.nodes, id), (found, last) -> found.deregister(id, caller));
 	}
 
 	/**
@@ -412,7 +387,7 @@ public final class Registrations {
 	 * @return whether it was there, when it is gone
 	 */
 	public CompletableFuture<Boolean> deregister(RegistrationKey key, RegistrationOwner caller) {
-		return end(key.id(), lookup(key.registrationId()), caller, false);
+		return end(lookup(key.registrationId()), (found, last) -> found.deregister(key.id(), caller));
 	}
 
 	/**
@@ -423,65 +398,25 @@ public final class Registrations {
 	 * @return whether it was there, when it is gone
 	 */
 	public CompletableFuture<Boolean> withdraw(RegistrationKey key) {
-		return end(key.id(), lookup(key.registrationId()), RegistrationOwner.SERVER, true);
+		return withdraw(lookup(key.registrationId()));
 	}
 
-	private CompletableFuture<Boolean> end(String id, RegistrationLookup lookup, RegistrationOwner caller,
-			boolean mayComeBack) {
+	private CompletableFuture<Boolean> withdraw(RegistrationLookup lookup) {
+		return end(lookup, (found, last) -> found.withdraw(this.nodes.at(found.address())));
+	}
+
+	private CompletableFuture<Boolean> end(RegistrationLookup lookup, Planner planner) {
 		Znodes znodes = this.nodes.znodes();
+		Write write = new Write(znodes, null, () -> lookup.ask(znodes), planner);
 		return Tasks.bounded(lookup.find(znodes)
-			.thenCompose((found) -> end(znodes, id, lookup, found, caller, mayComeBack, TRIES))
+			.thenCompose((found) -> this.writer.write(write, found))
+			.thenApply((written) -> written.plan().kind() == Kind.END && written.reply().isDone())
 			.thenCompose((there) -> this.nodes.caughtUp().thenApply((done) -> there)));
-	}
-
-	private CompletableFuture<Boolean> end(Znodes znodes, String id, RegistrationLookup lookup, Registration found,
-			RegistrationOwner caller, boolean mayComeBack, int tries) {
-		Node instance = found.instanceNode();
-		String recordPath = found.recordPath();
-		if (instance == null) {
-			return mayComeBack ? CompletableFuture.completedFuture(false) : forgetOperators(znodes, found, caller);
-		}
-		caller.requireControl(id, found.record());
-		if (recordPath == null) {
-			throw foreign(id);
-		}
-		List<Op> ops = mayComeBack ? found.withdrawal() : found.deletion((node) -> Znodes.ANY);
-		return znodes.commitOrDelete(ops, found.plainDeletion(Znodes.ANY)).thenCompose((reply) -> {
-			forget(recordPath);
-			if (reply.decided().isDone() || tries == 1) {
-				return CompletableFuture.completedFuture(reply.isDone());
-			}
-			// It has expired meanwhile, or another replica has registered it anew.
-			return lookup.ask(znodes)
-				.thenCompose((asked) -> end(znodes, id, lookup, asked, caller, mayComeBack, tries - 1));
-		});
-	}
-
-	/**
-	 * Of an expired instance, only what operators have said is left. Its former owner or
-	 * an operator ends that. For others, the instance is just not there.
-	 */
-	private static CompletableFuture<Boolean> forgetOperators(Znodes znodes, Registration found,
-			RegistrationOwner caller) {
-		RegistrationRecord record = found.record();
-		return (record == null || !found.isAway() || !caller.controls(record.withFormerOwner()))
-				? CompletableFuture.completedFuture(false)
-				: znodes.commit(found.deletion(Registration::version))
-					.thenApply(Reply::decided)
-					.thenApply((reply) -> false);
 	}
 
 	/** Nobody remembers what is gone. */
 	void forget(String recordPath) {
-		this.heartbeats.forget(recordPath);
-	}
-
-	static ProblemException foreign(String id) {
-		return Problem.FOREIGN_INSTANCE.exception("Instance '" + id + "' was not registered over REST.");
-	}
-
-	static ProblemException gone(String id) {
-		return Problem.INSTANCE_GONE.exception("There is no registration '" + id + "'.");
+		this.writer.forget(recordPath);
 	}
 
 }

@@ -11,11 +11,12 @@
  * <li>{@code Registrations} looks for the registration. {@code RegistrationLookup} finds
  * it in the mirrors of {@code RegistrationNodes}, or asks ZooKeeper if something is
  * missing there.</li>
- * <li>The {@code Registration} that was found says what to write. It creates two znodes:
- * the instance, and the {@code RegistrationRecord}, which only registry-server reads. If
- * both exist, it changes them, and keeps what operators have said.</li>
+ * <li>The {@code Registration} that was found returns a {@code RegistrationPlan}. The
+ * plan creates two znodes: the instance, and the {@code RegistrationRecord}, which only
+ * registry-server reads. If both exist, it changes them, and keeps what operators have
+ * said.</li>
  * <li>{@code RegistrationLimits} refuses what is too much for ZooKeeper. Then
- * {@code Registrations} sends all changes in one transaction. If somebody else has
+ * {@code RegistrationWriter} sends all changes in one transaction. If somebody else has
  * changed the registration since the second step, it begins there again.</li>
  * <li>When ZooKeeper has committed the transaction, {@code EurekaController}
  * answers.</li>

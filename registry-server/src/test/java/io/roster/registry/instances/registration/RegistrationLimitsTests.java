@@ -7,15 +7,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.coordination.Node;
 import io.roster.coordination.znode.Reply;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.instances.registration.Heartbeats.Registered;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -193,10 +191,10 @@ class RegistrationLimitsTests {
 	void whatIsWrittenAndNeverShowsCountsForAWhileOnly() throws Exception {
 		try (Replica replica = replica("/unseen", Replica.limits(MUCH, DataSize.ofKilobytes(10)))) {
 			String record = RegistrationRecord.path("unseen");
-			List<Op> ops = List
-				.of(Op.create(record, new byte[8_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
-			assertThat(replica.limits.write(null, record, Registration.of(replica.nodes, null, record, null, List.of()),
-					ops, () -> CompletableFuture.completedFuture(Reply.done(List.of()))))
+			Registration result = replica.nodes.withRecord(record,
+					new Node(record, Node.UNKNOWN, null, new byte[8_000]));
+			assertThat(replica.limits.write(null, replica.nodes.mirrored(record), result,
+					() -> CompletableFuture.completedFuture(Reply.done(List.of()))))
 				.succeedsWithin(BOUND);
 			assertRefused(replica.registrations.register(key("next"), said("", 2_000), Replica.ANYBODY), "data");
 			await().atMost(BOUND)
