@@ -17,13 +17,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
  * @param start the words of the first line
  * @param headers by their names, in any case
  */
-record HttpMessage(List<String> start, Map<String, List<String>> headers, String body) {
+public record HttpMessage(List<String> start, Map<String, List<String>> headers, String body) {
 
 	/**
 	 * Reads the next one.
 	 * @throws EOFException if the other side goes away before the end
 	 */
-	static HttpMessage read(InputStream in) throws IOException {
+	public static HttpMessage read(InputStream in) throws IOException {
 		List<String> start = List.of(readLine(in).split(" ", 3));
 		Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
@@ -67,15 +67,15 @@ record HttpMessage(List<String> start, Map<String, List<String>> headers, String
 		return line.toString(ISO_8859_1).strip();
 	}
 
-	String method() {
+	public String method() {
 		return this.start.get(0);
 	}
 
-	String path() {
+	public String path() {
 		return this.start.get(1);
 	}
 
-	int status() {
+	public int status() {
 		return Integer.parseInt(this.start.get(1));
 	}
 

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Some hundred requests per second, until it is stopped. Each is answered with the port
  * of the instance.
  */
-final class Load implements AutoCloseable {
+public final class Load implements AutoCloseable {
 
 	private static final Duration PAUSE = Duration.ofMillis(5);
 
@@ -34,7 +34,7 @@ final class Load implements AutoCloseable {
 	 * @param client who sends them
 	 * @param concurrent how many it sends at a time
 	 */
-	void start(String client, int concurrent, Supplier<String> request) {
+	public void start(String client, int concurrent, Supplier<String> request) {
 		for (int i = 0; i < concurrent; i++) {
 			this.threads.execute(() -> send(client, request));
 		}
@@ -56,11 +56,11 @@ final class Load implements AutoCloseable {
 		return this.answers.computeIfAbsent(client + " from " + port, (key) -> new AtomicInteger());
 	}
 
-	int answers(String client, String port) {
+	public int answers(String client, String port) {
 		return count(client, port).get();
 	}
 
-	void forgetAnswers() {
+	public void forgetAnswers() {
 		this.answers.clear();
 	}
 
@@ -68,7 +68,7 @@ final class Load implements AutoCloseable {
 	 * Waits for the last answers.
 	 * @return the last failure of each client that had one
 	 */
-	Map<String, Exception> stop() throws InterruptedException {
+	public Map<String, Exception> stop() throws InterruptedException {
 		close();
 		assertThat(this.threads.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
 		return this.failures;

@@ -28,7 +28,7 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 	 * For a test that starts dozens of applications, which neither call nor serve. They
 	 * have no HTTP, JSON or metrics.
 	 */
-	static final String FEW = "neighbours.few=true";
+	public static final String FEW = "neighbours.few=true";
 
 	private static final List<String> FOR_REQUESTS = List.of(".boot.http.", ".boot.restclient.", ".boot.webclient.",
 			".boot.webmvc.", ".boot.webflux.", ".boot.servlet.", ".boot.tomcat.", ".boot.reactor.", ".boot.jackson.",

@@ -26,53 +26,53 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 public interface Peer extends AutoCloseable {
 
 	/** They keep their ports until the process ends. */
-	List<Peer> REFUSING = new CopyOnWriteArrayList<>();
+	public List<Peer> REFUSING = new CopyOnWriteArrayList<>();
 
-	int port();
+	public int port();
 
 	@Override
-	void close();
+	public void close();
 
 	/** Answers every request with its port. */
-	static Peer answering() {
+	public static Peer answering() {
 		return new Answering(new CountDownLatch(0));
 	}
 
 	/** Accepts requests and answers none until it is closed. */
-	static Peer silent() {
+	public static Peer silent() {
 		return new Answering(new CountDownLatch(1));
 	}
 
 	/** Reads a request and closes the connection without a byte of an answer. */
-	static Dropping dropping() {
+	public static Dropping dropping() {
 		return new Dropping(0);
 	}
 
 	/** Answers one request of a connection, and drops the next. */
-	static Dropping droppingAfterOne() {
+	public static Dropping droppingAfterOne() {
 		return new Dropping(1);
 	}
 
 	/**
 	 * Answers each request with its port in one piece, so that there is no half answer.
 	 */
-	static Dropping answeringAtOnce() {
+	public static Dropping answeringAtOnce() {
 		return new Dropping(Integer.MAX_VALUE);
 	}
 
 	/** A port at which nobody listens. */
-	static int refusingPort() {
+	public static int refusingPort() {
 		Peer refusing = refusing();
 		REFUSING.add(refusing);
 		return refusing.port();
 	}
 
 	/** Refuses every connection, and keeps its port from others. */
-	static Peer refusing() {
+	public static Peer refusing() {
 		return refusing(0);
 	}
 
-	static Peer refusing(int port) {
+	public static Peer refusing(int port) {
 		Socket bound = new Socket();
 		try {
 			bound.setReuseAddress(port != 0);
@@ -88,7 +88,7 @@ public interface Peer extends AutoCloseable {
 	 * Does not answer a connection: it accepts none, and there is no room for one that
 	 * waits.
 	 */
-	static Peer unreachable() {
+	public static Peer unreachable() {
 		try {
 			ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 			// Linux has room for one more than it is told
@@ -145,7 +145,7 @@ public interface Peer extends AutoCloseable {
 
 	}
 
-	final class Answering implements Peer {
+	public final class Answering implements Peer {
 
 		private final CountDownLatch answers;
 
@@ -193,7 +193,7 @@ public interface Peer extends AutoCloseable {
 
 	}
 
-	final class Dropping implements Peer {
+	public final class Dropping implements Peer {
 
 		private final ServerSocket socket;
 
@@ -257,7 +257,7 @@ public interface Peer extends AutoCloseable {
 			return true;
 		}
 
-		int dropped() {
+		public int dropped() {
 			return this.dropped.get();
 		}
 

@@ -13,7 +13,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * A peer that answers in a process of its own, which ends as by {@code kill -9}.
  */
-final class PeerProcess implements Peer {
+public final class PeerProcess implements Peer {
 
 	private final Process process;
 
@@ -24,7 +24,7 @@ final class PeerProcess implements Peer {
 		this.port = port;
 	}
 
-	static PeerProcess start() {
+	public static PeerProcess start() {
 		try {
 			String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 			String classes = Path.of(PeerProcess.class.getProtectionDomain().getCodeSource().getLocation().getPath())

@@ -20,7 +20,7 @@ import static org.awaitility.Awaitility.await;
  * An instance that does with each request and its connection what the test says. Its
  * connections serve one request each.
  */
-final class ScriptedPeer implements Peer {
+public final class ScriptedPeer implements Peer {
 
 	private final ServerSocket socket;
 
@@ -38,7 +38,7 @@ final class ScriptedPeer implements Peer {
 		return thread;
 	});
 
-	ScriptedPeer(Script script) {
+	public ScriptedPeer(Script script) {
 		this.script = script;
 		try {
 			this.socket = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
@@ -79,12 +79,12 @@ final class ScriptedPeer implements Peer {
 	}
 
 	/** Whether all requests are done with. A client may keep more connections. */
-	boolean isIdle() {
+	public boolean isIdle() {
 		return this.running.get() == 0;
 	}
 
 	/** The requests that have come in full. */
-	List<HttpMessage> requests() {
+	public List<HttpMessage> requests() {
 		return this.requests;
 	}
 
@@ -94,7 +94,7 @@ final class ScriptedPeer implements Peer {
 	}
 
 	/** Refuses new connections, and goes on with those that are there. */
-	void stopListening() throws IOException {
+	public void stopListening() throws IOException {
 		int port = port();
 		this.socket.close();
 		// or else another one may get the port; the old socket may take a moment to go
@@ -116,7 +116,7 @@ final class ScriptedPeer implements Peer {
 	}
 
 	@FunctionalInterface
-	interface Script {
+	public interface Script {
 
 		/** Returns to close the connection. */
 		void answer(HttpMessage request, Answer answer) throws IOException;
@@ -124,24 +124,24 @@ final class ScriptedPeer implements Peer {
 	}
 
 	/** What an instance can do with a connection. */
-	record Answer(ScriptedPeer peer, Socket connection) {
+	public record Answer(ScriptedPeer peer, Socket connection) {
 
 		/** Answers with its port. */
-		void ok() throws IOException {
+		public void ok() throws IOException {
 			json(String.valueOf(this.peer.port()));
 		}
 
-		void json(String body) throws IOException {
+		public void json(String body) throws IOException {
 			send("200 OK", body, "Content-Type: application/json");
 		}
 
 		/** Sends the head and a part of the body. */
-		void begin() throws IOException {
+		public void begin() throws IOException {
 			write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1000\r\n\r\n123");
 		}
 
 		/** With the status that fits the method. */
-		void redirect(String method, String location) throws IOException {
+		public void redirect(String method, String location) throws IOException {
 			String status = switch (method) {
 				case "POST" -> "303 See Other";
 				case "PUT" -> "307 Temporary Redirect";
@@ -150,7 +150,7 @@ final class ScriptedPeer implements Peer {
 			send(status, "", "Location: " + location);
 		}
 
-		void send(String status, String body, String... headers) throws IOException {
+		public void send(String status, String body, String... headers) throws IOException {
 			StringBuilder head = new StringBuilder("HTTP/1.1 " + status + "\r\nConnection: close\r\n");
 			for (String header : headers) {
 				head.append(header).append("\r\n");
@@ -158,18 +158,18 @@ final class ScriptedPeer implements Peer {
 			write(head + "Content-Length: " + body.length() + "\r\n\r\n" + body);
 		}
 
-		void write(String text) throws IOException {
+		public void write(String text) throws IOException {
 			this.connection.getOutputStream().write(text.getBytes(ISO_8859_1));
 		}
 
 		/** Ends the connection as a process does that is killed. */
-		void reset() throws IOException {
+		public void reset() throws IOException {
 			this.connection.setSoLinger(true, 0);
 			this.connection.close();
 		}
 
 		/** Waits until the client goes away. */
-		void awaitEnd() throws IOException {
+		public void awaitEnd() throws IOException {
 			this.connection.getInputStream().read();
 		}
 

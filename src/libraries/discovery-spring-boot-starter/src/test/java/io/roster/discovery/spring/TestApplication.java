@@ -12,6 +12,7 @@ import org.awaitility.Awaitility;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -29,15 +30,17 @@ import org.springframework.web.reactive.function.client.WebClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * An application as a user would write it, which serves and calls others.
+ * An application as a user would write it, which serves and calls others. The properties
+ * classes of the tests in both packages count as its own.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
+@AutoConfigurationPackage(basePackages = { "io.roster.discovery.spring", "io.roster.config.spring" })
 @RestController
 public class TestApplication {
 
 	/** For an application that nobody calls. */
-	static final String NO_SERVER = "spring.main.web-application-type=none";
+	public static final String NO_SERVER = "spring.main.web-application-type=none";
 
 	static {
 		// a busy machine starts an application in seconds
@@ -74,11 +77,11 @@ public class TestApplication {
 
 	/** What the caller has sent. */
 	@GetMapping("/headers")
-	String headers(@RequestHeader HttpHeaders headers) {
+	public String headers(@RequestHeader HttpHeaders headers) {
 		return String.valueOf(headers);
 	}
 
-	static SpringApplication application(LocalEnsemble ensemble, String... properties) {
+	public static SpringApplication application(LocalEnsemble ensemble, String... properties) {
 		List<String> all = new ArrayList<>(
 				List.of("server.port=0", "spring.main.banner-mode=off", "spring.main.register-shutdown-hook=false",
 						"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
@@ -100,12 +103,13 @@ public class TestApplication {
 	}
 
 	/** As a program in Go would register an instance at which nobody listens any more. */
-	static String registerRefusing(ConfigurableApplicationContext consumer, String service) throws Exception {
+	public static String registerRefusing(ConfigurableApplicationContext consumer, String service) throws Exception {
 		return register(consumer, service, "1");
 	}
 
 	/** As a program in Go would register an instance on this machine. */
-	static String register(ConfigurableApplicationContext consumer, String service, String port) throws Exception {
+	public static String register(ConfigurableApplicationContext consumer, String service, String port)
+			throws Exception {
 		return consumer.getBean(CuratorFramework.class)
 			.create()
 			.creatingParentsIfNeeded()
@@ -113,7 +117,7 @@ public class TestApplication {
 			.forPath("/servers/" + service, ("127.0.0.1:" + port).getBytes(UTF_8));
 	}
 
-	static RestClient client(ConfigurableApplicationContext consumer) {
+	public static RestClient client(ConfigurableApplicationContext consumer) {
 		return consumer.getBean(RestClient.Builder.class).build();
 	}
 

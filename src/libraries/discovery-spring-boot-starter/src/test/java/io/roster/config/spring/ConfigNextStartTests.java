@@ -1,0 +1,208 @@
+package io.roster.config.spring;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import io.roster.discovery.spring.Neighbours;
+import io.roster.ensemble.LocalEnsemble;
+import jakarta.annotation.PostConstruct;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.Assert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** An instance that starts has the same values as one that runs. */
+@Tag("slow")
+class ConfigNextStartTests {
+
+	private static final List<String> KEYS = List.of("shop.price", "shop.fares.b", "shop.fares.a", "shop.fares[%2F**]",
+			"shop.zones.b", "shop.zones.a", "limit.number", "early.number");
+
+	private static LocalEnsemble ensemble;
+
+	private static CuratorFramework client;
+
+	@BeforeAll
+	static void start() {
+		ensemble = LocalEnsemble.start(1);
+		client = CuratorFrameworkFactory.newClient(ensemble.connectString(), new RetryOneTime(100));
+		client.start();
+	}
+
+	@AfterAll
+	static void stop() {
+		client.close();
+		ensemble.close();
+	}
+
+	@Test
+	void aStartTakesTheLastGoodStepAlsoInBeansThatAreMadeEarlier() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "steps", true);
+		operator.write("early.number=1", "shop.price=2", "limit.number=3", "shop.fares[%2F**]=4");
+		operator.write("early.number=5", "shop.price=6", "limit.number=250");
+		try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+			assertThat(state(fresh)).isEqualTo("2 {/**=4}{} 3");
+			assertThat(fresh.getBean(Early.class).number()).isEqualTo(1);
+			assertThat(operator.shown("early.number")).startsWith("refused");
+		}
+	}
+
+	@Test
+	void aStartTakesNoHalfOfAStepWithoutAHistory() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "closed");
+		client.create()
+			.creatingParentsIfNeeded()
+			.withACL(Collections.singletonList(new ACL(Perms.ADMIN, Ids.ANYONE_ID_UNSAFE)))
+			.forPath("/roster/config/closed");
+		operator.write("limit.number=3");
+		operator.write("shop.fares.a=1", "shop.price=x");
+		try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+			assertThat(state(fresh)).isEqualTo("0 {}{} 3");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2 })
+	void afterEachRandomStepAFreshInstanceEqualsTheRunningOne(long seed) throws Exception {
+		Random random = new Random(seed);
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "model" + seed, true);
+		operator.write("limit.number=1");
+		Set<String> stored = new HashSet<>(Set.of("limit.number"));
+		List<List<String>> steps = new ArrayList<>();
+		ConfigurableApplicationContext running = operator.run(Beans.class, "shop.fares.own=1", "shop.zones.own=1");
+		try {
+			while (steps.size() < 15) {
+				List<String> step = random.ints(1 + random.nextInt(3), 0, KEYS.size())
+					.distinct()
+					.mapToObj((i) -> change(KEYS.get(i), stored, random))
+					.toList();
+				steps.add(step);
+				operator.push(step.toArray(String[]::new));
+				String expected = state(running) + " " + running.getEnvironment().getProperty("early.number", "0");
+				ConfigurableApplicationContext fresh = operator.run(Beans.class, "shop.fares.own=1", "shop.zones.own=1",
+						Neighbours.FEW);
+				String found = state(fresh) + " " + fresh.getBean(Early.class).number();
+				boolean restart = random.nextInt(5) == 0;
+				(restart ? running : fresh).close();
+				running = restart ? fresh : running;
+				assertThat(found).as("after %s", steps).isEqualTo(expected);
+			}
+		}
+		finally {
+			running.close();
+		}
+	}
+
+	@Test
+	void oneChangeAmongManyValuesCostsAFewRequests() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "many");
+		operator.write(IntStream.range(0, 1000).mapToObj((i) -> "key" + i + "=1").toArray(String[]::new));
+		try (ConfigurableApplicationContext running = operator.run(Beans.class, "limit.number=1")) {
+			operator.push("key999=2");
+			long before = requests(running);
+			operator.push("key999=3");
+			assertThat(running.getEnvironment().getProperty("key999")).isEqualTo("3");
+			assertThat(requests(running) - before).isBetween(1L, 60L);
+		}
+	}
+
+	private static long requests(ConfigurableApplicationContext application) throws Exception {
+		String handle = application.getBean(CuratorFramework.class).getZookeeperClient().getZooKeeper().toString();
+		return Long.parseLong(handle.replaceAll(".* xid:(\\d+).*", "$1"));
+	}
+
+	private static String change(String key, Set<String> stored, Random random) {
+		if (random.nextInt(4) == 0 && stored.remove(key)) {
+			return key;
+		}
+		stored.add(key);
+		return key + "=" + ((random.nextInt(5) == 0) ? "x" : random.nextInt(150));
+	}
+
+	private static String state(ConfigurableApplicationContext application) {
+		Shop shop = application.getBean(Shop.class);
+		return shop.price + " " + shop.fares + shop.zones + " " + application.getBean(Limit.class).number;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties({ Early.class, Shop.class, Limit.class })
+	static class Beans {
+
+		/** Makes the record before the other beans. */
+		Beans(Early early) {
+		}
+
+	}
+
+	@ConfigurationProperties("early")
+	record Early(int number) {
+	}
+
+	@ConfigurationProperties("shop")
+	static class Shop {
+
+		private int price;
+
+		private Map<String, Integer> fares = new LinkedHashMap<>();
+
+		private final Map<String, Integer> zones = new LinkedHashMap<>();
+
+		public Map<String, Integer> getZones() {
+			return this.zones;
+		}
+
+		public void setPrice(int price) {
+			this.price = price;
+		}
+
+		public Map<String, Integer> getFares() {
+			return this.fares;
+		}
+
+		public void setFares(Map<String, Integer> fares) {
+			this.fares = fares;
+		}
+
+	}
+
+	/** Has no valid default. Its exception names no property. */
+	@ConfigurationProperties("limit")
+	static class Limit {
+
+		private int number;
+
+		public void setNumber(int number) {
+			this.number = number;
+		}
+
+		@PostConstruct
+		void check() {
+			Assert.isTrue(this.number > 0 && this.number <= 100, "out of range");
+		}
+
+	}
+
+}

@@ -1,0 +1,263 @@
+package io.roster.config.spring;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+import io.roster.ensemble.LocalEnsemble;
+import jakarta.annotation.PostConstruct;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A value is reported as in use only if the beans really have it. */
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class ConfigUncertainUseTests {
+
+	private static LocalEnsemble ensemble;
+
+	private static CuratorFramework client;
+
+	private static ConfigOperator operator;
+
+	private static ConfigurableApplicationContext context;
+
+	@BeforeAll
+	static void start() throws Exception {
+		ensemble = LocalEnsemble.start(1);
+		client = CuratorFrameworkFactory.newClient(ensemble.connectString(), new RetryOneTime(100));
+		client.start();
+		operator = new ConfigOperator(ensemble, client, "uncertain");
+		operator.write("growing.hosts=a", "derived.number=1", "decoded.text=YSBi", "v.maxSize=1", "v.max-size=3",
+				"v.min-size=3", "v.oneSize=4", "plain.hidden[0]=a", "plain.hidden[1]=b");
+		context = operator.run(Beans.class, "v.minSize=2", "--plain.hidden[0]=own");
+	}
+
+	@AfterAll
+	static void stop() {
+		context.close();
+		client.close();
+		ensemble.close();
+	}
+
+	@Test
+	void aListThatGrowsWithEachInitializationIsUnknown() throws Exception {
+		operator.push("growing.number=2");
+		assertThat(operator.shown("growing.hosts")).startsWith("unknown");
+	}
+
+	@Test
+	void aValueIsUnknownWhileAFieldDerivedFromItIsStale() throws Exception {
+		operator.push("derived.number=2");
+		assertThat(operator.shown("derived.number")).startsWith("unknown");
+		operator.push("derived.number=1");
+		assertThat(operator.shown("derived.number")).isEqualTo("in use");
+	}
+
+	@Test
+	void aFailedInitializationIsNotLoggedAsSuccess(CapturedOutput output) throws Exception {
+		operator.push("decoded.number=2");
+		assertThat(operator.shown("decoded.number")).startsWith("restart");
+		assertThat(output.getAll()).doesNotContain("has taken the changes of [decoded.number]")
+			.contains("Restart the application to be sure of the changes of [decoded.number]");
+	}
+
+	@Test
+	void aPlaceholderInCamelCaseReadsOnlyItsOwnSpelling() throws Exception {
+		assertThat(context.getBean(Beans.class).sizes).isEqualTo("1 2 4");
+		assertThat(operator.shown("v.maxSize")).startsWith("unknown");
+		assertThat(operator.shown("v.max-size")).startsWith("unknown");
+		assertThat(operator.shown("v.min-size")).startsWith("unknown");
+		assertThat(operator.shown("v.oneSize")).isEqualTo("in use");
+	}
+
+	@Test
+	void hiddenElementsOfAListAreUnknown() throws Exception {
+		operator.push("plain.names[0]=NEW");
+		assertThat(operator.shown("plain.names[0]")).isEqualTo("in use");
+		operator.push("plain.names=p,q");
+		assertThat(context.getBean(Plain.class).getNames()).containsExactly("p", "q");
+		assertThat(operator.shown("plain.names")).isEqualTo("in use");
+		assertThat(operator.shown("plain.names[0]")).startsWith("unknown");
+		assertThat(context.getBean(Plain.class).getHidden()).containsExactly("own");
+		assertThat(operator.shown("plain.hidden[1]")).startsWith("unknown");
+	}
+
+	@Test
+	void aDeletionThatDoesNotReachTheBeanIsUnknown() throws Exception {
+		operator.push("timeout.seconds=5");
+		assertThat(operator.shown("timeout.seconds")).isEqualTo("in use");
+		operator.push("timeout.seconds");
+		assertThat(operator.shown("timeout.seconds")).startsWith("unknown");
+	}
+
+	@Test
+	void aListInAMapKeepsItsOrder() throws Exception {
+		List<String> numbers = IntStream.range(0, 12).mapToObj(Integer::toString).toList();
+		operator.push(numbers.stream().map((i) -> "plain.map.list[" + i + "]=" + i).toArray(String[]::new));
+		Map<?, ?> list = (Map<?, ?>) context.getBean(Plain.class).getMap().get("list");
+		assertThat(List.copyOf(Objects.requireNonNull(list).values())).isEqualTo(numbers);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties({ Growing.class, Derived.class, Decoded.class, Plain.class, Timeout.class })
+	static class Beans {
+
+		@Value("${v.maxSize} ${v.minSize} ${v.oneSize}")
+		String sizes;
+
+	}
+
+	@ConfigurationProperties("growing")
+	public static class Growing {
+
+		private int number;
+
+		private List<String> hosts = new ArrayList<>();
+
+		public int getNumber() {
+			return this.number;
+		}
+
+		public void setNumber(int number) {
+			this.number = number;
+		}
+
+		public List<String> getHosts() {
+			return this.hosts;
+		}
+
+		public void setHosts(List<String> hosts) {
+			this.hosts = hosts;
+		}
+
+		@PostConstruct
+		void init() {
+			this.hosts.add("local");
+		}
+
+	}
+
+	@ConfigurationProperties("derived")
+	public static class Derived {
+
+		Integer twice;
+
+		private int number;
+
+		public int getNumber() {
+			return this.number;
+		}
+
+		public void setNumber(int number) {
+			this.number = number;
+		}
+
+		@PostConstruct
+		void init() {
+			if (this.twice == null) {
+				this.twice = this.number * 2;
+			}
+		}
+
+	}
+
+	@ConfigurationProperties("decoded")
+	public static class Decoded {
+
+		private int number;
+
+		private String text = "";
+
+		public int getNumber() {
+			return this.number;
+		}
+
+		public void setNumber(int number) {
+			this.number = number;
+		}
+
+		public String getText() {
+			return this.text;
+		}
+
+		public void setText(String text) {
+			this.text = text;
+		}
+
+		@PostConstruct
+		void init() {
+			this.text = new String(Base64.getDecoder().decode(this.text), StandardCharsets.UTF_8);
+		}
+
+	}
+
+	@ConfigurationProperties("plain")
+	public static class Plain {
+
+		private List<String> names = List.of();
+
+		private List<String> hidden = List.of();
+
+		private Map<String, Object> map = new LinkedHashMap<>();
+
+		public List<String> getNames() {
+			return this.names;
+		}
+
+		public void setNames(List<String> names) {
+			this.names = names;
+		}
+
+		public List<String> getHidden() {
+			return this.hidden;
+		}
+
+		public void setHidden(List<String> hidden) {
+			this.hidden = hidden;
+		}
+
+		public Map<String, Object> getMap() {
+			return this.map;
+		}
+
+		public void setMap(Map<String, Object> map) {
+			this.map = map;
+		}
+
+	}
+
+	@ConfigurationProperties("timeout")
+	public static class Timeout {
+
+		Duration duration = Duration.ZERO;
+
+		public void setSeconds(int seconds) {
+			this.duration = Duration.ofSeconds(seconds);
+		}
+
+	}
+
+}

@@ -1,0 +1,84 @@
+package io.roster.discovery.spring.loadbalancer;
+
+import java.util.stream.Stream;
+
+import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.spring.Peer;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.HttpComponentsClientHttpRequestFactory;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.JettyClientHttpRequestFactory;
+import org.springframework.http.client.ReactorClientHttpRequestFactory;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
+import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.client.reactive.JettyClientHttpConnector;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * What each of the HTTP clients throws.
+ */
+class ConnectionFailureOfClientsTests {
+
+	/**
+	 * A client that tries a kept connection's request again by itself may never fail.
+	 */
+	@ParameterizedTest
+	@MethodSource("clients")
+	void aKeptConnectionThatTheServerDropsIsNoAnswer(Client client) {
+		try (Peer peer = Peer.droppingAfterOne()) {
+			client.post(peer.port());
+			Throwable failure = catchThrowable(() -> client.post(peer.port()));
+			if (failure != null) {
+				assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(Outcome.DROPPED);
+			}
+		}
+	}
+
+	static Stream<Named<Client>> clients() {
+		return Stream.of(blocking("JDK HttpClient", new JdkClientHttpRequestFactory()),
+				blocking("HttpURLConnection", new SimpleClientHttpRequestFactory()),
+				blocking("Apache HttpClient", new HttpComponentsClientHttpRequestFactory()),
+				blocking("Jetty", new JettyClientHttpRequestFactory()),
+				blocking("Reactor Netty, blocking", new ReactorClientHttpRequestFactory()),
+				reactive("JDK HttpClient, reactive", new JdkClientHttpConnector()),
+				reactive("Apache HttpClient, reactive", new HttpComponentsClientHttpConnector()),
+				reactive("Jetty, reactive", new JettyClientHttpConnector()),
+				reactive("Reactor Netty", new ReactorClientHttpConnector()));
+	}
+
+	private static Named<Client> blocking(String name, ClientHttpRequestFactory factory) {
+		RestClient client = RestClient.builder().requestFactory(factory).build();
+		return Named.of(name,
+				(port) -> client.post().uri("http://127.0.0.1:" + port).body("bike").retrieve().toBodilessEntity());
+	}
+
+	private static Named<Client> reactive(String name, ClientHttpConnector connector) {
+		WebClient client = WebClient.builder().clientConnector(connector).build();
+		return Named.of(name,
+				(port) -> client.post()
+					.uri("http://127.0.0.1:" + port)
+					.bodyValue("bike")
+					.retrieve()
+					.toBodilessEntity()
+					.block());
+	}
+
+	@FunctionalInterface
+	interface Client {
+
+		void post(int port);
+
+	}
+
+}
