@@ -23,7 +23,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- LockNames checks names by its rules, and by those of ZooKeeper. -->
+    <!-- Only for LockNames.checkReadable. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>

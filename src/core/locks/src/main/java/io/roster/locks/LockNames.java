@@ -4,11 +4,10 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 import io.roster.coordination.ReadableNames;
-import org.apache.zookeeper.common.PathUtils;
 
 /**
- * Which names a lock and a lease may have. {@link #checkLock} and {@link #checkReadable}
- * need {@code roster-coordination}, which {@code roster-lock-client} does not bring.
+ * Which names a lock and a lease may have. Only {@link #checkReadable} needs
+ * {@code roster-coordination}, which {@code roster-lock-client} does not bring.
  */
 public final class LockNames {
 
@@ -17,6 +16,9 @@ public final class LockNames {
 
 	/** A UUID in all its 36 characters. */
 	private static final String LEASE = "00000000-0000-0000-0000-000000000000";
+
+	/** The start of Unicode's block "Specials". */
+	private static final int FIRST_SPECIAL = 0xFFF0;
 
 	private LockNames() {
 	}
@@ -48,14 +50,39 @@ public final class LockNames {
 			throw new InvalidLockRequestException("lock",
 					"the stored name of a lock has no '/' and is not 'zookeeper', this one is '" + lock + "'");
 		}
-		try {
-			PathUtils.validatePath("/" + lock);
-		}
-		catch (IllegalArgumentException ex) {
-			throw new InvalidLockRequestException("lock",
-					"ZooKeeper does not take this name of a lock: " + ex.getMessage());
-		}
+		checkZnodeName(lock);
 		return lock;
+	}
+
+	/**
+	 * Applies ZooKeeper's rules for paths without its jar, which the lock client does not
+	 * have. {@code LockNamesTests} compares the results with ZooKeeper's.
+	 */
+	private static void checkZnodeName(String lock) {
+		if (lock.equals(".") || lock.equals("..")) {
+			throw invalidZnodeName(lock, "relative paths not allowed", lock.length());
+		}
+		for (int i = 0; i < lock.length(); i++) {
+			char character = lock.charAt(i);
+			if (character == 0) {
+				throw invalidZnodeName(lock, "null character not allowed", i + 1);
+			}
+			if (!isAllowedInZnodeName(character)) {
+				throw invalidZnodeName(lock, "invalid character", i + 1);
+			}
+		}
+	}
+
+	private static boolean isAllowedInZnodeName(char character) {
+		return switch (Character.getType(character)) {
+			case Character.CONTROL, Character.SURROGATE, Character.PRIVATE_USE -> false;
+			default -> character < FIRST_SPECIAL;
+		};
+	}
+
+	private static InvalidLockRequestException invalidZnodeName(String lock, String reason, int position) {
+		return new InvalidLockRequestException("lock", "ZooKeeper does not take this name of a lock: "
+				+ "Invalid path string \"/" + lock + "\" caused by " + reason + " @" + position);
 	}
 
 	/**
