@@ -28,6 +28,9 @@ class ApiCompatibilityIT {
 			"io.roster.discovery.spring.registration", "io.roster.fencing", "io.roster.locks", "io.roster.locks.client",
 			"io.roster.locks.shedlock", "io.roster.locks.spring", "io.roster.testing");
 
+	/** The classes of other packages that the same page declares public. */
+	private static final List<String> CLASSES = List.of("io.roster.discovery.spring.lane.CurrentLane");
+
 	private static final List<String> LIBRARIES = List.of("src/core/coordination", "src/core/discovery",
 			"src/libraries/discovery-spring-boot-starter", "src/libraries/fencing-guard", "src/core/locks",
 			"src/libraries/lock-client", "src/libraries/testing");
@@ -53,6 +56,7 @@ class ApiCompatibilityIT {
 		options.setErrorOnSourceIncompatibility(true);
 		options.setIgnoreMissingClasses(true);
 		options.addIncludeFromArgument(Optional.of(String.join(";", PACKAGES)), true);
+		options.addIncludeFromArgument(Optional.of(String.join(";", CLASSES)), true);
 		options.addExcludeFromArgument(Optional.of(HARMLESS), false);
 		JarArchiveComparator comparator = new JarArchiveComparator(JarArchiveComparatorOptions.of(options));
 		// All libraries together, because a class may move from one to another.
