@@ -150,11 +150,6 @@
         <version>7.0.5</version>
       </dependency>
       <dependency>
-        <groupId>com.eclipsesource.minimal-json</groupId>
-        <artifactId>minimal-json</artifactId>
-        <version>0.9.5</version>
-      </dependency>
-      <dependency>
         <groupId>com.grack</groupId>
         <artifactId>nanojson</artifactId>
         <version>1.10</version>

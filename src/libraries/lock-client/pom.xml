@@ -16,6 +16,7 @@
 
   <properties>
     <docs.javadoc.skip>false</docs.javadoc.skip>
+    <fuzz.skip>false</fuzz.skip>
   </properties>
 
   <dependencies>
@@ -29,11 +30,6 @@
           <artifactId>roster-coordination</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <!-- JSON, with few classes to load for the first lock of a process, and no buffer larger than the text. -->
-    <dependency>
-      <groupId>com.eclipsesource.minimal-json</groupId>
-      <artifactId>minimal-json</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -151,6 +147,17 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The fuzz test compares the client's JSON with Jackson's. -->
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

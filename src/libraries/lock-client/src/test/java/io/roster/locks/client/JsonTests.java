@@ -35,9 +35,25 @@ class JsonTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "<html>", "{\"a\":", "{} {}", "[1,]", "\"\\x\"" })
+	@ValueSource(strings = { "<html>", "{\"a\":", "{} {}", "[1,]", "\"\\x\"", "{\"a\":1,}", "{a:1}", "{\"a\" 1}",
+			"[1 2]", "[1}", "01", "+1", "-", "1.", ".5", "1e", "1e+-1", "NaN", "tru", "\"a", "\"\n\"", "\"\\u12\"",
+			"\f1" })
 	void rejectsOtherText(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Json.read(text));
+	}
+
+	@Test
+	void readsEveryKindOfValue() {
+		assertThat(Json.read(" { \"a\" :\t[ true, false, null, 0, -1.5e-3, 2E+2, { }, [ ] ],\r\n\"b\": \"\" } "))
+			.hasToString("{\"a\":[true,false,null,0,-1.5e-3,2E+2,{},[]],\"b\":\"\"}");
+		assertThat(Json.read("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u004A\"").text()).isEqualTo("\"\\/\b\f\n\r\tJ");
+	}
+
+	@Test
+	void readsAThousandLevels() {
+		String deepest = "[".repeat(1000) + "]".repeat(1000);
+		assertThat(Json.read(deepest).elements()).hasSize(1);
+		assertThatIllegalArgumentException().isThrownBy(() -> Json.read("[" + deepest + "]"));
 	}
 
 	@Test

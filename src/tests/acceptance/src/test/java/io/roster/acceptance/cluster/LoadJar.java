@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-import com.eclipsesource.json.JsonValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.roster.acceptance.cluster.load.LoadProgram;
 import io.roster.locks.Mode;
@@ -33,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class LoadJar {
 
-	private static final List<Class<?>> LIBRARIES = List.of(LockClient.class, Mode.class, JsonValue.class,
-			JsonMapper.class, JsonParser.class, JsonProperty.class, Logger.class);
+	private static final List<Class<?>> LIBRARIES = List.of(LockClient.class, Mode.class, JsonMapper.class,
+			JsonParser.class, JsonProperty.class, Logger.class);
 
 	private LoadJar() {
 	}

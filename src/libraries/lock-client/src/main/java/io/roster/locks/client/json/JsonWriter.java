@@ -1,0 +1,98 @@
+package io.roster.locks.client.json;
+
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.Map;
+
+import io.roster.locks.client.json.JsonReader.Numeral;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A writer of one JSON text, without whitespace.
+ */
+public final class JsonWriter {
+
+	private final StringBuilder json = new StringBuilder(128);
+
+	private JsonWriter() {
+	}
+
+	/**
+	 * Writes maps, collections, finite numbers, booleans and {@code null} as their JSON
+	 * types, and any other value as a string.
+	 * @param value the value
+	 * @return the text
+	 */
+	public static String write(@Nullable Object value) {
+		JsonWriter writer = new JsonWriter();
+		writer.value(value);
+		return writer.json.toString();
+	}
+
+	private void value(@Nullable Object value) {
+		if (value instanceof Map<?, ?> fields) {
+			object(fields);
+		}
+		else if (value instanceof Collection<?> elements) {
+			array(elements);
+		}
+		else if (value == null || value instanceof Number || value instanceof Numeral || value instanceof Boolean) {
+			this.json.append(value);
+		}
+		else {
+			string(value.toString());
+		}
+	}
+
+	private void object(Map<?, ?> fields) {
+		this.json.append('{');
+		String separator = "";
+		for (Map.Entry<?, ?> field : fields.entrySet()) {
+			this.json.append(separator);
+			string(String.valueOf(field.getKey()));
+			this.json.append(':');
+			value(field.getValue());
+			separator = ",";
+		}
+		this.json.append('}');
+	}
+
+	private void array(Collection<?> elements) {
+		this.json.append('[');
+		String separator = "";
+		for (Object element : elements) {
+			this.json.append(separator);
+			value(element);
+			separator = ",";
+		}
+		this.json.append(']');
+	}
+
+	private void string(String text) {
+		this.json.append('"');
+		int index = 0;
+		while (index < text.length()) {
+			int codePoint = text.codePointAt(index);
+			switch (codePoint) {
+				case '"', '\\' -> this.json.append('\\').appendCodePoint(codePoint);
+				case '\n' -> this.json.append("\\n");
+				case '\r' -> this.json.append("\\r");
+				case '\t' -> this.json.append("\\t");
+				default -> character(codePoint);
+			}
+			index += Character.charCount(codePoint);
+		}
+		this.json.append('"');
+	}
+
+	private void character(int codePoint) {
+		// UTF-8 cannot encode half of a surrogate pair.
+		if (codePoint < ' ' || Character.getType(codePoint) == Character.SURROGATE) {
+			this.json.append("\\u").append(HexFormat.of().toHexDigits((char) codePoint));
+		}
+		else {
+			this.json.appendCodePoint(codePoint);
+		}
+	}
+
+}
