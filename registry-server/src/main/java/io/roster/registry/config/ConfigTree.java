@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
@@ -149,7 +150,7 @@ public class ConfigTree {
 		for (Node application : recorded.children(RECORDS)) {
 			for (Node key : recorded.children(application.path())) {
 				if (recorded.children(key.path()).stream().anyMatch((version) -> isAfter(oldest, version))) {
-					changed.add(new PropertyKey(application.name(), PropertyKey.keyOf(key.name())));
+					changed.add(new PropertyKey(application.name(), ConfigZnodes.keyOf(key.name())));
 				}
 			}
 		}
@@ -188,7 +189,7 @@ public class ConfigTree {
 	Stream<PropertyKey> recordedKeys(String application) {
 		return records().children(RECORDS + "/" + application)
 			.stream()
-			.map((node) -> new PropertyKey(application, PropertyKey.keyOf(node.name())));
+			.map((node) -> new PropertyKey(application, ConfigZnodes.keyOf(node.name())));
 	}
 
 	@Nullable PropertyVersion lastRecorded(PropertyKey key) {

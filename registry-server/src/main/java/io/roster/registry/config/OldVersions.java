@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
@@ -75,8 +76,8 @@ public class OldVersions {
 				Set<String> stored = this.tree.nodes(application.name()).keySet();
 				Collection<Node> folders = records.children(application.path());
 				folders.stream()
-					.filter((folder) -> !stored.contains(PropertyKey.keyOf(folder.name())))
-					.forEach((folder) -> sweep(new PropertyKey(application.name(), PropertyKey.keyOf(folder.name())),
+					.filter((folder) -> !stored.contains(ConfigZnodes.keyOf(folder.name())))
+					.forEach((folder) -> sweep(new PropertyKey(application.name(), ConfigZnodes.keyOf(folder.name())),
 							folder, records, now, znodes));
 				if (folders.isEmpty()) {
 					CompletableFuture<Reply> unused = znodes.delete(application.path());

@@ -2,6 +2,7 @@ package io.roster.registry.config;
 
 import java.util.regex.Pattern;
 
+import io.roster.config.ConfigZnodes;
 import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
@@ -26,24 +27,21 @@ record PropertyKey(String application, String key) {
 		.compile("(?:[\\p{L}\\p{M}\\p{N}_-]++|(?=\\[))(?:\\.?\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])++]|\\.[^.\\[\\]]++)*+");
 
 	/** What the name of a znode cannot have, or has in place of a slash. */
-	private static final Pattern UNSTORABLE = Pattern.compile("[\\p{C}\\x{fff0}-\\x{10ffff}]|%2F");
+	private static final Pattern UNSTORABLE = Pattern
+		.compile("[\\p{C}\\x{fff0}-\\x{10ffff}]|" + ConfigZnodes.ESCAPED_SLASH);
 
 	static PropertyKey valid(String application, String key) {
 		if (key.length() > LONGEST || !KEY.matcher(key).matches() || UNSTORABLE.matcher(key).find()) {
 			throw new InvalidRequestException("key",
 					"key is the name of a property such as ride.price or cors[/**].origin, of up to 200 characters, "
-							+ "without emoji, invisible characters and %2F, and not " + quoted(key) + ".");
+							+ "without emoji, invisible characters and " + ConfigZnodes.ESCAPED_SLASH + ", and not "
+							+ quoted(key) + ".");
 		}
 		return new PropertyKey(validApplication(application), key);
 	}
 
-	/** The property that a path below the znode of an application stands for. */
-	static String keyOf(String path) {
-		return path.replace('/', '.').replace("%2F", "/");
-	}
-
 	String znodeName() {
-		return this.key.replace("/", "%2F");
+		return ConfigZnodes.nameOf(this.key);
 	}
 
 	static String validApplication(String application) {

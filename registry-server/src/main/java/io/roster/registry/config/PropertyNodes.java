@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import org.apache.zookeeper.data.Stat;
@@ -33,7 +34,7 @@ record PropertyNodes(Node node, List<Node> twins) {
 	private static void collect(Snapshot snapshot, String path, int prefix, Map<String, PropertyNodes> properties) {
 		for (Node node : snapshot.children(path)) {
 			if (hasData(node) || snapshot.children(node.path()).isEmpty()) {
-				properties.merge(PropertyKey.keyOf(node.path().substring(prefix)), new PropertyNodes(node, List.of()),
+				properties.merge(ConfigZnodes.keyOf(node.path().substring(prefix)), new PropertyNodes(node, List.of()),
 						(known, found) -> known.with(node, known.node.path().indexOf('/', prefix) < 0));
 			}
 			collect(snapshot, node.path(), prefix, properties);

@@ -1,5 +1,6 @@
 package io.roster.registry.shared;
 
+import io.roster.config.ConfigZnodes;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -25,7 +26,7 @@ public record ZnodeRoots(String instances, String services, String locks, String
 	public static final String REFUSALS = ROSTER + "/refusals";
 
 	/** The versions of configuration values; applications read them. */
-	public static final String CONFIG_HISTORY = ROSTER + "/config";
+	public static final String CONFIG_HISTORY = ConfigZnodes.HISTORY;
 
 	/** The records of the teams that were added over HTTP. */
 	public static final String TEAMS = ROSTER + "/teams";

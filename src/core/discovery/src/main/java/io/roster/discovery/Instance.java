@@ -118,7 +118,16 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	 * number from 0 on
 	 */
 	public int weight() {
-		String weight = this.metadata.get(WEIGHT_KEY);
+		return weightOf(this.metadata);
+	}
+
+	/**
+	 * Returns the weight in the metadata of an instance from any registry.
+	 * @param metadata the metadata of the instance
+	 * @return the weight, as described for {@link #weight()}
+	 */
+	public static int weightOf(Map<String, String> metadata) {
+		String weight = metadata.get(WEIGHT_KEY);
 		if (weight == null) {
 			return USUAL_WEIGHT;
 		}

@@ -1,5 +1,7 @@
 package io.roster.config.spring;
 
+import io.roster.config.ConfigZnodes;
+
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -10,9 +12,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 record ValueAddress(String context, String property) {
 
-	/** Of a path below the context. A znode has {@code %2F} for a slash in the name. */
+	/** Returns the address of a znode, given its path relative to the context. */
 	static ValueAddress of(String context, String path) {
-		return new ValueAddress(context, path.replace('/', '.').replace("%2F", "/"));
+		return new ValueAddress(context, ConfigZnodes.keyOf(path));
 	}
 
 	ConfigurationPropertyName name() {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.roster.config.ConfigZnodes;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ThreadUtils;
 import org.apache.curator.utils.ZKPaths;
@@ -32,8 +33,6 @@ final class ValueHistory {
 
 	private static final Logger log = LoggerFactory.getLogger(ValueHistory.class);
 
-	private static final String RECORDS = "/roster/config";
-
 	private static final ObjectMapper JSON = new ObjectMapper();
 
 	private final CuratorFramework client;
@@ -50,7 +49,7 @@ final class ValueHistory {
 
 	/** Finds the values of a context that have records, with one read. */
 	void list(String context) {
-		String folder = ZKPaths.makePath(RECORDS, ZKPaths.getNodeFromPath(context));
+		String folder = ZKPaths.makePath(ConfigZnodes.HISTORY, ZKPaths.getNodeFromPath(context));
 		children(folder).forEach((name) -> this.folders.put(ValueAddress.of(context, name), folder + "/" + name));
 	}
 

@@ -121,18 +121,7 @@ public final class ServiceBalancers {
 		String id = instance.getInstanceId();
 		Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
 		return new Candidate((id != null) ? id : instance.getHost() + ':' + instance.getPort(),
-				metadata.get(Instance.ZONE_KEY), weight(metadata.get(Instance.WEIGHT_KEY)), false);
-	}
-
-	private static int weight(@Nullable String text) {
-		try {
-			int number = (text != null) ? Integer.parseInt(text.strip()) : 1;
-			return (number >= 0) ? number : 1;
-		}
-		catch (NumberFormatException ex) {
-			// anybody may have written it
-			return 1;
-		}
+				metadata.get(Instance.ZONE_KEY), Instance.weightOf(metadata), false);
 	}
 
 	ServiceInstance unwrap(ServiceInstance instance) {
