@@ -100,8 +100,7 @@ public class Reports {
 	}
 
 	private void update(ReportData data) {
-		Report now = (data.json().isObject() && !data.isOfCalls()) ? Report.of(data.json(), data.stat().getMzxid())
-				: null;
+		Report now = Report.of(data);
 		Report before = (now != null) ? this.parsed.put(data.path(), now) : this.parsed.remove(data.path());
 		if (!Objects.equals(before, now)) {
 			this.index = null;

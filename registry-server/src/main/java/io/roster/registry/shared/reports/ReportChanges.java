@@ -34,7 +34,7 @@ public final class ReportChanges {
 
 	/**
 	 * Parses the changed reports. Do not call it on ZooKeeper's event thread.
-	 * @param reader gets the last state of each; a deleted report has no JSON
+	 * @param reader gets the last state of each; a deleted znode has no report
 	 */
 	public void take(Consumer<ReportData> reader) {
 		pending().forEach((path, change) -> {

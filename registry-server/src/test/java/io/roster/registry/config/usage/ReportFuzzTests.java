@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Any data is a report, and an instance counts at most once. */
+/** Any data is accepted, and an instance counts at most once. */
 class ReportFuzzTests {
 
 	static Stream<byte[]> seeds() {
@@ -26,8 +26,10 @@ class ReportFuzzTests {
 	@MethodSource("seeds")
 	@FuzzTest
 	void countsAtMostOnce(byte[] data) {
-		ReportIndex index = new ReportIndex("/config",
-				List.of(Report.of(ReportData.parse("/a", new Stat(), data).json(), 7)));
+		Stat stat = new Stat();
+		stat.setMzxid(7);
+		Report report = Report.of(ReportData.parse("/a", stat, data));
+		ReportIndex index = new ReportIndex("/config", Stream.ofNullable(report).toList());
 		ContextUsage usage = new ContextUsage(index.context("a"), new SilentInstances(0, List.of()), false);
 		assertThat(usage.of("b", 8).instances()).isBetween(usage.instances(), 1);
 	}

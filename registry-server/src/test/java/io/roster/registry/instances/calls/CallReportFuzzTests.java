@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.roster.discovery.report.ReportOnCalls;
 import io.roster.registry.shared.reports.ReportData;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,9 +33,9 @@ class CallReportFuzzTests {
 		CallReport report = CallReport.of(ReportData.parse("/a", new Stat(), data));
 		Application application = new Application("a", Stream.ofNullable(report), List.of());
 		CallsView view = new Verdicts(List.of(application), 20).view((target) -> true, false);
-		assertThat(view.calls()).hasSizeLessThanOrEqualTo(CallReport.MOST_ENTRIES)
+		assertThat(view.calls()).hasSizeLessThanOrEqualTo(ReportOnCalls.MOST_ENTRIES)
 			.allMatch((call) -> call.instances() == 1);
-		assertThat(view.ejections()).hasSizeLessThanOrEqualTo(CallReport.MOST_ENTRIES)
+		assertThat(view.ejections()).hasSizeLessThanOrEqualTo(ReportOnCalls.MOST_ENTRIES)
 			.allMatch((each) -> each.ejectedBy() == 1 && each.callers() == 1);
 		assertThat(view.calls()).allMatch((call) -> call.failedPercent() >= 0 && call.failedPercent() <= 100);
 		assertThat(JsonMapper.shared().writeValueAsBytes(view)).isNotEmpty();

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.roster.discovery.report.ReportOnCalls;
 import io.roster.registry.instances.calls.CallsView.CallView;
 import io.roster.registry.instances.calls.CallsView.State;
 import io.roster.registry.shared.reports.ReportData;
@@ -156,8 +157,8 @@ class VerdictsTests {
 	@Test
 	void aLongReportIsCut() {
 		report("a".repeat(1_000), IntStream.range(0, 300).mapToObj((i) -> failing("s" + i)).toArray(String[]::new));
-		assertThat(view().calls()).hasSize(CallReport.MOST_ENTRIES)
-			.allMatch((call) -> call.caller().length() == CallReport.LONGEST_TEXT);
+		assertThat(view().calls()).hasSize(ReportOnCalls.MOST_ENTRIES)
+			.allMatch((call) -> call.caller().length() == ReportOnCalls.LONGEST_TEXT);
 		assertThat(view().truncated()).isTrue();
 	}
 

@@ -4,17 +4,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import io.roster.config.spring.ImportedConfig;
 import io.roster.discovery.ReportNode;
+import io.roster.discovery.report.InstanceReport;
+import io.roster.discovery.report.ReportOnConfig;
+import io.roster.discovery.report.ReportOnConfig.Kind;
+import io.roster.discovery.report.ReportOnConfig.Note;
+import io.roster.discovery.report.ReportOnConfig.Refused;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ThreadUtils;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Pushes values to the tested application, as {@code roster config set} does. Inject this
@@ -75,13 +77,7 @@ public final class TestConfig {
 			}
 			Stat stat = Objects.requireNonNullElseGet(
 					this.client.checkExists().forPath((value != null) ? path : this.context), Stat::new);
-			JsonNode report = awaitReport(Math.max(stat.getMzxid(), stat.getPzxid()));
-			objection = Stream.concat(report.path("refused").valueStream(), report.path("notes").valueStream())
-				.filter((entry) -> path
-					.equals(entry.path("context").asString() + "/" + entry.path("property").asString()))
-				.filter((entry) -> !entry.path("kind").asString("").matches("unread|unknown|used"))
-				.map((entry) -> entry.path("reason").asString())
-				.findFirst();
+			objection = objection(awaitReport(Math.max(stat.getMzxid(), stat.getPzxid())), path);
 		}
 		catch (Exception ex) {
 			ThreadUtils.checkInterrupted(ex);
@@ -94,14 +90,30 @@ public final class TestConfig {
 		}
 	}
 
-	private JsonNode awaitReport(long version) throws Exception {
+	/** Returns why the application does not use the value of a znode. */
+	private static Optional<String> objection(ReportOnConfig report, String path) {
+		for (Refused refused : report.refused()) {
+			if (path.equals(refused.context() + "/" + refused.property())) {
+				return Optional.of(Objects.toString(refused.reason(), ""));
+			}
+		}
+		for (Note note : report.notes()) {
+			boolean usesAnother = note.kind() == Kind.RESTART || note.kind() == Kind.OVERRIDDEN;
+			if (usesAnother && path.equals(note.context() + "/" + note.property())) {
+				return Optional.of(Objects.toString(note.reason(), ""));
+			}
+		}
+		return Optional.empty();
+	}
+
+	private ReportOnConfig awaitReport(long version) throws Exception {
 		long start = System.nanoTime();
 		while (System.nanoTime() - start < BOUND.toNanos()) {
 			for (String bucket : ReportNode.BUCKETS) {
 				for (String name : this.client.getChildren().forPath(bucket)) {
-					JsonNode report = JsonMapper.shared().readTree(this.client.getData().forPath(bucket + "/" + name));
-					if (report.path("contexts").valueStream().anyMatch((each) -> each.asString().equals(this.context))
-							&& Long.parseLong(report.path("revision").asString()) >= version) {
+					byte[] data = this.client.getData().forPath(bucket + "/" + name);
+					if (InstanceReport.parse(data) instanceof ReportOnConfig report
+							&& report.contexts().contains(this.context) && report.revision() >= version) {
 						return report;
 					}
 				}

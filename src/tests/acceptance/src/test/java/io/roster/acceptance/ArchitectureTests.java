@@ -45,7 +45,7 @@ class ArchitectureTests {
 			"src/libraries/testing", "src/core/http", "src/server", "src/quickstart", "registry-server", "lock-service",
 			"demo-bikesvc", "demo-consumer");
 
-	private static final String[] DOMAIN = { "io.roster.ensemble..", "io.roster.coordination..",
+	private static final String[] DOMAIN = { "io.roster.ensemble..", "io.roster.config", "io.roster.coordination..",
 			"io.roster.discovery..", "io.roster.locks..", "io.roster.fencing.." };
 
 	private static final String[] STARTERS = { "io.roster.coordination.spring..", "io.roster.discovery.spring..",

@@ -1,6 +1,7 @@
 /**
- * The parts of the instances' reports that the starter and registry-server share. Begin
- * with {@code OverridingSource}.
+ * The formats of the reports that the starter writes and registry-server reads. Only this
+ * package knows the names of their fields, and how earlier versions differ. Begin with
+ * {@code InstanceReport}.
  */
 @NullMarked
 package io.roster.discovery.report;

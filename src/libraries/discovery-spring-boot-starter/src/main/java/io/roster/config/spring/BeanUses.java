@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.roster.config.spring.UsageReport.State;
 import io.roster.config.spring.UsageReport.Verdict;
+import io.roster.discovery.report.ReportOnConfig.Kind;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
@@ -262,34 +262,34 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.forEach((use) -> verdicts.add(verdict(key, name, bean, use))));
 		if (names.stream().anyMatch((name) -> this.conditionNames.contains(name) && !isRoute(name))
 				&& !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
-			verdicts.add(new Verdict(State.UNKNOWN, "a condition has read another value at the start"));
+			verdicts.add(new Verdict(Kind.UNKNOWN, "a condition has read another value at the start"));
 		}
-		return verdicts.stream().min(Comparator.comparing(Verdict::state));
+		return verdicts.stream().min(Comparator.comparing(Verdict::kind));
 	}
 
 	private Verdict verdict(ValueAddress key, String name, Known bean, PropertyReader use) {
 		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
 		if (this.missed.getOrDefault(name, Set.of()).contains(key)) {
-			return new Verdict(State.RESTART, use.user() + " failed to take it" + Reasons.SEE_LOG);
+			return new Verdict(Kind.RESTART, use.user() + " failed to take it" + Reasons.SEE_LOG);
 		}
 		if (changed && use.kind() == PropertyReader.Kind.RESTART) {
-			return new Verdict(State.RESTART, use.user() + " is known to read it only at the start");
+			return new Verdict(Kind.RESTART, use.user() + " is known to read it only at the start");
 		}
 		if (this.config.inconclusive.contains(use)) {
-			return new Verdict(State.UNKNOWN, "it could not be checked with " + use.user() + Reasons.SEE_LOG);
+			return new Verdict(Kind.UNKNOWN, "it could not be checked with " + use.user() + Reasons.SEE_LOG);
 		}
 		if (use.kind() == PropertyReader.Kind.LIVE && this.uncertain.containsKey(name)) {
-			return new Verdict(State.UNKNOWN, use.user() + " may have other values than after a restart");
+			return new Verdict(Kind.UNKNOWN, use.user() + " may have other values than after a restart");
 		}
 		if (!changed || (this.rebound.containsKey(name) && isRoute(key.name()))) {
 			return Verdict.USED;
 		}
 		if (use.kind() == PropertyReader.Kind.LIBRARY) {
-			return new Verdict(State.UNKNOWN,
+			return new Verdict(Kind.UNKNOWN,
 					"it may act at once or need a restart: " + use.user() + " belongs to a library");
 		}
 		return isReadAgain(name, bean.type()) ? Verdict.USED
-				: new Verdict(State.UNKNOWN, "other beans were built from " + use.user() + " at the start");
+				: new Verdict(Kind.UNKNOWN, "other beans were built from " + use.user() + " at the start");
 	}
 
 	/**

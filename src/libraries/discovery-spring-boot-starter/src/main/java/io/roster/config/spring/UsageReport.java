@@ -4,11 +4,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,20 +16,23 @@ import io.roster.coordination.NearestName;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.HiddenList;
 import io.roster.discovery.report.OverridingSource;
+import io.roster.discovery.report.ReportOnConfig;
+import io.roster.discovery.report.ReportOnConfig.Kind;
+import io.roster.discovery.report.ReportOnConfig.Note;
+import io.roster.discovery.report.ReportOnConfig.Refused;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.json.JsonWriter;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
-/** What an instance tells registry-server about its values. znodes.md has the format. */
+/** Finds out what the instance does with its values, for a {@link ReportOnConfig}. */
 record UsageReport(ImportedConfig config, BeanUses uses) {
 
 	/** One wrong type may concern a long list. */
-	private static final int MOST = 100;
+	private static final int MOST = ReportOnConfig.MOST_ENTRIES;
 
 	private static final int MOST_HINTS = 20;
 
@@ -44,57 +45,33 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		Map<ValueAddress, Verdict> verdicts = verdicts();
 		List<Map.Entry<ValueAddress, Verdict>> unused = verdicts.entrySet()
 			.stream()
-			.filter((each) -> each.getValue().state() != State.USED)
-			.sorted(Comparator.comparing((each) -> each.getValue().state()))
+			.filter((each) -> each.getValue().kind() != Kind.USED)
+			.sorted(Comparator.comparing((each) -> each.getValue().kind()))
 			.toList();
 		boolean truncated = refused.size() > MOST || unused.size() > MOST;
 		// What a truncated report leaves out is unknown, so it lists the newest values.
-		List<Map<String, String>> notes = Stream
-			.concat(verdicts.entrySet().stream().limit(truncated ? MOST / 2 : 0), unused.stream())
+		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(truncated ? MOST / 2 : 0), unused.stream())
 			.distinct()
 			.limit(MOST)
 			.map((each) -> note(each.getKey(), each.getValue()))
 			.toList();
-		Map<String, Object> report = new LinkedHashMap<>();
-		report.put("application",
-				Lanes.registeredName(this.config.environment.getProperty("spring.application.name", "application"),
-						Lanes.parse(this.config.environment.getProperty("roster.lane", ""))));
-		report.put("instance", instance(this.config.environment));
-		report.put("revision", Long.toString(this.config.stored().revision()));
-		report.put("contexts", this.config.values.contexts());
-		report.put("refused",
-				refused.stream()
-					.limit(MOST)
-					.map((each) -> entry(each.change().key(), each.reason().reported()))
-					.toList());
-		report.put("notes", notes);
-		report.put("hiddenLists", hiddenLists());
-		report.put("evidence", true);
-		report.put("publicReasons", true);
-		report.put("truncated", truncated);
-		return JsonWriter.standard().writeToString(report);
+		return new ReportOnConfig(application(this.config.environment), instance(this.config.environment),
+				this.config.stored().revision(), List.copyOf(this.config.values.contexts()),
+				refused.stream().limit(MOST).map(UsageReport::refused).toList(), notes, hiddenLists(), !truncated)
+			.toJson();
 	}
 
-	private List<Map<String, Object>> hiddenLists() {
-		return new HiddenLists(this.config.environment, this.config.values).find()
-			.stream()
-			.limit(MOST_HINTS)
-			.map(UsageReport::entry)
-			.toList();
+	private List<HiddenList> hiddenLists() {
+		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MOST_HINTS).toList();
 	}
 
-	private static Map<String, Object> entry(HiddenList hidden) {
-		return new TreeMap<>(Map.of("context", hidden.context(), "list", hidden.list(), "elements", hidden.elements()));
+	private static Refused refused(Refusal refusal) {
+		ValueAddress key = refusal.change().key();
+		return new Refused(key.context(), key.property(), refusal.reason().reported());
 	}
 
-	private static Map<String, String> entry(ValueAddress key, String reason) {
-		return new TreeMap<>(Map.of("context", key.context(), "property", key.property(), "reason", reason));
-	}
-
-	private static Map<String, String> note(ValueAddress key, Verdict verdict) {
-		Map<String, String> note = entry(key, verdict.reason());
-		note.put("kind", verdict.state().name().toLowerCase(Locale.ROOT));
-		return note;
+	private static Note note(ValueAddress key, Verdict verdict) {
+		return new Note(key.context(), key.property(), verdict.kind(), verdict.reason());
 	}
 
 	/** For the values, the newest first, and then for the deleted ones. */
@@ -106,7 +83,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			ValueAddress key = value.key();
 			verdicts.put(key, ofPriority(key, spellings.getOrDefault(key.name(), List.of()))
 				.or(() -> ofReaders(key, value.names(), lookedUp))
-				.orElseGet(() -> new Verdict(State.UNREAD,
+				.orElseGet(() -> new Verdict(Kind.UNREAD,
 						"nothing has asked for it" + ((verdicts.size() < MOST_HINTS) ? nearest(key, lookedUp) : ""))));
 		}
 		this.uses.heldValues()
@@ -115,7 +92,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		this.config.stored()
 			.lost()
 			.forEach((key) -> verdicts.put(key,
-					new Verdict(State.RESTART, "ZooKeeper has lost it, and the instance keeps it")));
+					new Verdict(Kind.RESTART, "ZooKeeper has lost it, and the instance keeps it")));
 		return verdicts;
 	}
 
@@ -125,12 +102,12 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		boolean winsBinding = overriding.isEmpty();
 		if (literalSpellings.stream().anyMatch((spelling) -> winsLookup(key, spelling) != winsBinding)) {
 			return Optional
-				.of(new Verdict(State.UNKNOWN, "its name has several spellings, and a reader sees only one of them"));
+				.of(new Verdict(Kind.UNKNOWN, "its name has several spellings, and a reader sees only one of them"));
 		}
 		if (winsBinding && new HiddenLists(this.config.environment, this.config.values).mayBeHidden(key)) {
-			return Optional.of(new Verdict(State.UNKNOWN, "another value may replace its whole list"));
+			return Optional.of(new Verdict(Kind.UNKNOWN, "another value may replace its whole list"));
 		}
-		return overriding.map((source) -> new Verdict(State.OVERRIDDEN, OverridingSource.reason(source)));
+		return overriding.map((source) -> new Verdict(Kind.OVERRIDDEN, OverridingSource.reason(source)));
 	}
 
 	/** Returns whether the literal lookup of a name finds this value. */
@@ -157,8 +134,13 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			return names.stream()
 				.filter((name) -> lookedUp.contains(name) || UNSEEN.matcher(name.toString()).matches())
 				.findAny()
-				.map((name) -> new Verdict(State.UNKNOWN, "no bean has it, and code may read it once or each time"));
+				.map((name) -> new Verdict(Kind.UNKNOWN, "no bean has it, and code may read it once or each time"));
 		});
+	}
+
+	private static String application(Environment environment) {
+		return Lanes.registeredName(environment.getProperty("spring.application.name", "application"),
+				Lanes.parse(environment.getProperty("roster.lane", "")));
 	}
 
 	private static String instance(Environment environment) {
@@ -195,17 +177,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return (nearest != null) ? ". Is it " + nearest + "?" : "";
 	}
 
-	/** The kinds of notes, the worst first. */
-	enum State {
-
-		RESTART, OVERRIDDEN, UNKNOWN, UNREAD, USED
-
-	}
-
 	/** What the instance does with a value that it has not refused. */
-	record Verdict(State state, String reason) {
+	record Verdict(Kind kind, String reason) {
 
-		static final Verdict USED = new Verdict(State.USED, "");
+		static final Verdict USED = new Verdict(Kind.USED, "");
 
 	}
 

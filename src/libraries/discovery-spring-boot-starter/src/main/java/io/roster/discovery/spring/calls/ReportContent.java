@@ -2,21 +2,20 @@ package io.roster.discovery.spring.calls;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.discovery.balance.Ejection.Cause;
 import io.roster.discovery.balance.Symptom;
+import io.roster.discovery.report.ReportOnCalls;
+import io.roster.discovery.report.ReportOnCalls.Failures;
+import io.roster.discovery.report.ReportOnCalls.FaultyInstance;
+import io.roster.discovery.report.ReportOnCalls.Service;
 import io.roster.discovery.spring.calls.CalledServices.Called;
 import io.roster.discovery.spring.calls.FailedShare.Figure;
 
-import org.springframework.boot.json.JsonWriter;
-
 /**
- * The content of one report. The manual's page about znodes has the format. All times are
- * nanoseconds.
+ * The state from which a {@link ReportOnCalls} is written. All times are nanoseconds.
  *
  * @param caller this application
  * @param edges the called services. Those with trouble come first, and survive a cut
@@ -38,17 +37,15 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 	}
 
 	String toJson(long now) {
-		List<Object> calls = new ArrayList<>();
+		List<Service> calls = new ArrayList<>();
 		int room = MOST_FAULTS;
 		for (Edge edge : this.edges.subList(0, Math.min(this.edges.size(), MOST_SERVICES))) {
 			// A service with faults keeps one, or it would look well.
-			calls.add(edge.fields(Math.max(room, 1), now));
+			calls.add(edge.reported(Math.max(room, 1), now));
 			room -= edge.faults().size();
 		}
 		boolean isCut = this.truncated || room < 0 || this.edges.size() > MOST_SERVICES;
-		return JsonWriter.standard()
-			.writeToString(Map.of("application", this.caller.application(), "instance", this.caller.instance(), "calls",
-					calls, "truncated", isCut));
+		return new ReportOnCalls(this.caller.application(), this.caller.instance(), calls, isCut).toJson();
 	}
 
 	/** This application. */
@@ -76,20 +73,16 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 						.toList());
 		}
 
-		private Map<String, Object> fields(int mostFaults, long now) {
-			List<Object> ejected = new ArrayList<>();
-			List<Object> failing = new ArrayList<>();
+		private Service reported(int mostFaults, long now) {
+			List<FaultyInstance> ejected = new ArrayList<>();
+			List<FaultyInstance> failing = new ArrayList<>();
 			for (Fault fault : this.faults.stream().limit(mostFaults).toList()) {
-				List<Object> list = fault.symptom().ejected() ? ejected : failing;
-				list.add(fault.fields(now));
+				List<FaultyInstance> list = fault.symptom().ejected() ? ejected : failing;
+				list.add(fault.reported(now));
 			}
-			Map<String, Object> failures = new HashMap<>(Map.of("percent", this.failed.percent()));
-			if (this.failed.percent() > 0) {
-				failures.put("reason", this.failed.reason());
-				failures.put("forMs", TimeUnit.NANOSECONDS.toMillis(now - this.failed.since()));
-			}
-			return Map.of("service", this.service, "instances", this.instances, "idle", this.idle, "failed", failures,
-					"ejected", ejected, "failing", failing);
+			Failures failures = new Failures(this.failed.percent(), this.failed.reason(),
+					TimeUnit.NANOSECONDS.toMillis(now - this.failed.since()));
+			return new Service(this.service, this.instances, this.idle, failures, ejected, failing);
 		}
 
 	}
@@ -97,8 +90,8 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 	/** An instance that fails. */
 	record Fault(String address, Symptom symptom, boolean grpc) {
 
-		private Map<String, Object> fields(long now) {
-			return Map.of("address", this.address, "cause", this.symptom.cause().name(), "reason", reason(), "forMs",
+		private FaultyInstance reported(long now) {
+			return new FaultyInstance(this.address, this.symptom.cause().name(), reason(),
 					TimeUnit.NANOSECONDS.toMillis(now - this.symptom.since()));
 		}
 

@@ -1,0 +1,33 @@
+package io.roster.discovery.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data that an instance stores in the znode of a report. The manual's page about
+ * znodes describes the JSON. For Roster's own use.
+ */
+public sealed interface InstanceReport permits ReportOnCalls, ReportOnConfig {
+
+	/**
+	 * Reads a report of any version. Any application may have written anything, so
+	 * unknown fields are ignored, invalid fields get defaults, and all texts and lists
+	 * are bounded.
+	 * @param data the data of the znode
+	 * @return the report, or {@code null} if the data is not a JSON object
+	 */
+	static @Nullable InstanceReport parse(byte @Nullable [] data) {
+		JsonNode json = ReportJson.parse(data);
+		if (!json.isObject()) {
+			return null;
+		}
+		return ReportOnCalls.matches(json) ? ReportOnCalls.read(json) : ReportOnConfig.read(json);
+	}
+
+	/**
+	 * Writes the report in the current format. The caller limits the size of the lists.
+	 * @return the JSON, which is the same for equal reports
+	 */
+	String toJson();
+
+}

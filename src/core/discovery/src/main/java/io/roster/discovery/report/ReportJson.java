@@ -1,0 +1,59 @@
+package io.roster.discovery.report;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.StreamSupport;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import org.jspecify.annotations.Nullable;
+
+/** Lenient and bounded access to the JSON of a report. No method rejects its input. */
+final class ReportJson {
+
+	private static final ObjectMapper MAPPER = new ObjectMapper()
+		.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+	private ReportJson() {
+	}
+
+	/** Returns a missing node if the data is not JSON. */
+	static JsonNode parse(byte @Nullable [] data) {
+		try {
+			return (data != null) ? MAPPER.readTree(data) : MissingNode.getInstance();
+		}
+		catch (IOException ex) {
+			return MissingNode.getInstance();
+		}
+	}
+
+	/** Returns the first elements of a list. */
+	static List<JsonNode> first(JsonNode list, int most) {
+		return StreamSupport.stream(list.spliterator(), false).limit(most).toList();
+	}
+
+	/** Returns the first characters of a string, or {@code null} for other JSON. */
+	static @Nullable String text(JsonNode node, int longest) {
+		if (!node.isTextual()) {
+			return null;
+		}
+		// Half of a surrogate pair cannot be written as UTF-8.
+		StringBuilder text = new StringBuilder();
+		node.textValue()
+			.codePoints()
+			.limit(longest)
+			.forEach((each) -> text.appendCodePoint((Character.getType(each) != Character.SURROGATE) ? each : '?'));
+		return text.toString();
+	}
+
+	static int intValue(JsonNode node, int fallback) {
+		return (node.canConvertToExactIntegral() && node.canConvertToInt()) ? node.intValue() : fallback;
+	}
+
+	static long longValue(JsonNode node, long fallback) {
+		return (node.canConvertToExactIntegral() && node.canConvertToLong()) ? node.longValue() : fallback;
+	}
+
+}

@@ -1,0 +1,184 @@
+package io.roster.discovery.report;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.roster.discovery.balance.Ejection.Cause;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The report of an instance on the services that it calls. A missing text is read as an
+ * empty one.
+ *
+ * @param application the name of the calling application
+ * @param instance the address of the calling instance
+ * @param calls the called services
+ * @param truncated whether the writer or the reader has left out calls or faults
+ */
+public record ReportOnCalls(String application, String instance, List<Service> calls,
+		boolean truncated) implements InstanceReport {
+
+	/** How many calls are read, and how many ejections of all calls together. */
+	public static final int MOST_ENTRIES = 200;
+
+	/** How many characters of a text are read. */
+	public static final int LONGEST_TEXT = 300;
+
+	private static final long LONGEST_MILLIS = Duration.ofDays(3650).toMillis();
+
+	@Override
+	public String toJson() {
+		ObjectNode json = JsonNodeFactory.instance.objectNode();
+		json.put("application", this.application);
+		json.put("instance", this.instance);
+		json.putArray("calls").addAll(this.calls.stream().map(Service::write).toList());
+		json.put("truncated", this.truncated);
+		return json.toString();
+	}
+
+	static boolean matches(JsonNode json) {
+		return json.path("calls").isArray();
+	}
+
+	static ReportOnCalls read(JsonNode json) {
+		List<Service> calls = new ArrayList<>();
+		int room = MOST_ENTRIES;
+		for (JsonNode call : ReportJson.first(json.path("calls"), MOST_ENTRIES)) {
+			Service service = Service.read(call, Math.max(0, room));
+			if (!service.name().isEmpty()) {
+				calls.add(service);
+				room -= call.path("ejected").size();
+			}
+		}
+		boolean isCut = room < 0 || calls.size() < json.path("calls").size();
+		return new ReportOnCalls(text(json, "application"), text(json, "instance"), List.copyOf(calls),
+				isCut || json.path("truncated").asBoolean(false));
+	}
+
+	private static String text(JsonNode parent, String field) {
+		return Objects.requireNonNullElse(ReportJson.text(parent.path(field), LONGEST_TEXT), "");
+	}
+
+	private static long age(JsonNode parent) {
+		return Math.max(0, Math.min(ReportJson.longValue(parent.path("forMs"), 0), LONGEST_MILLIS));
+	}
+
+	/**
+	 * The calls to one service.
+	 *
+	 * @param name the name of the service
+	 * @param instances how many instances the caller knows; {@link Integer#MAX_VALUE} if
+	 * the report has no valid number
+	 * @param idle whether the caller sends too few requests to judge the service
+	 * @param failed the share of failed requests; {@code null} if it is unknown
+	 * @param ejected the instances that the caller has ejected
+	 * @param failing the instances that fail, but still get requests
+	 */
+	public record Service(String name, int instances, boolean idle, @Nullable Failures failed,
+			List<FaultyInstance> ejected, List<FaultyInstance> failing) {
+
+		private JsonNode write() {
+			ObjectNode json = JsonNodeFactory.instance.objectNode();
+			json.put("service", this.name);
+			json.put("instances", this.instances);
+			json.put("idle", this.idle);
+			if (this.failed != null) {
+				json.set("failed", this.failed.write());
+			}
+			json.putArray("ejected").addAll(this.ejected.stream().map(FaultyInstance::write).toList());
+			json.putArray("failing").addAll(this.failing.stream().map(FaultyInstance::write).toList());
+			return json;
+		}
+
+		private static Service read(JsonNode json, int mostEjected) {
+			int instances = ReportJson.intValue(json.path("instances"), Integer.MAX_VALUE);
+			List<FaultyInstance> ejected = ReportJson.first(json.path("ejected"), mostEjected)
+				.stream()
+				.map(FaultyInstance::read)
+				.filter((each) -> !each.address().isEmpty())
+				.toList();
+			List<FaultyInstance> failing = ReportJson.first(json.path("failing"), MOST_ENTRIES)
+				.stream()
+				.map(FaultyInstance::read)
+				.toList();
+			return new Service(text(json, "service"), instances, json.path("idle").asBoolean(false),
+					readFailures(json, instances), ejected, failing);
+		}
+
+		private static @Nullable Failures readFailures(JsonNode json, int instances) {
+			if (json.path("failed").isObject()) {
+				return Failures.read(json.path("failed"));
+			}
+			// 0.1.0-preview.4 reports no share. Ejections alone may come from one event.
+			JsonNode failing = json.path("failing");
+			if (failing.isEmpty() || failing.size() + json.path("ejected").size() < instances) {
+				return null;
+			}
+			FaultyInstance first = FaultyInstance.read(failing.path(0));
+			return new Failures(100, first.reason(), first.forMs());
+		}
+
+	}
+
+	/**
+	 * The failed requests to a service. Without failures, only the share is written.
+	 *
+	 * @param percent their share of all requests
+	 * @param reason a status, or a short description
+	 * @param forMs for how many milliseconds requests had failed when the report was
+	 * written
+	 */
+	public record Failures(int percent, String reason, long forMs) {
+
+		private JsonNode write() {
+			ObjectNode json = JsonNodeFactory.instance.objectNode().put("percent", this.percent);
+			if (this.percent > 0) {
+				json.put("reason", this.reason).put("forMs", this.forMs);
+			}
+			return json;
+		}
+
+		private static Failures read(JsonNode json) {
+			return new Failures(ReportJson.intValue(json.path("percent"), 0), text(json, "reason"), age(json));
+		}
+
+	}
+
+	/**
+	 * A called instance that fails.
+	 *
+	 * @param address its host and port
+	 * @param cause the name of a {@link Cause}, which may be that of another version
+	 * @param reason a status, or a short description
+	 * @param forMs for how many milliseconds it had failed when the report was written
+	 */
+	public record FaultyInstance(String address, String cause, String reason, long forMs) {
+
+		/**
+		 * Returns whether the caller cannot connect to the instance.
+		 * @return {@code false} for all other causes, including unknown ones
+		 */
+		public boolean isUnreachable() {
+			return this.cause.equals(Cause.CONNECTION.name());
+		}
+
+		private JsonNode write() {
+			return JsonNodeFactory.instance.objectNode()
+				.put("address", this.address)
+				.put("cause", this.cause)
+				.put("reason", this.reason)
+				.put("forMs", this.forMs);
+		}
+
+		private static FaultyInstance read(JsonNode json) {
+			return new FaultyInstance(text(json, "address"), text(json, "cause"), text(json, "reason"), age(json));
+		}
+
+	}
+
+}

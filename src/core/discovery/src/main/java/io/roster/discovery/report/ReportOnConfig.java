@@ -1,0 +1,238 @@
+package io.roster.discovery.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The report of an instance on what it does with the stored configuration. Every viewer
+ * can read the reasons, so a writer must keep secrets out of them.
+ *
+ * @param application the name of the application; {@code null} for the versions up to
+ * 0.1.0-preview.2, which report only refusals
+ * @param instance the name of the instance, for people
+ * @param revision the instance has read all values up to this version; negative if the
+ * report has no valid revision
+ * @param contexts the paths of the configuration that the instance imports
+ * @param refused the values that the instance refuses
+ * @param notes what the instance does with other values
+ * @param hiddenLists the application's own lists that stored lists hide
+ * @param complete whether the instance uses all values that the report does not mention
+ */
+public record ReportOnConfig(@Nullable String application, @Nullable String instance, long revision,
+		List<String> contexts, List<Refused> refused, List<Note> notes, List<HiddenList> hiddenLists,
+		boolean complete) implements InstanceReport {
+
+	/** How many elements of each list are read. */
+	public static final int MOST_ENTRIES = 100;
+
+	private static final int LONGEST_TEXT = 500;
+
+	/**
+	 * The reasons that 0.1.0-preview.3 words itself. It quotes only stored values, unlike
+	 * the versions without a revision.
+	 */
+	private static final Pattern OWN_WORDS = Pattern
+		.compile("(its value|'[^']*') is not (true or false|a whole number of the type \\w+"
+				+ "|a (number such as 2.5|duration such as 30s|size such as 10MB))"
+				+ "|it goes with \\S+, which is refused|it cannot be decrypted|the application has no such property");
+
+	@Override
+	public String toJson() {
+		ObjectNode json = JsonNodeFactory.instance.objectNode();
+		json.put("application", this.application);
+		json.put("instance", this.instance);
+		json.put("revision", Long.toString(this.revision));
+		ArrayNode paths = json.putArray("contexts");
+		this.contexts.forEach(paths::add);
+		writeRefused(json.putArray("refused"));
+		writeNotes(json.putArray("notes"));
+		writeHiddenLists(json.putArray("hiddenLists"));
+		json.put("evidence", true);
+		json.put("publicReasons", true);
+		json.put("truncated", !this.complete);
+		return json.toString();
+	}
+
+	static ReportOnConfig read(JsonNode json) {
+		long revision = readRevision(json.path("revision"));
+		List<String> contexts = elements(json.path("contexts")).stream()
+			.map((context) -> String.valueOf(text(context)))
+			.toList();
+		List<Refused> refused = readRefused(json);
+		List<Note> notes = readNotes(json.path("notes"));
+		boolean isUnderstood = revision >= 0 && hasSize(json.path("refused"), refused.size())
+				&& hasSize(json.path("notes"), notes.size());
+		// Earlier starters also leave out values of which they know nothing.
+		boolean complete = isUnderstood && json.path("evidence").asBoolean(false)
+				&& !json.path("truncated").asBoolean(false);
+		return new ReportOnConfig(text(json.path("application")), text(json.path("instance")), revision, contexts,
+				refused, notes, readHiddenLists(json.path("hiddenLists")), complete);
+	}
+
+	private static long readRevision(JsonNode json) {
+		String text = text(json);
+		try {
+			return (text != null) ? Long.parseLong(text) : -1;
+		}
+		catch (NumberFormatException ex) {
+			return -1;
+		}
+	}
+
+	private void writeRefused(ArrayNode json) {
+		for (Refused each : this.refused) {
+			json.addObject()
+				.put("context", each.context())
+				.put("property", each.property())
+				.put("reason", each.reason());
+		}
+	}
+
+	private static List<Refused> readRefused(JsonNode report) {
+		List<Refused> refused = new ArrayList<>();
+		for (JsonNode each : elementsOfArray(report.path("refused"))) {
+			String context = text(each.path("context"));
+			String property = text(each.path("property"));
+			String reason = text(each.path("reason"));
+			if (context != null && property != null) {
+				refused.add(new Refused(context, property,
+						isPublic(reason, report) ? reason : "see the application's log"));
+			}
+		}
+		return List.copyOf(refused);
+	}
+
+	private static boolean isPublic(@Nullable String reason, JsonNode report) {
+		if (report.path("publicReasons").asBoolean(false)) {
+			return true;
+		}
+		// Earlier starters report exception messages, which may have a password.
+		return reason != null && report.has("revision") && OWN_WORDS.matcher(reason).matches();
+	}
+
+	private void writeNotes(ArrayNode json) {
+		for (Note each : this.notes) {
+			json.addObject()
+				.put("context", each.context())
+				.put("kind", each.kind().storedName())
+				.put("property", each.property())
+				.put("reason", each.reason());
+		}
+	}
+
+	private static List<Note> readNotes(JsonNode json) {
+		List<Note> notes = new ArrayList<>();
+		for (JsonNode each : elementsOfArray(json)) {
+			String context = text(each.path("context"));
+			String property = text(each.path("property"));
+			Kind kind = Kind.of(text(each.path("kind")));
+			String reason = text(each.path("reason"));
+			if (reason != null && kind == Kind.OVERRIDDEN) {
+				reason = OverridingSource.withoutCredentials(reason);
+			}
+			if (context != null && property != null) {
+				notes.add(new Note(context, property, kind, reason));
+			}
+		}
+		return List.copyOf(notes);
+	}
+
+	private void writeHiddenLists(ArrayNode json) {
+		for (HiddenList each : this.hiddenLists) {
+			json.addObject().put("context", each.context()).put("elements", each.elements()).put("list", each.list());
+		}
+	}
+
+	private static List<HiddenList> readHiddenLists(JsonNode json) {
+		List<HiddenList> lists = new ArrayList<>();
+		for (JsonNode each : elements(json)) {
+			String context = text(each.path("context"));
+			String list = text(each.path("list"));
+			int elements = ReportJson.intValue(each.path("elements"), 0);
+			if (context != null && list != null && elements > 0) {
+				lists.add(new HiddenList(context, list, elements));
+			}
+		}
+		return List.copyOf(lists);
+	}
+
+	/** Returns whether the JSON is a list of this size. An absent list is empty. */
+	private static boolean hasSize(JsonNode list, int size) {
+		return (list.isArray() || list.isMissingNode() || list.isNull()) && list.size() == size;
+	}
+
+	private static List<JsonNode> elementsOfArray(JsonNode json) {
+		return json.isArray() ? elements(json) : List.of();
+	}
+
+	private static List<JsonNode> elements(JsonNode json) {
+		return ReportJson.first(json, MOST_ENTRIES);
+	}
+
+	private static @Nullable String text(JsonNode json) {
+		return ReportJson.text(json, LONGEST_TEXT);
+	}
+
+	/**
+	 * A value, or a deletion, that the instance refuses.
+	 *
+	 * @param context the znode below which the property is stored
+	 * @param property the name of the property
+	 * @param reason the explanation, for people
+	 */
+	public record Refused(String context, String property, @Nullable String reason) {
+	}
+
+	/**
+	 * A note on a value that the instance has not refused.
+	 *
+	 * @param context the znode below which the property is stored
+	 * @param property the name of the property
+	 * @param kind what the instance does with the value
+	 * @param reason the explanation, for people
+	 */
+	public record Note(String context, String property, Kind kind, @Nullable String reason) {
+	}
+
+	/** The kinds of notes, the worst first. Their names are stored in lower case. */
+	public enum Kind {
+
+		/** The instance takes the value at its next start. */
+		RESTART,
+
+		/** Another property source has priority. */
+		OVERRIDDEN,
+
+		/** The instance has no evidence, or reports a kind of a later version. */
+		UNKNOWN,
+
+		/** Nothing has read the value. */
+		UNREAD,
+
+		/** The instance uses the value. */
+		USED;
+
+		private String storedName() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+		private static Kind of(@Nullable String storedName) {
+			for (Kind kind : values()) {
+				if (kind.storedName().equals(storedName)) {
+					return kind;
+				}
+			}
+			return UNKNOWN;
+		}
+
+	}
+
+}
