@@ -23,7 +23,7 @@ import lombok.RequiredArgsConstructor;
 @RequiredArgsConstructor
 final class Heartbeats {
 
-	private final RegistrationNodes nodes;
+	private final RegistrationTable table;
 
 	private final RegistrationWriter writer;
 
@@ -40,7 +40,7 @@ final class Heartbeats {
 	 */
 	CompletableFuture<Supplier<Registered>> heartbeat(String id, RegistrationLookup lookup,
 			Predicate<Registration> expected, RegistrationOwner caller) {
-		Znodes znodes = this.nodes.znodes();
+		Znodes znodes = this.table.znodes();
 		Write write = new Write(znodes, null, () -> lookup.ask(znodes), (found, last) -> found.heartbeat(id, caller));
 		return find(znodes, id, lookup, expected).thenCompose((found) -> this.writer.write(write, found))
 			.thenApply((written) -> kept(id, written));
@@ -71,7 +71,7 @@ final class Heartbeats {
 	}
 
 	Registered registered(Node node, Duration ttl, long sent) {
-		Instance instance = this.nodes.layout().parse(node);
+		Instance instance = this.table.layout().parse(node);
 		if (instance == null) {
 			throw new IllegalStateException(node.path() + " is no instance");
 		}

@@ -24,7 +24,7 @@ import lombok.RequiredArgsConstructor;
 @RequiredArgsConstructor
 final class OwnApiRegistrations {
 
-	private final RegistrationNodes nodes;
+	private final RegistrationTable table;
 
 	private final RegistrationWriter writer;
 
@@ -43,7 +43,7 @@ final class OwnApiRegistrations {
 		// The work needs the answer, so the answer is made first.
 		CompletableFuture<CompletableFuture<Registered>> work = new CompletableFuture<>();
 		CompletableFuture<Registered> answer = Tasks.bounded(work.thenCompose(Function.identity()));
-		Znodes znodes = this.nodes.znodes();
+		Znodes znodes = this.table.znodes();
 		Write write = new Write(znodes, caller, () -> withNewId(znodes),
 				(none, last) -> plan(none, said, caller, answer, last));
 		work.complete(withNewId(znodes).thenCompose((none) -> this.writer.write(write, none))
@@ -60,14 +60,14 @@ final class OwnApiRegistrations {
 		String recordPath = RegistrationRecord.path(RegistrationKey.newRegistrationId());
 		return znodes.sync()
 			.thenApply(Reply::required)
-			.thenCompose((synced) -> this.nodes.caughtUp())
-			.thenApply((done) -> Registration.of(this.nodes.layout(), null, recordPath, null, List.of()));
+			.thenCompose((synced) -> this.table.caughtUp())
+			.thenApply((done) -> Registration.of(this.table.layout(), null, recordPath, null, List.of()));
 	}
 
 	private RegistrationPlan plan(Registration none, ClientRegistration said, RegistrationOwner caller,
 			CompletableFuture<?> answer, boolean isLastTry) {
 		String recordPath = Objects.requireNonNull(none.recordPath());
-		Predecessors predecessors = Predecessors.find(this.nodes, recordPath, said, caller);
+		Predecessors predecessors = Predecessors.find(this.table, recordPath, said, caller);
 		ClientRegistration next = said.withChecks(predecessors.continuing(said.checks()));
 		RegistrationPlan plan = predecessors.succession(none, next, caller, this.clock.instant(), isLastTry);
 		if (!said.checks().isEmpty() && !predecessors.replacesInstance()) {
@@ -83,7 +83,7 @@ final class OwnApiRegistrations {
 		Node planned = Objects.requireNonNull(written.plan().result().instanceNode());
 		return znodes.read(written.reply().node().path())
 			.thenApply((read) -> read.isDone() ? read.node() : planned)
-			.thenCompose((instance) -> this.nodes.caughtUp()
+			.thenCompose((instance) -> this.table.caughtUp()
 				.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), written.sent())));
 	}
 

@@ -28,14 +28,14 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * have expired. An instance of Roster's own API with a check also replaces others of
 	 * this kind, which would never expire. Instances with heartbeats stay, because their
 	 * clients may be alive.
-	 * @param nodes where to look
+	 * @param table where to look
 	 * @param recordPath the record of the new registration
 	 * @param said what its client says
 	 * @param caller who registers it
 	 */
-	static Predecessors find(RegistrationNodes nodes, String recordPath, ClientRegistration said,
+	static Predecessors find(RegistrationTable table, String recordPath, ClientRegistration said,
 			RegistrationOwner caller) {
-		List<Registration> all = nodes.at(ServiceAddress.of(said.service(), said.data().address(), said.data().port()))
+		List<Registration> all = table.at(ServiceAddress.of(said.service(), said.data().address(), said.data().port()))
 			.stream()
 			.filter((each) -> !recordPath.equals(each.recordPath()) && each.passesTo(caller))
 			.toList();

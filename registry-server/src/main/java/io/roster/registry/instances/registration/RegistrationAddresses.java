@@ -29,7 +29,7 @@ final class RegistrationAddresses {
 	/** Takes an event of the mirror of the instances, or of the mirror of the records. */
 	void take(MirrorEvent event) {
 		for (NodeChange change : event.changes()) {
-			String record = RegistrationRecord.isHeartbeat(change) ? null : RegistrationNodes.recordPath(change.node());
+			String record = RegistrationRecord.isHeartbeat(change) ? null : RegistrationTable.recordPath(change.node());
 			if (record != null) {
 				Registration found = this.mirrored.apply(record);
 				ServiceAddress address = found.address();

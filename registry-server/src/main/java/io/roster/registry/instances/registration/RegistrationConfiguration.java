@@ -28,22 +28,22 @@ class RegistrationConfiguration {
 	}
 
 	@Bean
-	RegistrationNodes registrationNodes(@Qualifier("rosterDiscoveryMirror") Mirror instances,
+	RegistrationTable registrationTable(@Qualifier("rosterDiscoveryMirror") Mirror instances,
 			@Qualifier(RECORDS) Mirror records) {
-		return new RegistrationNodes(instances, records, () -> Znodes.inStepWith(records, instances));
+		return new RegistrationTable(instances, records, () -> Znodes.inStepWith(records, instances));
 	}
 
 	@Bean
-	Registrations registrations(RegistrationNodes nodes, RegistrationLimits limits, MeterRegistry meters) {
-		Gauge.builder("roster.registrations", nodes, RegistrationNodes::size)
+	Registrations registrations(RegistrationTable table, RegistrationLimits limits, MeterRegistry meters) {
+		Gauge.builder("roster.registrations", table, RegistrationTable::size)
 			.description("Instances that are registered over HTTP")
 			.register(meters);
-		return new Registrations(nodes, limits, System::nanoTime, Clock.systemUTC());
+		return new Registrations(table, limits, System::nanoTime, Clock.systemUTC());
 	}
 
 	@Bean
-	RegistrationExpiry registrationExpiry(RegistrationNodes nodes, Registrations registrations) {
-		return RegistrationExpiry.startThread(nodes, registrations, System::nanoTime, Clock.systemUTC());
+	RegistrationExpiry registrationExpiry(RegistrationTable table, Registrations registrations) {
+		return RegistrationExpiry.startThread(table, registrations, System::nanoTime, Clock.systemUTC());
 	}
 
 }

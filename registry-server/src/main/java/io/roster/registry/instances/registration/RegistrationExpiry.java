@@ -56,7 +56,7 @@ final class RegistrationExpiry implements AutoCloseable {
 
 	private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	private final RegistrationNodes nodes;
+	private final RegistrationTable table;
 
 	private final Registrations registrations;
 
@@ -85,21 +85,21 @@ final class RegistrationExpiry implements AutoCloseable {
 	 * Does nothing before its {@link #start}.
 	 * @param thread runs what it is given one at a time, in order
 	 */
-	RegistrationExpiry(RegistrationNodes nodes, Registrations registrations, LongSupplier ticker, Clock clock,
+	RegistrationExpiry(RegistrationTable table, Registrations registrations, LongSupplier ticker, Clock clock,
 			Executor thread) {
-		this.nodes = nodes;
+		this.table = table;
 		this.registrations = registrations;
 		this.ticker = ticker;
 		this.clock = clock;
 		this.thread = thread;
-		this.repair = new RegistrationRepair(nodes);
+		this.repair = new RegistrationRepair(table);
 	}
 
 	/** Looks on a thread of its own, which ends with it. */
-	static RegistrationExpiry startThread(RegistrationNodes nodes, Registrations registrations, LongSupplier ticker,
+	static RegistrationExpiry startThread(RegistrationTable table, Registrations registrations, LongSupplier ticker,
 			Clock clock) {
 		TaskThread thread = new TaskThread("roster-registrations");
-		RegistrationExpiry expiry = new RegistrationExpiry(nodes, registrations, ticker, clock, thread);
+		RegistrationExpiry expiry = new RegistrationExpiry(table, registrations, ticker, clock, thread);
 		expiry.start();
 		expiry.subscriptions.add(thread::close);
 		thread.repeat(expiry::tick, TICK);
@@ -109,8 +109,8 @@ final class RegistrationExpiry implements AutoCloseable {
 	/** Begins to look. From then on, {@link #tick} must be called in the thread. */
 	void start() {
 		this.lastTick = this.ticker.getAsLong();
-		this.subscriptions.add(this.nodes.records().subscribe((event) -> this.thread.execute(() -> record(event))));
-		List.of(this.nodes.records(), this.nodes.instances())
+		this.subscriptions.add(this.table.records().subscribe((event) -> this.thread.execute(() -> record(event))));
+		List.of(this.table.records(), this.table.instances())
 			.forEach((mirror) -> this.subscriptions.add(mirror
 				.subscribe((event) -> this.thread.execute(() -> this.repair.take(event, this.ticker.getAsLong())))));
 	}
@@ -241,9 +241,9 @@ final class RegistrationExpiry implements AutoCloseable {
 	}
 
 	private void expire(Deadline due) {
-		Registration found = this.nodes.mirrored(due.path());
-		RegistrationPlan plan = found.expire(due.version(), this.nodes.at(found.address()));
-		CompletableFuture<Void> unused = RegistrationWriter.commit(this.nodes.znodes(), plan)
+		Registration found = this.table.mirrored(due.path());
+		RegistrationPlan plan = found.expire(due.version(), this.table.at(found.address()));
+		CompletableFuture<Void> unused = RegistrationWriter.commit(this.table.znodes(), plan)
 			.thenAccept((reply) -> this.thread.execute(() -> expired(due, found, reply)));
 	}
 

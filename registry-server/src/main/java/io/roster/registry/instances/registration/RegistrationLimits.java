@@ -58,7 +58,7 @@ final class RegistrationLimits implements AutoCloseable {
 	 */
 	private static final Executor SHOWN = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Runnable::run);
 
-	private final RegistrationNodes nodes;
+	private final RegistrationTable table;
 
 	private final RegistrationProperties properties;
 
@@ -88,11 +88,11 @@ final class RegistrationLimits implements AutoCloseable {
 
 	private final List<Subscription> subscriptions;
 
-	RegistrationLimits(RegistrationNodes nodes, RegistrationProperties properties) {
-		this.nodes = nodes;
+	RegistrationLimits(RegistrationTable table, RegistrationProperties properties) {
+		this.table = table;
 		this.properties = properties;
 		this.crowded = Math.max(CROWDED, properties.maxNames().toBytes());
-		this.subscriptions = List.of(nodes.instances().subscribe(this::take), nodes.records().subscribe(this::take));
+		this.subscriptions = List.of(table.instances().subscribe(this::take), table.records().subscribe(this::take));
 	}
 
 	private void take(MirrorEvent event) {
@@ -113,13 +113,13 @@ final class RegistrationLimits implements AutoCloseable {
 		}
 	}
 
-	/** Each of the two nodes may show first. */
+	/** Each of the two znodes may show first. */
 	private void count(Node changed, boolean deleted) {
-		String record = RegistrationNodes.recordPath(changed);
+		String record = RegistrationTable.recordPath(changed);
 		if (record == null) {
 			return;
 		}
-		Registration found = this.nodes.mirrored(record);
+		Registration found = this.table.mirrored(record);
 		RegistrationRecord stands = found.record();
 		Size size = Size.of(found);
 		boolean copy = isCopy(record, () -> stands);

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Finds one registration: in the mirrors, and because absence in a mirror is never an
  * answer, in the ensemble where something is missing there.
  *
- * @param nodes where to look
+ * @param table where to look
  * @param path the znode that the registration is found by: its record or its instance
  */
-record RegistrationLookup(RegistrationNodes nodes, String path) {
+record RegistrationLookup(RegistrationTable table, String path) {
 
 	/**
 	 * For how many answers of the ensemble the mirror may be behind. It stays behind for
@@ -26,11 +26,11 @@ record RegistrationLookup(RegistrationNodes nodes, String path) {
 
 	/**
 	 * Looks for an instance.
-	 * @param nodes where to look
+	 * @param table where to look
 	 * @param id the name of the instance's znode
 	 */
-	static RegistrationLookup ofInstance(RegistrationNodes nodes, String id) {
-		return new RegistrationLookup(nodes, nodes.instances().child(id));
+	static RegistrationLookup ofInstance(RegistrationTable table, String id) {
+		return new RegistrationLookup(table, table.instances().child(id));
 	}
 
 	/**
@@ -56,30 +56,30 @@ record RegistrationLookup(RegistrationNodes nodes, String path) {
 	/** The registration as this replica knows it. */
 	Registration mirrored() {
 		if (RegistrationRecord.isPath(this.path)) {
-			return this.nodes.mirrored(this.path);
+			return this.table.mirrored(this.path);
 		}
-		Node instance = this.nodes.instances().snapshot().node(this.path).orElse(null);
-		String recordPath = (instance != null) ? RegistrationNodes.recordPath(instance) : null;
-		Node record = (recordPath != null) ? this.nodes.records().snapshot().node(recordPath).orElse(null) : null;
-		return Registration.of(this.nodes.layout(), instance, recordPath, record, List.of());
+		Node instance = this.table.instances().snapshot().node(this.path).orElse(null);
+		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
+		Node record = (recordPath != null) ? this.table.records().snapshot().node(recordPath).orElse(null) : null;
+		return Registration.of(this.table.layout(), instance, recordPath, record, List.of());
 	}
 
 	/** The data of the instance names the record. */
 	private CompletableFuture<Registration> addRecord(Znodes znodes, @Nullable Node instance) {
-		String recordPath = (instance != null) ? RegistrationNodes.recordPath(instance) : null;
+		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
 		return read(znodes, recordPath).thenApply(
-				(record) -> Registration.of(this.nodes.layout(), instance, recordPath, record.orElse(null), List.of()));
+				(record) -> Registration.of(this.table.layout(), instance, recordPath, record.orElse(null), List.of()));
 	}
 
 	/** The mirror of the instances tells which of them has the record. */
 	private CompletableFuture<Registration> addInstance(Znodes znodes, @Nullable Node record, int answers) {
-		if (record != null && !this.nodes.isCaughtUp(record.czxid()) && answers > 0) {
+		if (record != null && !this.table.isCaughtUp(record.czxid()) && answers > 0) {
 			return read(znodes, this.path).thenCompose((again) -> addInstance(znodes, record, answers - 1));
 		}
-		Registration mirrored = this.nodes.withRecord(this.path, record);
+		Registration mirrored = this.table.withRecord(this.path, record);
 		Node instance = mirrored.instanceNode();
 		return (instance == null) ? CompletableFuture.completedFuture(mirrored)
-				: read(znodes, instance.path()).thenApply((node) -> Registration.of(this.nodes.layout(),
+				: read(znodes, instance.path()).thenApply((node) -> Registration.of(this.table.layout(),
 						node.orElse(null), this.path, record, mirrored.others()));
 	}
 

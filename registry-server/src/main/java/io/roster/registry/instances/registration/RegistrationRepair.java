@@ -37,7 +37,7 @@ final class RegistrationRepair {
 	/** Another replica may have seen it. */
 	private static final long UNSEEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-	private final RegistrationNodes nodes;
+	private final RegistrationTable table;
 
 	private final Map<String, Broken> broken = new HashMap<>();
 
@@ -48,11 +48,11 @@ final class RegistrationRepair {
 		}
 		else if (event instanceof MirrorEvent.Changed changed) {
 			NodeChange change = changed.change();
-			String record = (change instanceof NodeChange.Updated) ? null : RegistrationNodes.recordPath(change.node());
+			String record = (change instanceof NodeChange.Updated) ? null : RegistrationTable.recordPath(change.node());
 			if (record != null && change instanceof NodeChange.Deleted) {
 				this.broken.put(record, new Broken(change.node(), now + SEEN_NANOS));
 			}
-			else if (record != null && this.nodes.instancePaths(record).size() > 1) {
+			else if (record != null && this.table.instancePaths(record).size() > 1) {
 				this.broken.putIfAbsent(record, new Broken(null, now + SEEN_NANOS));
 			}
 		}
@@ -60,10 +60,10 @@ final class RegistrationRepair {
 
 	/** Nobody here has seen what became of the other halves. */
 	private void findBroken(long now) {
-		Set<String> records = new HashSet<>(this.nodes.recordsWithInstance());
-		this.nodes.records().snapshot().children(RegistrationRecord.ROOT).forEach((node) -> records.add(node.path()));
+		Set<String> records = new HashSet<>(this.table.recordsWithInstance());
+		this.table.records().snapshot().children(RegistrationRecord.ROOT).forEach((node) -> records.add(node.path()));
 		for (String record : records) {
-			if (isBroken(this.nodes.mirrored(record))) {
+			if (isBroken(this.table.mirrored(record))) {
 				this.broken.putIfAbsent(record, new Broken(null, now + UNSEEN_NANOS));
 			}
 		}
@@ -79,17 +79,17 @@ final class RegistrationRepair {
 	}
 
 	void tick(long now) {
-		if (this.broken.isEmpty() || !this.nodes.instances().snapshot().loaded()
-				|| !this.nodes.records().snapshot().loaded()) {
+		if (this.broken.isEmpty() || !this.table.instances().snapshot().loaded()
+				|| !this.table.records().snapshot().loaded()) {
 			return;
 		}
 		new LinkedHashMap<>(this.broken).forEach((record, half) -> {
 			boolean isDue = half.due - now <= 0;
-			if (isDue && this.broken.remove(record, half) && isBroken(this.nodes.mirrored(record))) {
+			if (isDue && this.broken.remove(record, half) && isBroken(this.table.mirrored(record))) {
 				// Until it shows that it is mended: the connection may be lost just now.
 				this.broken.put(record, new Broken(half.missing, now + SEEN_NANOS));
-				Znodes znodes = this.nodes.znodes();
-				CompletableFuture<Void> unused = new RegistrationLookup(this.nodes, record).ask(znodes)
+				Znodes znodes = this.table.znodes();
+				CompletableFuture<Void> unused = new RegistrationLookup(this.table, record).ask(znodes)
 					.thenAccept((found) -> mend(znodes, found, half.missing));
 			}
 		});

@@ -46,7 +46,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Registrations {
 
-	private final RegistrationNodes nodes;
+	private final RegistrationTable table;
 
 	private final RegistrationLimits limits;
 
@@ -66,17 +66,17 @@ public final class Registrations {
 
 	/**
 	 * Registers instances.
-	 * @param nodes where they stand
+	 * @param table where they stand
 	 * @param limits how much they may take
 	 * @param ticker nanoseconds of a monotonic clock
 	 * @param clock the time of day
 	 */
-	Registrations(RegistrationNodes nodes, RegistrationLimits limits, LongSupplier ticker, Clock clock) {
-		this.nodes = nodes;
+	Registrations(RegistrationTable table, RegistrationLimits limits, LongSupplier ticker, Clock clock) {
+		this.table = table;
 		this.limits = limits;
 		this.writer = new RegistrationWriter(limits, ticker);
-		this.heartbeats = new Heartbeats(nodes, this.writer, ticker);
-		this.ownApi = new OwnApiRegistrations(nodes, this.writer, this.heartbeats, clock, this::endIfUnconfirmed);
+		this.heartbeats = new Heartbeats(table, this.writer, ticker);
+		this.ownApi = new OwnApiRegistrations(table, this.writer, this.heartbeats, clock, this::endIfUnconfirmed);
 		this.clock = clock;
 	}
 
@@ -141,7 +141,7 @@ public final class Registrations {
 			return register(key, said, server);
 		}
 		Planner planner = registering(key, said, (fields) -> false, (before) -> said.checks(), server);
-		return Tasks.bounded(change(this.nodes.znodes(), lookup, found, server, planner));
+		return Tasks.bounded(change(this.table.znodes(), lookup, found, server, planner));
 	}
 
 	/**
@@ -162,7 +162,7 @@ public final class Registrations {
 			}
 			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
 			Predecessors predecessors = (before != null) ? Predecessors.NONE
-					: Predecessors.find(this.nodes, String.valueOf(found.recordPath()), next, caller);
+					: Predecessors.find(this.table, String.valueOf(found.recordPath()), next, caller);
 			return predecessors.succession(found, next, caller, this.clock.instant(), last);
 		};
 	}
@@ -171,7 +171,7 @@ public final class Registrations {
 	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
 			Planner planner) {
 		RegistrationLookup lookup = lookup(registrationId);
-		Znodes znodes = this.nodes.znodes();
+		Znodes znodes = this.table.znodes();
 		return Tasks.bounded(lookup.find(znodes)
 			.thenCompose(this::withPredecessorsShown)
 			.thenCompose((found) -> change(znodes, lookup, found, limited, planner)));
@@ -183,7 +183,7 @@ public final class Registrations {
 				planner);
 		return this.writer.write(write, found)
 			.thenApply((written) -> written.reply().required())
-			.thenCompose((done) -> this.nodes.caughtUp());
+			.thenCompose((done) -> this.table.caughtUp());
 	}
 
 	/**
@@ -191,11 +191,11 @@ public final class Registrations {
 	 */
 	private CompletableFuture<Registration> withPredecessorsShown(Registration found) {
 		return (found.client() != null) ? CompletableFuture.completedFuture(found)
-				: this.nodes.caughtUp().thenApply((done) -> found);
+				: this.table.caughtUp().thenApply((done) -> found);
 	}
 
 	private RegistrationLookup lookup(String registrationId) {
-		return new RegistrationLookup(this.nodes, RegistrationRecord.path(registrationId));
+		return new RegistrationLookup(this.table, RegistrationRecord.path(registrationId));
 	}
 
 	/**
@@ -220,12 +220,12 @@ public final class Registrations {
 
 	/** Ends what was registered although its client was told otherwise. */
 	void endUnconfirmed() {
-		if (this.unconfirmed.isEmpty() || this.nodes.znodes().session() == 0) {
+		if (this.unconfirmed.isEmpty() || this.table.znodes().session() == 0) {
 			return;
 		}
 		for (String recordPath : List.copyOf(this.unconfirmed)) {
 			this.unconfirmed.remove(recordPath);
-			endIfUnconfirmed(recordPath, withdraw(new RegistrationLookup(this.nodes, recordPath)));
+			endIfUnconfirmed(recordPath, withdraw(new RegistrationLookup(this.table, recordPath)));
 		}
 	}
 
@@ -336,8 +336,8 @@ public final class Registrations {
 			.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant())
 			.precededBy(together);
 		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, planner)
-			.thenCompose((done) -> RegistrationLookup.read(this.nodes.znodes(), instance.path()))
-			.thenApply((node) -> node.map(this.nodes.layout()::parse)
+			.thenCompose((done) -> RegistrationLookup.read(this.table.znodes(), instance.path()))
+			.thenApply((node) -> node.map(this.table.layout()::parse)
 				.orElseThrow(() -> Registration.gone(instance.id()))));
 	}
 
@@ -349,7 +349,7 @@ public final class Registrations {
 	 */
 	CompletableFuture<Registered> heartbeat(String id, RegistrationOwner caller) {
 		return Tasks.bounded(this.heartbeats
-			.heartbeat(id, RegistrationLookup.ofInstance(this.nodes, id), Registration::isComplete, caller)
+			.heartbeat(id, RegistrationLookup.ofInstance(this.table, id), Registration::isComplete, caller)
 			.thenApply(Supplier::get));
 	}
 
@@ -377,7 +377,7 @@ public final class Registrations {
 	 * @return whether it was there, when it is gone
 	 */
 	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
-		return end(RegistrationLookup.ofInstance(this.nodes, id), (found, last) -> found.deregister(id, caller));
+		return end(RegistrationLookup.ofInstance(this.table, id), (found, last) -> found.deregister(id, caller));
 	}
 
 	/**
@@ -402,16 +402,16 @@ public final class Registrations {
 	}
 
 	private CompletableFuture<Boolean> withdraw(RegistrationLookup lookup) {
-		return end(lookup, (found, last) -> found.withdraw(this.nodes.at(found.address())));
+		return end(lookup, (found, last) -> found.withdraw(this.table.at(found.address())));
 	}
 
 	private CompletableFuture<Boolean> end(RegistrationLookup lookup, Planner planner) {
-		Znodes znodes = this.nodes.znodes();
+		Znodes znodes = this.table.znodes();
 		Write write = new Write(znodes, null, () -> lookup.ask(znodes), planner);
 		return Tasks.bounded(lookup.find(znodes)
 			.thenCompose((found) -> this.writer.write(write, found))
 			.thenApply((written) -> written.plan().kind() == Kind.END && written.reply().isDone())
-			.thenCompose((there) -> this.nodes.caughtUp().thenApply((done) -> there)));
+			.thenCompose((there) -> this.table.caughtUp().thenApply((done) -> there)));
 	}
 
 	/** Nobody remembers what is gone. */

@@ -9,7 +9,7 @@
  * reads the body. The result is a {@code RegistrationKey}, which names the registration,
  * and a {@code ClientRegistration}, which has what the client says.</li>
  * <li>{@code Registrations} looks for the registration. {@code RegistrationLookup} finds
- * it in the mirrors of {@code RegistrationNodes}, or asks ZooKeeper if something is
+ * it in the mirrors of {@code RegistrationTable}, or asks ZooKeeper if something is
  * missing there.</li>
  * <li>The {@code Registration} that was found returns a {@code RegistrationPlan}. The
  * plan creates two znodes: the instance, and the {@code RegistrationRecord}, which only

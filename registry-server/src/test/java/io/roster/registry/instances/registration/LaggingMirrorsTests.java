@@ -52,7 +52,7 @@ class LaggingMirrorsTests {
 	@Test
 	void aHeartbeatFindsARegistrationOfWhichOneZnodeShows() {
 		completeElsewhere(register(this.other));
-		assertThat(this.replica.nodes.mirrored(RECORD).isComplete()).isFalse();
+		assertThat(this.replica.table.mirrored(RECORD).isComplete()).isFalse();
 		completeWhileCatchingUp(this.replica.registrations.heartbeat(KEY, (fields) -> true, Replica.ANYBODY));
 	}
 
@@ -70,7 +70,7 @@ class LaggingMirrorsTests {
 		this.lagging.passAll();
 		drainElsewhere();
 		completeWhileCatchingUp(register(this.replica));
-		Registration found = this.replica.nodes.mirrored(RECORD);
+		Registration found = this.replica.table.mirrored(RECORD);
 		assertThat(Objects.requireNonNull(found.instance()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 		assertThat(Objects.requireNonNull(found.client()).override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 	}
@@ -83,9 +83,9 @@ class LaggingMirrorsTests {
 		passSeconds(this.other, 31);
 		assertThat(this.ensemble.paths(SimulatedReplica.INSTANCES)).isEmpty();
 		this.replica.connection.passAll();
-		assertThat(this.replica.nodes.at(ADDRESS)).hasSize(1);
+		assertThat(this.replica.table.at(ADDRESS)).hasSize(1);
 		this.lagging.passAll();
-		assertThat(this.replica.nodes.at(ADDRESS)).singleElement().matches(Registration::isAway);
+		assertThat(this.replica.table.at(ADDRESS)).singleElement().matches(Registration::isAway);
 	}
 
 	@Test

@@ -132,12 +132,12 @@ class RegistrationFaultsTests {
 			.path();
 		AtomicBoolean isMissing = new AtomicBoolean();
 		AtomicBoolean isOver = new AtomicBoolean();
-		try (RegistrationNodes nodes = new RegistrationNodes(connection.mirror(SimulatedReplica.INSTANCES),
+		try (RegistrationTable table = new RegistrationTable(connection.mirror(SimulatedReplica.INSTANCES),
 				connection.mirror(RegistrationRecord.ROOT), connection::znodes)) {
 			String record = RegistrationRecord.path(key.registrationId());
 			Thread reader = new Thread(() -> {
 				while (!isOver.get() && !isMissing.get()) {
-					isMissing.set(!nodes.recordsWithInstance().contains(record));
+					isMissing.set(!table.recordsWithInstance().contains(record));
 				}
 			});
 			reader.start();

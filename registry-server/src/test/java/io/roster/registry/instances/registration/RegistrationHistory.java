@@ -297,7 +297,7 @@ final class RegistrationHistory {
 				this.instances = all.paths(SimulatedReplica.INSTANCES)
 					.stream()
 					.map(all::node)
-					.filter((node) -> node != null && this.record.equals(RegistrationNodes.recordPath(node)))
+					.filter((node) -> node != null && this.record.equals(RegistrationTable.recordPath(node)))
 					.toList();
 			}
 			return this.instances;

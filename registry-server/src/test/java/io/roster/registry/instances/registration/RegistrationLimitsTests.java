@@ -191,9 +191,9 @@ class RegistrationLimitsTests {
 	void whatIsWrittenAndNeverShowsCountsForAWhileOnly() throws Exception {
 		try (Replica replica = replica("/unseen", Replica.limits(MUCH, DataSize.ofKilobytes(10)))) {
 			String record = RegistrationRecord.path("unseen");
-			Registration result = replica.nodes.withRecord(record,
+			Registration result = replica.table.withRecord(record,
 					new Node(record, Node.UNKNOWN, null, new byte[8_000]));
-			assertThat(replica.limits.write(null, replica.nodes.mirrored(record), result,
+			assertThat(replica.limits.write(null, replica.table.mirrored(record), result,
 					() -> CompletableFuture.completedFuture(Reply.done(List.of()))))
 				.succeedsWithin(BOUND);
 			assertRefused(replica.registrations.register(key("next"), said("", 2_000), Replica.ANYBODY), "data");

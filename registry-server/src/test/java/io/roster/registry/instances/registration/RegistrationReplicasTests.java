@@ -92,7 +92,7 @@ class RegistrationReplicasTests {
 			return now.get();
 		})) {
 			Registered registered = replica.register("stalled", Duration.ofSeconds(10));
-			await().atMost(BOUND).until(() -> replica.nodes.size() > 0);
+			await().atMost(BOUND).until(() -> replica.table.size() > 0);
 			now.addAndGet(TimeUnit.HOURS.toNanos(1));
 			int before = looks.get();
 			await().atMost(BOUND).until(() -> looks.get() > before + 4);
@@ -116,7 +116,7 @@ class RegistrationReplicasTests {
 			HealthCheck check = new HealthCheck("check", "check", HealthCheck.State.CRITICAL, "", 0, 0, 10_000, null);
 			Registered registered = replica.register("failed", Duration.ofHours(1), List.of(check), null)
 				.get(30, TimeUnit.SECONDS);
-			await().atMost(BOUND).until(() -> replica.nodes.size() > 0);
+			await().atMost(BOUND).until(() -> replica.table.size() > 0);
 			pass(now, looks, 1_500, 1_500, 1_500);
 			own.stop(1);
 			await().atMost(BOUND).until(() -> replica.records.handle() == null);
@@ -164,7 +164,7 @@ class RegistrationReplicasTests {
 				.get(30, TimeUnit.SECONDS);
 			String instance = registered.instance().path();
 			String record = replica.recordOf(registered);
-			await().atMost(BOUND).until(() -> other.nodes.size() == replica.nodes.size());
+			await().atMost(BOUND).until(() -> other.table.size() == replica.table.size());
 			String deleted = ofInstance ? instance : record;
 			replica.coordination.client().delete().forPath(deleted);
 			await().atMost(BOUND).until(() -> replica.stands(deleted));

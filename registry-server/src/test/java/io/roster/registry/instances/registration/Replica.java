@@ -34,7 +34,7 @@ public final class Replica implements AutoCloseable {
 
 	final Mirror records;
 
-	final RegistrationNodes nodes;
+	final RegistrationTable table;
 
 	final RegistrationLimits limits;
 
@@ -59,14 +59,14 @@ public final class Replica implements AutoCloseable {
 		this.records = this.coordination.mirror(RegistrationRecord.ROOT, MirrorOptions.withData());
 		instances.firstSnapshot().get(30, TimeUnit.SECONDS);
 		this.records.firstSnapshot().get(30, TimeUnit.SECONDS);
-		this.nodes = new RegistrationNodes(instances, this.records, () -> Znodes.inStepWith(this.records, instances));
-		this.limits = new RegistrationLimits(this.nodes, properties);
+		this.table = new RegistrationTable(instances, this.records, () -> Znodes.inStepWith(this.records, instances));
+		this.limits = new RegistrationLimits(this.table, properties);
 		awaitTold(instances);
 		awaitTold(this.records);
-		this.registrations = new Registrations(this.nodes, this.limits, ticker, Clock.systemUTC());
+		this.registrations = new Registrations(this.table, this.limits, ticker, Clock.systemUTC());
 		this.states = new ClientStates(this.records);
 		this.directory = Directory.over(instances);
-		this.expiry = RegistrationExpiry.startThread(this.nodes, this.registrations, ticker, Clock.systemUTC());
+		this.expiry = RegistrationExpiry.startThread(this.table, this.registrations, ticker, Clock.systemUTC());
 	}
 
 	/**

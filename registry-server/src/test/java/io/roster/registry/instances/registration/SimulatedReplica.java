@@ -18,7 +18,7 @@ final class SimulatedReplica {
 
 	final MemoryConnection connection;
 
-	final RegistrationNodes nodes;
+	final RegistrationTable table;
 
 	final Registrations registrations;
 
@@ -36,12 +36,12 @@ final class SimulatedReplica {
 		this.connection = connection;
 		Mirror instances = byRoot.getOrDefault(INSTANCES, connection).mirror(INSTANCES);
 		Mirror records = byRoot.getOrDefault(RegistrationRecord.ROOT, connection).mirror(RegistrationRecord.ROOT);
-		this.nodes = new RegistrationNodes(instances, records, this.connection::znodes);
-		RegistrationLimits limits = new RegistrationLimits(this.nodes,
+		this.table = new RegistrationTable(instances, records, this.connection::znodes);
+		RegistrationLimits limits = new RegistrationLimits(this.table,
 				new RegistrationProperties(Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofDays(1),
 						DataSize.ofKilobytes(768), DataSize.ofMegabytes(32), 75));
-		this.registrations = new Registrations(this.nodes, limits, ticker, clock);
-		this.expiry = new RegistrationExpiry(this.nodes, this.registrations, ticker, clock, Runnable::run);
+		this.registrations = new Registrations(this.table, limits, ticker, clock);
+		this.expiry = new RegistrationExpiry(this.table, this.registrations, ticker, clock, Runnable::run);
 		this.expiry.start();
 	}
 

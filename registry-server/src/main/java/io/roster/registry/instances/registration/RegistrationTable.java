@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Safe for use by many threads; nothing in it blocks.
  */
-final class RegistrationNodes implements AutoCloseable {
+final class RegistrationTable implements AutoCloseable {
 
 	/**
 	 * Reading more registrations at one address would hold up ZooKeeper's event thread.
@@ -61,7 +61,7 @@ final class RegistrationNodes implements AutoCloseable {
 	 * @param records a mirror with data of {@value RegistrationRecord#ROOT}; stays open
 	 * @param znodes gives the znodes that both mirrors are in step with
 	 */
-	RegistrationNodes(Mirror instances, Mirror records, Supplier<Znodes> znodes) {
+	RegistrationTable(Mirror instances, Mirror records, Supplier<Znodes> znodes) {
 		this.instances = instances;
 		this.records = records;
 		this.znodes = znodes;
