@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +15,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
-import io.roster.coordination.NodeChange;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.coordination.znode.Outcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.registry.instances.registration.RegistrationListener.Change;
 import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes away the registrations whose heartbeats stay away, by the rule of the leases of
@@ -45,7 +47,7 @@ import org.apache.zookeeper.data.Stat;
  * All state is confined to a thread of its own.
  */
 @Slf4j
-final class RegistrationExpiry implements AutoCloseable {
+final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 
 	private static final String SILENT = "TTL expired";
 
@@ -109,34 +111,47 @@ final class RegistrationExpiry implements AutoCloseable {
 	/** Begins to look. From then on, {@link #tick} must be called in the thread. */
 	void start() {
 		this.lastTick = this.ticker.getAsLong();
-		this.subscriptions.add(this.table.records().subscribe((event) -> this.thread.execute(() -> record(event))));
-		List.of(this.table.records(), this.table.instances())
-			.forEach((mirror) -> this.subscriptions.add(mirror
-				.subscribe((event) -> this.thread.execute(() -> this.repair.take(event, this.ticker.getAsLong())))));
+		this.subscriptions.add(this.table.subscribe(this));
 	}
 
-	private void record(MirrorEvent event) {
-		if (event instanceof MirrorEvent.Synced synced) {
+	@Override
+	public void changed(Change change) {
+		this.thread.execute(() -> this.repair.changed(change, this.ticker.getAsLong()));
+	}
+
+	@Override
+	public void synced(List<Change> changes) {
+		this.thread.execute(() -> this.repair.findBroken(this.ticker.getAsLong()));
+	}
+
+	@Override
+	public void recordWritten(Node node, Supplier<@Nullable RegistrationRecord> record) {
+		this.thread.execute(() -> watch(node, record.get()));
+	}
+
+	@Override
+	public void recordDeleted(String recordPath) {
+		this.thread.execute(() -> {
+			forget(recordPath);
+			this.registrations.forget(recordPath);
+		});
+	}
+
+	@Override
+	public void recordsSynced(Collection<Node> records) {
+		this.thread.execute(() -> {
 			pause();
-			synced.snapshot().children(RegistrationRecord.ROOT).forEach((node) -> {
+			for (Node node : records) {
 				resume(node.path());
-				watch(node);
-			});
+				watch(node, RegistrationRecord.read(node.data()));
+			}
 			this.paused.clear();
-		}
-		else if (event instanceof MirrorEvent.Disconnected) {
-			pause();
-		}
-		else if (event instanceof MirrorEvent.Changed changed) {
-			Node node = changed.change().node();
-			if (changed.change() instanceof NodeChange.Deleted) {
-				forget(node.path());
-				this.registrations.forget(node.path());
-			}
-			else {
-				watch(node);
-			}
-		}
+		});
+	}
+
+	@Override
+	public void recordsDisconnected() {
+		this.thread.execute(this::pause);
 	}
 
 	/**
@@ -159,12 +174,12 @@ final class RegistrationExpiry implements AutoCloseable {
 	}
 
 	/** What has changed has a whole TTL from now on. */
-	private void watch(Node node) {
+	private void watch(Node node, @Nullable RegistrationRecord content) {
 		Stat stat = node.stat();
-		if (stat == null || node.path().equals(RegistrationRecord.ROOT)) {
+		if (stat == null) {
 			return;
 		}
-		RegistrationRecord record = Objects.requireNonNullElseGet(RegistrationRecord.read(node.data()),
+		RegistrationRecord record = Objects.requireNonNullElseGet(content,
 				() -> RegistrationRecord.unreadable(node.data()));
 		Map<String, Deadline> before = forget(node.path());
 		ClientData client = record.client();

@@ -1,7 +1,5 @@
 package io.roster.registry.instances.registration;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,16 +7,14 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-import io.roster.coordination.MirrorEvent;
-import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Reply;
-import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.registration.RegistrationListener.Change;
+import io.roster.registry.instances.registration.RegistrationShare.Size;
 import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +35,7 @@ import org.springframework.util.unit.DataSize;
  * together may exceed a limit by a little. Thread-safe.
  */
 @Component
-final class RegistrationLimits implements AutoCloseable {
+final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	private static final int RETRY_AFTER_SECONDS = 30;
 
@@ -62,11 +58,8 @@ final class RegistrationLimits implements AutoCloseable {
 
 	private final RegistrationProperties properties;
 
-	/** What stands, by the path of the record. */
-	private final Map<String, Share> registrations = new HashMap<>();
-
 	/** What is written and does not show yet, by the path of the record. */
-	private final Map<String, Share> written = new HashMap<>();
+	private final Map<String, RegistrationShare> written = new HashMap<>();
 
 	/**
 	 * The data of each registration when there was last room for it, or less if it has
@@ -81,70 +74,42 @@ final class RegistrationLimits implements AutoCloseable {
 
 	private Size copies = Size.NONE;
 
-	/** The names of all instances, also of those with a session of their own. */
-	private final AtomicLong listed = new AtomicLong();
-
 	private final long crowded;
 
-	private final List<Subscription> subscriptions;
+	private final Subscription subscription;
 
 	RegistrationLimits(RegistrationTable table, RegistrationProperties properties) {
 		this.table = table;
 		this.properties = properties;
 		this.crowded = Math.max(CROWDED, properties.maxNames().toBytes());
-		this.subscriptions = List.of(table.instances().subscribe(this::take), table.records().subscribe(this::take));
+		this.subscription = table.subscribe(this);
 	}
 
-	private void take(MirrorEvent event) {
-		if (event instanceof MirrorEvent.Synced) {
-			// What came and went during an outage never shows.
-			synchronized (this) {
-				List.copyOf(this.written.keySet()).forEach((record) -> replace(this.written, record, null));
-			}
-		}
-		for (NodeChange change : event.changes()) {
-			String path = change.node().path();
-			if (!(change instanceof NodeChange.Updated) && !path.startsWith(RegistrationRecord.ROOT)) {
-				this.listed.addAndGet((change instanceof NodeChange.Deleted) ? -Size.ofName(path) : Size.ofName(path));
-			}
-			if (!RegistrationRecord.isHeartbeat(change)) {
-				count(change.node(), change instanceof NodeChange.Deleted);
-			}
-		}
+	@Override
+	public synchronized void synced(List<Change> changes) {
+		// What came and went during an outage never shows.
+		List.copyOf(this.written.keySet()).forEach(this::release);
+		changes.forEach(this::changed);
 	}
 
-	/** Each of the two znodes may show first. */
-	private void count(Node changed, boolean deleted) {
-		String record = RegistrationTable.recordPath(changed);
-		if (record == null) {
-			return;
+	@Override
+	public synchronized void changed(Change change) {
+		String record = change.recordPath();
+		RegistrationShare share = change.after().share();
+		replace(change.before().share(), share);
+		// Each of the two znodes may show first.
+		if (change.after().complete() || change.cause() instanceof NodeChange.Deleted) {
+			release(record);
 		}
-		Registration found = this.table.mirrored(record);
-		RegistrationRecord stands = found.record();
-		Size size = Size.of(found);
-		boolean copy = isCopy(record, () -> stands);
-		synchronized (this) {
-			replace(this.registrations, record, (stands != null) ? new Share(stands.principal(), copy, size) : null);
-			if (found.isComplete() || deleted) {
-				replace(this.written, record, null);
-			}
-			if (stands == null || !found.isComplete()) {
-				this.admitted.remove(record);
-			}
-			else if (hasRoom(stands.principal(), copy)) {
-				this.admitted.put(record, size.data());
-			}
-			else {
-				this.admitted.merge(record, size.data(), Math::min);
-			}
+		if (share == null || !change.after().complete()) {
+			this.admitted.remove(record);
 		}
-	}
-
-	/** Any client can set the metadata, but only an import has such an id. */
-	private static boolean isCopy(String path, Supplier<@Nullable RegistrationRecord> content) {
-		RegistrationRecord record = path.startsWith(RegistrationRecord.path("rest-import-")) ? content.get() : null;
-		return record != null && record.client() != null
-				&& record.client().metadata().containsKey(ReserveFormat.CENTRE_KEY);
+		else if (hasRoom(share.principal(), share.copy())) {
+			this.admitted.put(record, share.size().data());
+		}
+		else {
+			this.admitted.merge(record, share.size().data(), Math::min);
+		}
 	}
 
 	synchronized boolean isCrowded() {
@@ -152,7 +117,7 @@ final class RegistrationLimits implements AutoCloseable {
 	}
 
 	private long longestList() {
-		return Math.max(this.listed.get(), this.home.names() + this.copies.names());
+		return Math.max(this.table.instanceListBytes(), this.home.names() + this.copies.names());
 	}
 
 	private boolean hasRoom(@Nullable String principal, boolean copy) {
@@ -161,8 +126,12 @@ final class RegistrationLimits implements AutoCloseable {
 				&& (principal == null || of(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100);
 	}
 
-	private void replace(Map<String, Share> registrations, String record, @Nullable Share now) {
-		Share before = (now != null) ? registrations.put(record, now) : registrations.remove(record);
+	/** Releases the room that was reserved for a write. */
+	private void release(String record) {
+		replace(this.written.remove(record), null);
+	}
+
+	private void replace(@Nullable RegistrationShare before, @Nullable RegistrationShare now) {
 		if (before != null) {
 			add(before, before.size().times(-1));
 		}
@@ -171,7 +140,7 @@ final class RegistrationLimits implements AutoCloseable {
 		}
 	}
 
-	private void add(Share share, Size size) {
+	private void add(RegistrationShare share, Size size) {
 		if (share.copy()) {
 			this.copies = this.copies.plus(size);
 			return;
@@ -205,7 +174,7 @@ final class RegistrationLimits implements AutoCloseable {
 		if (more.equals(Size.NONE)) {
 			return write.get();
 		}
-		Share adding = new Share(principal, isCopy(record, result::record), more);
+		RegistrationShare adding = new RegistrationShare(principal, RegistrationShare.isCopy(result), more);
 		reserve(record, adding);
 		return CompletableFuture.completedFuture(adding)
 			.thenCompose((reserved) -> write.get())
@@ -221,7 +190,7 @@ final class RegistrationLimits implements AutoCloseable {
 	}
 
 	/** Refuses what exceeds a limit, and counts the rest before it is written. */
-	private synchronized void reserve(String record, Share adding) {
+	private synchronized void reserve(String record, RegistrationShare adding) {
 		String principal = adding.principal();
 		if (principal != null) {
 			require("The registrations of '" + principal + "'", of(principal), adding.size(),
@@ -233,12 +202,12 @@ final class RegistrationLimits implements AutoCloseable {
 			require("All instances and the copies of reserves", "names", longestList(), adding.size().names(),
 					DataSize.ofBytes(this.crowded + (adding.copy() ? -MARGIN : MARGIN)), 100);
 		}
-		replace(this.written, record, adding);
+		replace(this.written.put(record, adding), adding);
 	}
 
-	private synchronized void forget(String record, Share adding) {
+	private synchronized void forget(String record, RegistrationShare adding) {
 		if (adding.equals(this.written.get(record))) {
-			replace(this.written, record, null);
+			release(record);
 		}
 	}
 
@@ -264,57 +233,7 @@ final class RegistrationLimits implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.subscriptions.forEach(Subscription::close);
-	}
-
-	private record Share(@Nullable String principal, boolean copy, Size size) {
-	}
-
-	/**
-	 * The bytes of registrations.
-	 *
-	 * @param names in the longer one of two lists: of all instances, and of all records
-	 * @param data of the instances and of the records
-	 */
-	record Size(long names, long data) {
-
-		static final Size NONE = new Size(0, 0);
-
-		/** In a list, the length of each name takes as many bytes. */
-		private static final int LENGTH = 4;
-
-		static Size of(Registration registration) {
-			long names = 0;
-			long data = 0;
-			for (Node node : Arrays.asList(registration.instanceNode(), registration.recordNode())) {
-				if (node != null && node.data() != null) {
-					names = Math.max(names, ofName(node.path()));
-					data += node.data().length;
-				}
-			}
-			return new Size(names, data);
-		}
-
-		private static int ofName(String path) {
-			return path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8).length + LENGTH;
-		}
-
-		/**
-		 * Returns the added bytes. The data counts only if there is more than is free.
-		 */
-		Size growthSince(Size before, long free) {
-			long moreData = (this.data <= free) ? 0 : Math.max(0, this.data - before.data);
-			return new Size(Math.max(0, this.names - before.names), moreData);
-		}
-
-		Size plus(Size other) {
-			return new Size(this.names + other.names, this.data + other.data);
-		}
-
-		Size times(int factor) {
-			return new Size(this.names * factor, this.data * factor);
-		}
-
+		this.subscription.close();
 	}
 
 }

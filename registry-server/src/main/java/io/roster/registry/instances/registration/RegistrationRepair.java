@@ -2,19 +2,17 @@ package io.roster.registry.instances.registration;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
+import io.roster.registry.instances.registration.RegistrationListener.Change;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
@@ -41,28 +39,19 @@ final class RegistrationRepair {
 
 	private final Map<String, Broken> broken = new HashMap<>();
 
-	/** Takes an event of one of the two mirrors, at a time of the ticker. */
-	void take(MirrorEvent event, long now) {
-		if (event instanceof MirrorEvent.Synced) {
-			findBroken(now);
+	/** Notes a change that may have broken a registration, at a time of the ticker. */
+	void changed(Change change, long now) {
+		if (change.cause() instanceof NodeChange.Deleted deleted) {
+			this.broken.put(change.recordPath(), new Broken(deleted.node(), now + SEEN_NANOS));
 		}
-		else if (event instanceof MirrorEvent.Changed changed) {
-			NodeChange change = changed.change();
-			String record = (change instanceof NodeChange.Updated) ? null : RegistrationTable.recordPath(change.node());
-			if (record != null && change instanceof NodeChange.Deleted) {
-				this.broken.put(record, new Broken(change.node(), now + SEEN_NANOS));
-			}
-			else if (record != null && this.table.instancePaths(record).size() > 1) {
-				this.broken.putIfAbsent(record, new Broken(null, now + SEEN_NANOS));
-			}
+		else if (change.cause() instanceof NodeChange.Created && change.after().instancePaths().size() > 1) {
+			this.broken.putIfAbsent(change.recordPath(), new Broken(null, now + SEEN_NANOS));
 		}
 	}
 
-	/** Nobody here has seen what became of the other halves. */
-	private void findBroken(long now) {
-		Set<String> records = new HashSet<>(this.table.recordsWithInstance());
-		this.table.records().snapshot().children(RegistrationRecord.ROOT).forEach((node) -> records.add(node.path()));
-		for (String record : records) {
+	/** Examines all registrations, because this replica may have missed deletions. */
+	void findBroken(long now) {
+		for (String record : this.table.recordPaths()) {
 			if (isBroken(this.table.mirrored(record))) {
 				this.broken.putIfAbsent(record, new Broken(null, now + UNSEEN_NANOS));
 			}

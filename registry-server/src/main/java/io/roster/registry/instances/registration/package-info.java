@@ -24,6 +24,10 @@
  * {@code Heartbeats} renews the record. Without heartbeats, {@code RegistrationExpiry}
  * ends the registration.
  * <p>
+ * {@code RegistrationTable} joins the two mirrors, and reports each row before and after
+ * a change. The limits, the expiry and the repair listen to it. {@code ClientStates}
+ * needs only the records, and follows their mirror.
+ * <p>
  * <b>The two mirrors lag behind each other.</b> One transaction writes the instance and
  * the record, but each znode has its own mirror, and either mirror may show the change
  * first. For a moment, a registration then looks as if one of its znodes were deleted.
@@ -70,7 +74,7 @@
  * <li>When an instance that was registered over HTTP expires, its record keeps what
  * operators have said. The next registration with the same id reads it there. A
  * registration with a new id reads it from its {@code Predecessors}, which
- * {@code RegistrationAddresses} finds by the service and the address.</li>
+ * {@code RegistrationTable} finds by the service and the address.</li>
  * <li>An application with a session of its own keeps the status itself. Its
  * {@code Registrar} receives the write from the mirror, and calls the
  * {@code Reconciler}.</li>

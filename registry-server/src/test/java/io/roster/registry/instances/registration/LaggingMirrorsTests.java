@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import io.roster.coordination.MemoryConnection;
 import io.roster.coordination.MemoryEnsemble;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.registration.RegistrationListener.Change;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +101,39 @@ class LaggingMirrorsTests {
 		passSeconds(this.replica, 5);
 		assertThat(this.ensemble.paths(SimulatedReplica.INSTANCES)).isEmpty();
 		assertThat(this.ensemble.paths(RegistrationRecord.ROOT)).isEmpty();
+	}
+
+	@Test
+	void eachReportedChangeStartsFromThePreviousRow() {
+		completeElsewhere(register(this.other));
+		List<Change> changes = new ArrayList<>();
+		this.replica.table.subscribe(new RegistrationListener() {
+
+			@Override
+			public void synced(List<Change> missed) {
+				changes.addAll(missed);
+			}
+
+			@Override
+			public void changed(Change change) {
+				changes.add(change);
+			}
+
+		});
+		this.lagging.passAll();
+		this.lagging.disconnect();
+		completeElsewhere(this.other.registrations.deregister(KEY, Replica.ANYBODY));
+		this.lagging.reconnect(false);
+		this.lagging.passAll();
+		assertThat(changes).extracting((change) -> change.after().complete())
+			.containsExactly(false, true, false, false);
+		RegistrationRow row = RegistrationRow.ABSENT;
+		for (Change change : changes) {
+			assertThat(change.before()).isEqualTo(row);
+			row = change.after();
+		}
+		assertThat(row).isEqualTo(RegistrationRow.ABSENT);
+		assertThat(this.replica.table.recordPaths()).isEmpty();
 	}
 
 	private static CompletableFuture<Void> register(SimulatedReplica replica, HealthCheck... checks) {

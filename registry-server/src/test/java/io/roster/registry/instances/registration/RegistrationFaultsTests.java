@@ -137,7 +137,7 @@ class RegistrationFaultsTests {
 			String record = RegistrationRecord.path(key.registrationId());
 			Thread reader = new Thread(() -> {
 				while (!isOver.get() && !isMissing.get()) {
-					isMissing.set(!table.recordsWithInstance().contains(record));
+					isMissing.set(table.instancePaths(record).isEmpty());
 				}
 			});
 			reader.start();
