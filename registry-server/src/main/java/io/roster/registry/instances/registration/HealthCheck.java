@@ -46,8 +46,7 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	 * @return the check
 	 */
 	public HealthCheck reported(State state, String output) {
-		return new HealthCheck(this.id, this.name, state, output, this.reports + 1, this.ttlMs, this.removalMs,
-				this.probe);
+		return copy(state, output, this.reports + 1);
 	}
 
 	/**
@@ -56,8 +55,11 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	 * @return the check
 	 */
 	public HealthCheck continuing(HealthCheck before) {
-		return new HealthCheck(this.id, this.name, before.state, before.output, before.reports, this.ttlMs,
-				this.removalMs, this.probe);
+		return copy(before.state, before.output, before.reports);
+	}
+
+	private HealthCheck copy(State state, String output, long reports) {
+		return new HealthCheck(this.id, this.name, state, output, reports, this.ttlMs, this.removalMs, this.probe);
 	}
 
 	/**

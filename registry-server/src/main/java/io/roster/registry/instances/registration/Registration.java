@@ -118,7 +118,7 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 
 	private @Nullable RegistrationRecord expired() {
 		Instance current = instance();
-		return (this.record != null) ? this.record.expired((current != null) ? data(current) : null, address()) : null;
+		return (this.record != null) ? this.record.expired((current != null) ? current.data() : null, address()) : null;
 	}
 
 	/** The version for a change that nobody else's write may precede. */
@@ -146,7 +146,7 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 			boolean becomesOwn = this.record.principal() == null || caller.owns(this.record);
 			return change(current, before, said, becomesOwn ? caller : this.record.owner(), now);
 		}
-		ClientData client = (before != null) ? before.next(said, (current != null) ? data(current) : null)
+		ClientData client = (before != null) ? before.next(said, (current != null) ? current.data() : null)
 				: ((inherited != null) ? inherited.next(said, null) : ClientData.of(said));
 		String path = String.valueOf(this.recordPath);
 		String id = RegistrationRecord.id(path);
@@ -191,9 +191,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 
 	private RegistrationPlan change(Instance current, ClientData before, ClientRegistration said,
 			RegistrationOwner owner, Instant now) {
-		ClientData after = before.next(said, data(current));
+		ClientData after = before.next(said, current.data());
 		Registration result = with(instanceWith(current, after.withOperatorData(said.data()), now),
-				new RegistrationRecord(said.ttl().toMillis(), owner.name(), owner.type(), after), this.others);
+				Objects.requireNonNull(this.record).with(said.ttl(), owner, after), this.others);
 		Op instance = writeInstance(result);
 		Op record = writeRecord(result);
 		// Readers of both see one a moment before the other: never a failing instance
@@ -223,7 +223,7 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		if (checks.equals(before.checks())) {
 			return unchanged();
 		}
-		InstanceData own = data(current).withStatus(InstanceStatus.UP).withMetadata(before.metadata());
+		InstanceData own = current.data().withStatus(InstanceStatus.UP).withMetadata(before.metadata());
 		var said = new ClientRegistration(current.name(), own, this.record.ttl(), before.fields(), checks);
 		return change(current, before, said, this.record.owner(), now);
 	}
@@ -243,14 +243,12 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 			throw gone(name);
 		}
 		caller.requireControl(name, this.record);
-		Map<String, String> metadata = ClientData.edited(data(current).metadata(), edit.metadata());
+		Map<String, String> metadata = ClientData.edited(current.data().metadata(), edit.metadata());
 		ClientData after = edit.setsStatus() ? before.with(edit.status(), edit.text(), metadata)
 				: before.with(before.override(), before.overrideText(), metadata);
 		InstanceStatus status = edit.setsStatus() ? after.effectiveStatus() : current.status();
-		Registration result = with(instanceWith(current, data(current).withStatus(status).withMetadata(metadata), now),
-				new RegistrationRecord(this.record.ttlMs(), this.record.principal(), this.record.principalType(),
-						after),
-				List.of());
+		Registration result = with(instanceWith(current, current.data().withStatus(status).withMetadata(metadata), now),
+				this.record.with(this.record.ttl(), this.record.owner(), after), List.of());
 		List<Op> ops = new ArrayList<>(List.of(writeInstance(result), writeRecord(result)));
 		// What an operator says is true for all that callers see.
 		this.others.forEach((other) -> ops.add(Op.delete(other.path(), version(other))));
@@ -265,7 +263,7 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 
 	/** Returns the znode of the instance with this data: the same znode if it has it. */
 	private Node instanceWith(Instance current, InstanceData data, Instant now) {
-		if (data.equals(data(current))) {
+		if (data.equals(current.data())) {
 			return Objects.requireNonNull(this.instanceNode);
 		}
 		Instant since = (current.registeredAt() != null) ? current.registeredAt() : now;
@@ -292,11 +290,6 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 
 	private static byte[] bytes(@Nullable Node node) {
 		return Objects.requireNonNull(Objects.requireNonNull(node).data());
-	}
-
-	private static InstanceData data(Instance instance) {
-		return new InstanceData(instance.address(), instance.port(), instance.secure(), instance.status(),
-				instance.metadata());
 	}
 
 	/** Ends the registration on request, together with what operators have said. */

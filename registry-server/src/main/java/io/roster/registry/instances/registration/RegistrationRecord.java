@@ -78,9 +78,21 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 
 	/** The record as it names the owner of the instance, also after the expiry. */
 	RegistrationRecord withFormerOwner() {
-		return (this.former != null)
-				? new RegistrationRecord(this.ttlMs, this.former.principal, this.former.principalType, this.client)
-				: this;
+		if (this.former == null) {
+			return this;
+		}
+		return copy(this.ttlMs, this.former.principal, this.former.principalType, this.client, null);
+	}
+
+	/** Returns a copy for an instance that has not expired. */
+	RegistrationRecord with(Duration ttl, RegistrationOwner owner, ClientData client) {
+		return copy(ttl.toMillis(), owner.name(), owner.type(), client, null);
+	}
+
+	/** Every copy is created here, so that none drops a new component. */
+	private RegistrationRecord copy(long ttlMs, @Nullable String principal, @Nullable String principalType,
+			@Nullable ClientData client, @Nullable Former former) {
+		return new RegistrationRecord(ttlMs, principal, principalType, client, former);
 	}
 
 	/** The owner, who keeps the registration if an operator changes it. */
@@ -160,9 +172,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		if (override == null && said.edits.isEmpty()) {
 			return null;
 		}
-		return new RegistrationRecord(
-				OPERATOR_DATA_KEPT.toMillis(), null, null, new ClientData(said.status, override, said.metadata,
-						said.fields, List.of(), said.edits, true, said.overrideText),
+		ClientData away = said.copy(override, said.overrideText, List.of(), said.edits, true);
+		return copy(OPERATOR_DATA_KEPT.toMillis(), null, null, away,
 				new Former(address, this.principal, this.principalType));
 	}
 
@@ -287,8 +298,12 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * @param shown the metadata for the znode of the instance
 		 */
 		ClientData with(@Nullable InstanceStatus status, @Nullable String text, Map<String, String> shown) {
-			return new ClientData(this.status, status, this.metadata, this.fields, this.checks,
-					edits(this.metadata, shown), null, text);
+			return copy(status, text, this.checks, edits(this.metadata, shown), null);
+		}
+
+		private ClientData copy(@Nullable InstanceStatus override, @Nullable String overrideText,
+				List<HealthCheck> checks, Map<String, @Nullable String> edits, @Nullable Boolean away) {
+			return new ClientData(this.status, override, this.metadata, this.fields, checks, edits, away, overrideText);
 		}
 
 		private static Map<String, @Nullable String> edits(Map<String, String> own, Map<String, String> shown) {
