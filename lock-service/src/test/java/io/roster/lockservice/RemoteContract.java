@@ -1,11 +1,13 @@
 package io.roster.lockservice;
 
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.roster.locks.Locks;
 import io.roster.locks.contract.DeadlockContract;
 import io.roster.locks.contract.EndingContract;
+import io.roster.locks.contract.HttpLocks;
 import io.roster.locks.contract.LeaseContract;
 import io.roster.locks.contract.LeasedMutexes;
 import io.roster.locks.contract.LimitsContract;
@@ -15,6 +17,7 @@ import io.roster.locks.contract.Mutexes;
 import io.roster.locks.contract.PrincipalContract;
 import io.roster.locks.contract.ReadWriteContract;
 import io.roster.locks.contract.SemaphoreContract;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -49,8 +52,13 @@ abstract class RemoteContract {
 	}
 
 	private Locks replica() {
-		return new HttpLocks(this.replicas.get(calls.getAndIncrement() % this.replicas.size()).url(), this.transport,
-				keys, operator);
+		URI url = this.replicas.get(calls.getAndIncrement() % this.replicas.size()).url();
+		return new HttpLocks(
+				(principal, method, path, body) -> this.transport.send(url, key(principal), method, path, body));
+	}
+
+	private static ApiKey key(@Nullable String principal) {
+		return keys.stream().filter((key) -> key.principal().equals(principal)).findFirst().orElse(operator);
 	}
 
 	@Nested

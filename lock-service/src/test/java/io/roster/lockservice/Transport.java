@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.locks.client.ConnectedCalls;
+import io.roster.locks.contract.HttpLocks.Response;
 
 /**
  * How a request travels to a replica.
@@ -48,9 +49,6 @@ interface Transport {
 			return connections.computeIfAbsent(key.text() + replica, (name) -> new ConnectedCalls(replica, key.text()))
 				.send(method, path, body, Response::new);
 		};
-	}
-
-	record Response(int status, String body) {
 	}
 
 }

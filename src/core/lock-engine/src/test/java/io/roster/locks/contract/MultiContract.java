@@ -227,19 +227,6 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void itBelongsToWhoMadeIt() throws Exception {
-		AcquireRequest mine = both(this.id, Duration.ZERO).by(PrincipalContract.OWNER);
-		Claim theirs = new Claim(this.id, PrincipalContract.STRANGER);
-		standing(locks().acquire(mine), LeaseState.HELD);
-		assertThat(get(locks().acquire(mine.by(PrincipalContract.STRANGER)))).isEqualTo(new AcquireResult.NotYours());
-		assertThat(get(locks().renew(theirs, null))).isEqualTo(new RenewResult.NotYours());
-		assertThat(get(locks().find(theirs))).isEqualTo(new FindResult.NotYours());
-		assertThat(get(locks().release(theirs))).isEqualTo(ReleaseResult.NOT_YOURS);
-		standing(locks().renew(mine.claim(), null), LeaseState.HELD);
-		assertThat(get(locks().release(mine.claim()))).isEqualTo(ReleaseResult.RELEASED);
-	}
-
-	@Test
 	void anOperatorEndsItAsAWhole() throws Exception {
 		standing(locks().acquire(both(this.id, Duration.ZERO)), LeaseState.HELD);
 		assertThat(get(locks().force(this.lock, this.id, "hangs"))).isEqualTo(EndResult.DONE);

@@ -1,6 +1,7 @@
 package io.roster.locks.contract;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,6 +43,21 @@ public abstract class PrincipalContract extends LockContract {
 		awaitView((view) -> assertThat(view.holders()).singleElement()
 			.satisfies((place) -> assertThat(place.principal()).isEqualTo(OWNER)));
 		assertThat(get(locks().release(by(OWNER)))).isEqualTo(ReleaseResult.RELEASED);
+	}
+
+	@Test
+	void aLeaseOfSeveralLocksBelongsToItsPrincipal() throws Exception {
+		AcquireRequest mine = AcquireRequest
+			.exclusive(List.of(this.lock, "a-" + this.lock), this.id, "alice", TTL, Duration.ZERO)
+			.by(OWNER);
+		Claim theirs = new Claim(this.id, STRANGER);
+		assertThat(held(locks().acquire(mine)).state()).isEqualTo(LeaseState.HELD);
+		assertThat(get(locks().acquire(mine.by(STRANGER)))).isEqualTo(new AcquireResult.NotYours());
+		assertThat(get(locks().renew(theirs, null))).isEqualTo(new RenewResult.NotYours());
+		assertThat(get(locks().find(theirs))).isEqualTo(new FindResult.NotYours());
+		assertThat(get(locks().release(theirs))).isEqualTo(ReleaseResult.NOT_YOURS);
+		assertThat(renewed(locks().renew(mine.claim(), null)).state()).isEqualTo(LeaseState.HELD);
+		assertThat(get(locks().release(mine.claim()))).isEqualTo(ReleaseResult.RELEASED);
 	}
 
 	@Test

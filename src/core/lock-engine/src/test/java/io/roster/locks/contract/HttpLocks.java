@@ -1,6 +1,5 @@
-package io.roster.lockservice;
+package io.roster.locks.contract;
 
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -36,12 +35,9 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The calls of the contract as requests to one replica, and its answers as results.
  *
- * @param url the replica
- * @param transport brings the requests there
- * @param keys those of the principals
- * @param nobody the key for what is asked for in nobody's name
+ * @param sender sends the requests to the replica
  */
-record HttpLocks(URI url, Transport transport, List<ApiKey> keys, ApiKey nobody) implements Locks {
+public record HttpLocks(Sender sender) implements Locks {
 
 	private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -194,10 +190,6 @@ record HttpLocks(URI url, Transport transport, List<ApiKey> keys, ApiKey nobody)
 		return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace(".", "%2E");
 	}
 
-	private ApiKey key(@Nullable String principal) {
-		return this.keys.stream().filter((key) -> key.principal().equals(principal)).findFirst().orElse(this.nobody);
-	}
-
 	private <T> CompletableFuture<T> send(String method, String path, @Nullable Map<String, Object> body,
 			Function<Answer, T> read) {
 		return send(null, method, path, body, read);
@@ -205,9 +197,20 @@ record HttpLocks(URI url, Transport transport, List<ApiKey> keys, ApiKey nobody)
 
 	private <T> CompletableFuture<T> send(@Nullable String principal, String method, String path,
 			@Nullable Map<String, Object> body, Function<Answer, T> read) {
-		return this.transport
-			.send(this.url, key(principal), method, path, (body != null) ? JSON.writeValueAsString(body) : "")
+		return this.sender.send(principal, method, path, (body != null) ? JSON.writeValueAsString(body) : "")
 			.thenApply((response) -> read.apply(Answer.of(response)));
+	}
+
+	/** Sends a request with the credentials of a principal. */
+	@FunctionalInterface
+	public interface Sender {
+
+		CompletableFuture<Response> send(@Nullable String principal, String method, String path, String body);
+
+	}
+
+	/** The status and the body of an HTTP response. */
+	public record Response(int status, String body) {
 	}
 
 	/**
@@ -220,7 +223,7 @@ record HttpLocks(URI url, Transport transport, List<ApiKey> keys, ApiKey nobody)
 
 		private static final String TYPE = "urn:roster:problem:";
 
-		static Answer of(Transport.Response response) {
+		static Answer of(Response response) {
 			Answer answer = new Answer(response.status(), JSON.readTree(response.body()));
 			if (response.status() == 400) {
 				throw new InvalidLockRequestException(answer.json.path("field").asString(""),
