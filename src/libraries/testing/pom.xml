@@ -72,6 +72,14 @@
       <artifactId>roster-lock-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The contract that every implementation of locks keeps. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-lock-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- TcpProxy. -->
     <dependency>
       <groupId>io.roster</groupId>

@@ -6,6 +6,7 @@ import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.StreamProperties;
+import io.roster.locks.api.LockProblem;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.problem.Problem;
 import org.apache.curator.framework.CuratorFramework;
@@ -48,7 +49,7 @@ class LockServiceConfiguration {
 		int perPrincipal = properties.maxWaitsPerPrincipal();
 		return new OpenRequestLimit((perPrincipal > 0) ? perPrincipal : Integer.MAX_VALUE,
 				(streams.maxOpen() > 0) ? streams.maxOpen() : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server),
-				Problem.TOO_MANY_WAITS, Problem.TOO_MANY_WAITS_IN_ALL);
+				new Problem(LockProblem.TOO_MANY_WAITS), new Problem(LockProblem.TOO_MANY_WAITS_IN_ALL));
 	}
 
 }

@@ -6,16 +6,13 @@ import java.util.Map;
 import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.AcquireRequest;
-import io.roster.locks.Mode;
-import io.roster.locks.OnDeadlock;
+import io.roster.locks.api.AcquireFields;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an acquire. Every field is read as text and checked here, so that a refusal
- * can say which field is wrong and what it may be.
+ * The {@link AcquireFields}, with their descriptions for the OpenAPI document.
  */
 @Schema(name = "Acquire", description = "How to acquire the lock. All fields are optional, and so is the body.")
 record AcquireBody(
@@ -47,24 +44,9 @@ record AcquireBody(
 	static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
 
 	AcquireRequest toRequest(List<String> locks, UUID lease, Requester requester, Duration defaultTtl) {
-		return new AcquireRequest(locks, lease, this.owner,
-				RequestText.constant("mode", this.mode, Mode.EXCLUSIVE, "EXCLUSIVE or SHARED"),
-				RequestText.duration("ttl", this.ttl, defaultTtl),
-				RequestText.duration("wait", this.maxWait, Duration.ZERO), checkedMetadata(), requester.principal(),
-				RequestText.constant("onDeadlock", this.onDeadlock, OnDeadlock.WAIT, "WAIT or REFUSE"),
-				this.fencingToken, requester.type());
-	}
-
-	private Map<String, String> checkedMetadata() {
-		if (this.metadata == null) {
-			return Map.of();
-		}
-		this.metadata.forEach((key, value) -> {
-			if (value == null) {
-				throw new InvalidRequestException("metadata." + key, "The values of metadata are strings, not null.");
-			}
-		});
-		return this.metadata;
+		return new AcquireFields(this.owner, this.mode, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,
+				this.metadata)
+			.toRequest(locks, lease, requester.principal(), requester.type(), defaultTtl);
 	}
 
 }

@@ -25,6 +25,8 @@ import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.WriterThreads;
 import io.roster.locks.LockNames;
+import io.roster.locks.api.LeaseRoute;
+import io.roster.locks.api.LockProblem;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.problem.Problem;
 import jakarta.websocket.CloseReason;
@@ -209,7 +211,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			this.locks.forget(UUID.fromString(route.lease()));
 		}
 		LeaseCalls.Pending pending = (route != null) ? this.calls.begin(route, call::body, Requester.of(this.caller))
-				: this.calls.refuse(Problem.NOT_FOUND
+				: this.calls.refuse(new Problem(LockProblem.NOT_FOUND)
 					.exception("A connection does not have the call %s %s.".formatted(call.method(), call.path())));
 		this.waiting.add(pending);
 		CompletableFuture<?> unused = pending.response().thenAccept((response) -> {

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.http.Outcome;
 import io.roster.http.access.AuditLog;
 import io.roster.http.access.Caller;
+import io.roster.locks.api.LeaseRoute;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ class CallReports {
 	 */
 	IntConsumer begin(@Nullable LeaseRoute route, String method, String path, Caller caller, String remote) {
 		long began = System.nanoTime();
-		String template = (route != null) ? route.type().template : "UNKNOWN";
+		String template = (route != null) ? route.type().template() : "UNKNOWN";
 		return (status) -> {
 			this.timers.computeIfAbsent(new Key(method, template, status), this::timer)
 				.record(System.nanoTime() - began, TimeUnit.NANOSECONDS);

@@ -2,6 +2,7 @@ package io.roster.lockservice.api;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.LockKind;
+import io.roster.locks.api.RequestText;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

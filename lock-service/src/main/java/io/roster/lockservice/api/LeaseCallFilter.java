@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import io.roster.http.access.AccessCheck;
 import io.roster.http.access.Caller;
 import io.roster.http.stream.WaitingConnections;
+import io.roster.locks.api.LeaseRoute;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;

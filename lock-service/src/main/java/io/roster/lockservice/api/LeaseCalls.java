@@ -22,6 +22,11 @@ import io.roster.locks.Claim;
 import io.roster.locks.FindResult;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LockNames;
+import io.roster.locks.api.Answer;
+import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LeaseRoute;
+import io.roster.locks.api.MultiAcquireFields;
+import io.roster.locks.api.MultiLease;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.LockServiceProperties;
 import lombok.RequiredArgsConstructor;
@@ -100,8 +105,8 @@ class LeaseCalls extends GracefulLifecycle {
 	Pending renew(@Nullable RenewBody optional, Claim claim) {
 		RenewBody body = Objects.requireNonNullElse(optional, RenewBody.EMPTY);
 		return new Pending(claim.lease(), answer(this.locks.renew(claim, body.fencingToken(), body.parseEndAfter()),
-				(result) -> MultiLease.ifSeveral(claim.lock() == null, LeaseResponses.renewed(result)), Duration.ZERO),
-				null);
+				(result) -> LeaseResponses.of(MultiLease.ifSeveral(claim.lock() == null, LeaseAnswers.renewed(result))),
+				Duration.ZERO), null);
 	}
 
 	Pending release(Claim claim) {
@@ -116,9 +121,7 @@ class LeaseCalls extends GracefulLifecycle {
 			return acquire(body.toRequest(requester, this.properties.defaultTtl()), true, requester);
 		}
 		catch (InvalidLockRequestException ex) {
-			// Below /multi-locks, one lock alone is a list too.
-			throw ex.field().equals("lock") ? new InvalidLockRequestException("locks", String.valueOf(ex.getMessage()))
-					: ex;
+			throw MultiAcquireFields.renameField(ex);
 		}
 	}
 
@@ -129,12 +132,14 @@ class LeaseCalls extends GracefulLifecycle {
 
 	private Pending acquire(AcquireRequest request, boolean several, Requester requester) {
 		CompletableFuture<AcquireResult> outcome = acquireWithinLimit(request);
-		CompletableFuture<ResponseEntity<Object>> answered = outcome
-			.thenApply((result) -> LeaseResponses.acquired(result, requester))
+		CompletableFuture<Answer> answered = outcome
+			.thenApply((result) -> LeaseAnswers.acquired(result, requester::see))
 			.exceptionallyCompose((failure) -> outcome.isCancelled() ? interrupted(request)
 					: CompletableFuture.failedFuture(failure));
-		Pending pending = new Pending(request.lease(),
-				answer(answered, (response) -> MultiLease.ifSeveral(several, response), request.maxWait()), outcome);
+		Pending pending = new Pending(
+				request.lease(), answer(answered,
+						(response) -> LeaseResponses.of(MultiLease.ifSeveral(several, response)), request.maxWait()),
+				outcome);
 		this.waiting.add(pending);
 		CompletableFuture<?> unused = pending.response().thenRun(() -> {
 			this.waiting.remove(pending);
@@ -147,10 +152,10 @@ class LeaseCalls extends GracefulLifecycle {
 		return pending;
 	}
 
-	private CompletableFuture<ResponseEntity<Object>> interrupted(AcquireRequest request) {
+	private CompletableFuture<Answer> interrupted(AcquireRequest request) {
 		return this.locks.find(request.claim())
 			.exceptionally((failure) -> new FindResult.Gone())
-			.thenApply(LeaseResponses::interrupted);
+			.thenApply(LeaseAnswers::interrupted);
 	}
 
 	/**

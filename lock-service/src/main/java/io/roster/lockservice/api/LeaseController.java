@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import io.roster.locks.Claim;
 import io.roster.locks.LockNames;
+import io.roster.locks.api.LeaseRoute;
 import io.roster.locks.replica.ZooKeeperLocks;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;

@@ -2,6 +2,7 @@ package io.roster.lockservice.api;
 
 import io.roster.http.access.AccessRules;
 import io.roster.http.access.Role;
+import io.roster.locks.api.LeaseRoute;
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.springframework.context.annotation.Bean;

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import io.roster.locks.DeclareResult;
 import io.roster.locks.LockList;
 import io.roster.locks.LockView;
+import io.roster.locks.api.RequestText;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.LockServiceProperties;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,15 +1,15 @@
 package io.roster.lockservice.api;
 
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeoutException;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemCatalog;
 import io.roster.http.problem.ProblemException;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LocksUnavailableException;
-import io.roster.lockservice.problem.Problem;
+import io.roster.locks.api.Answer;
+import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LockProblem;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.KeeperException.QuotaExceededException;
@@ -38,33 +38,23 @@ class LockProblems {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
 		if (cause instanceof InvalidRequestException invalid) {
-			return invalid(invalid.field(), invalid.fact());
+			return LeaseResponses.of(LeaseAnswers.invalid(invalid.field(), invalid.fact()));
 		}
-		if (cause instanceof InvalidLockRequestException invalid) {
-			return invalid(invalid.field(), String.valueOf(invalid.getMessage()));
-		}
-		if (cause instanceof LocksUnavailableException unavailable) {
-			return LeaseResponses.unavailable(Problem.ENSEMBLE_UNREACHABLE, String.valueOf(cause.getMessage()),
-					Math.max(1, unavailable.retryAfter().toSeconds()));
-		}
-		if (cause instanceof TimeoutException || cause instanceof CancellationException) {
-			return LeaseResponses.unavailable(Problem.ENSEMBLE_UNREACHABLE, "There was no answer in time.", 1);
+		Answer known = LeaseAnswers.failed(cause);
+		if (known != null) {
+			return LeaseResponses.of(known);
 		}
 		if (cause.getCause() instanceof QuotaExceededException) {
-			return LeaseResponses.problem(Problem.QUOTA_EXCEEDED.because("The ZooKeeper quota is full."));
+			return LeaseResponses.of(LockProblem.QUOTA_EXCEEDED.because("The ZooKeeper quota is full."));
 		}
 		if (cause instanceof ProblemException problem) {
 			return problem.toResponse();
 		}
 		if (cause instanceof JacksonException) {
-			return LeaseResponses.problem(this.catalog.unreadableBody(cause));
+			return new ProblemException(this.catalog.unreadableBody(cause)).toResponse();
 		}
 		log.error("A call failed", cause);
-		return LeaseResponses.problem(this.catalog.ofStatus(HttpStatus.INTERNAL_SERVER_ERROR.value()));
-	}
-
-	private static ResponseEntity<Object> invalid(String field, String fact) {
-		return LeaseResponses.problem(Problem.INVALID_REQUEST.because(fact, "field", field));
+		return new ProblemException(this.catalog.ofStatus(HttpStatus.INTERNAL_SERVER_ERROR.value())).toResponse();
 	}
 
 }

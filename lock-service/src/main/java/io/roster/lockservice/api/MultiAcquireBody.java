@@ -3,18 +3,15 @@ package io.roster.lockservice.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.AcquireRequest;
-import io.roster.locks.LockNames;
+import io.roster.locks.api.MultiAcquireFields;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an acquire of several locks.
+ * The {@link MultiAcquireFields}, with their descriptions for the OpenAPI document.
  */
 @Schema(name = "MultiAcquire", description = "Which locks to acquire, and how.")
 record MultiAcquireBody(
@@ -45,17 +42,9 @@ record MultiAcquireBody(
 				example = "{\"transfer\":\"42\"}") @Nullable Map<String, String> metadata){
 
 	AcquireRequest toRequest(Requester requester, Duration defaultTtl) {
-		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();
-		return new AcquireBody(this.owner, null, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,
-				this.metadata)
-			.toRequest(checkedLocks(), id, requester, defaultTtl);
-	}
-
-	private List<String> checkedLocks() {
-		if (this.locks == null || this.locks.stream().anyMatch(Objects::isNull)) {
-			throw new InvalidRequestException("locks", "locks is a list of the names of locks, without null.");
-		}
-		return this.locks;
+		return new MultiAcquireFields(this.lease, this.owner, this.locks, this.ttl, this.maxWait, this.onDeadlock,
+				this.fencingToken, this.metadata)
+			.toRequest(requester.principal(), requester.type(), defaultTtl);
 	}
 
 }

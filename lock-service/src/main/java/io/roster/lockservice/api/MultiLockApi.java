@@ -1,5 +1,6 @@
 package io.roster.lockservice.api;
 
+import io.roster.locks.api.MultiLease;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.ExampleObject;

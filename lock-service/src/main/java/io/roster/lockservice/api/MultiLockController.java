@@ -1,6 +1,8 @@
 package io.roster.lockservice.api;
 
 import io.roster.locks.Claim;
+import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.MultiLease;
 import io.roster.locks.replica.ZooKeeperLocks;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
@@ -46,7 +48,7 @@ class MultiLockController implements MultiLockApi {
 	@GetMapping("/{lease}")
 	public Object find(String lease) {
 		return this.answers.answer(this.locks.find(claim(lease)),
-				(result) -> MultiLease.ifSeveral(true, LeaseResponses.found(result)));
+				(result) -> LeaseResponses.of(MultiLease.ifSeveral(true, LeaseAnswers.found(result))));
 	}
 
 	@Override

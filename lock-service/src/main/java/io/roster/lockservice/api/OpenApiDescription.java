@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.roster.http.openapi.OperationDefaults;
 import io.roster.http.openapi.RequiredRoles;
+import io.roster.locks.api.LockProblem;
 import io.roster.lockservice.problem.Problem;
 import io.swagger.v3.oas.annotations.OpenAPIDefinition;
 import io.swagger.v3.oas.annotations.info.Info;
@@ -33,7 +34,7 @@ class OpenApiDescription {
 
 	@Bean
 	OperationDefaults operationDefaults() {
-		ProblemDetail problem = Problem.INVALID_REQUEST
+		ProblemDetail problem = new Problem(LockProblem.INVALID_REQUEST)
 			.because("wait is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '10'", "field", "wait");
 		problem.setInstance(URI.create("/api/v1/locks/invoice-42/leases"));
 		return new OperationDefaults(problem,

@@ -2,6 +2,7 @@ package io.roster.lockservice.api;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.AuditPage;
+import io.roster.locks.api.RequestText;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;

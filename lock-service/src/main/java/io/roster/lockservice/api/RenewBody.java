@@ -2,11 +2,12 @@ package io.roster.lockservice.api;
 
 import java.time.Duration;
 
+import io.roster.locks.api.RenewFields;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a renewal, which may be left out.
+ * The {@link RenewFields}, with their descriptions for the OpenAPI document.
  */
 @Schema(name = "Renew", description = "The body is optional.")
 record RenewBody(
@@ -19,7 +20,7 @@ record RenewBody(
 	static final RenewBody EMPTY = new RenewBody(null, null);
 
 	@Nullable Duration parseEndAfter() {
-		return (this.endAfter != null) ? RequestText.duration("endAfter", this.endAfter, Duration.ZERO) : null;
+		return new RenewFields(this.fencingToken, this.endAfter).parseEndAfter();
 	}
 
 }

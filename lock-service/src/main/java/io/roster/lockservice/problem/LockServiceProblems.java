@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.roster.http.problem.ProblemCatalog;
 import io.roster.http.problem.ProblemType;
+import io.roster.locks.api.LockProblem;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.exc.StreamConstraintsException;
 
@@ -20,18 +21,21 @@ class LockServiceProblems implements ProblemCatalog {
 
 	@Override
 	public ProblemType kindOf(int status) {
-		return Arrays.stream(Problem.values())
+		LockProblem kind = Arrays.stream(LockProblem.values())
 			// What else is forbidden has nothing to do with a lease.
-			.filter((candidate) -> candidate.text().status().value() == status && candidate != Problem.NOT_YOUR_LEASE)
+			.filter((candidate) -> candidate.status() == status && candidate != LockProblem.NOT_YOUR_LEASE)
 			.findFirst()
-			.orElse((status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) ? Problem.INTERNAL_ERROR : Problem.REFUSED);
+			.orElse((status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) ? LockProblem.INTERNAL_ERROR
+					: LockProblem.REFUSED);
+		return new Problem(kind);
 	}
 
 	@Override
 	public ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
 		return (cause instanceof StreamConstraintsException)
-				? Problem.BODY_TOO_LARGE.because("The body is larger than a request of this API ever needs to be.")
-				: Problem.MALFORMED_JSON.because(fact);
+				? new Problem(LockProblem.BODY_TOO_LARGE)
+					.because("The body is larger than a request of this API ever needs to be.")
+				: new Problem(LockProblem.MALFORMED_JSON).because(fact);
 	}
 
 	@Override

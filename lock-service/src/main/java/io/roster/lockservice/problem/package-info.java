@@ -1,6 +1,6 @@
 /**
- * The errors of the lock service, with their titles and advice. How they are answered is
- * in {@link io.roster.http.problem}. Begin with {@code Problem}.
+ * Adapts the errors in {@link io.roster.locks.api.LockProblem} to
+ * {@link io.roster.http.problem}, which answers with them. Begin with {@code Problem}.
  */
 @NullMarked
 package io.roster.lockservice.problem;

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.roster.coordination.MemoryEnsemble;
-import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.StrictJson;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.InvalidLockRequestException;
@@ -74,9 +73,6 @@ class AcquireBodyFuzzTests {
 			AcquireRequest request = body.toRequest(List.of("lock"), new UUID(0, 7),
 					new Requester("principal", "key", false), Duration.ofSeconds(30));
 			assertThat(LOCKS.acquire(request)).isCompleted();
-		}
-		catch (InvalidRequestException ex) {
-			assertThat(ex.field()).isNotEmpty();
 		}
 		catch (InvalidLockRequestException ex) {
 			assertThat(ex.field()).isNotEmpty();

@@ -1,152 +1,158 @@
 package io.roster.testing;
 
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.roster.locks.AcquireRequest;
-import io.roster.locks.AcquireResult;
 import io.roster.locks.Claim;
-import io.roster.locks.Mode;
-import io.roster.locks.OnDeadlock;
-import io.roster.locks.RenewResult;
+import io.roster.locks.InvalidLockRequestException;
+import io.roster.locks.LockNames;
+import io.roster.locks.api.AcquireFields;
+import io.roster.locks.api.Answer;
+import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LeaseRoute;
+import io.roster.locks.api.LockProblem;
+import io.roster.locks.api.MultiAcquireFields;
+import io.roster.locks.api.MultiLease;
+import io.roster.locks.api.RenewFields;
 import io.roster.locks.replica.ZooKeeperLocks;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers the calls of a lock client as the lock service does. Asks for no credentials.
+ * Serves the calls of a lock client with the routes, fields and answers of the lock
+ * service. Asks for no credentials.
  */
 record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 
-	private static final JsonMapper json = new JsonMapper();
+	private static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
+
+	private static final JsonMapper json = JsonMapper.builder()
+		.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+		.build();
 
 	/** Blocks while a call waits for its lock. */
 	@Override
 	public void handle(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			Answer answer = answer(exchange);
-			byte[] body = json.writeValueAsBytes(answer.body());
-			exchange.getResponseHeaders().set("Content-Type", "application/json");
-			// On a connection that stays open, the body would wait for a delayed ACK.
-			exchange.getResponseHeaders().set("Connection", "close");
-			exchange.sendResponseHeaders(answer.status(), body.length);
-			exchange.getResponseBody().write(body);
+			if (answer instanceof Answer.Success success) {
+				send(exchange, success.status(), "application/json", success.body());
+			}
+			else {
+				refuse(exchange, (Answer.Refusal) answer);
+			}
 		}
 	}
 
 	private Answer answer(HttpExchange exchange) {
-		String[] path = exchange.getRequestURI().getRawPath().split("/");
-		JsonNode body = json.readTree(exchange.getRequestBody());
-		try {
-			return call(exchange.getRequestMethod(), path, body).join();
+		String method = exchange.getRequestMethod();
+		String path = exchange.getRequestURI().getRawPath();
+		LeaseRoute route = LeaseRoute.parse(method, path);
+		if (route == null) {
+			return LockProblem.NOT_FOUND
+				.because("The embedded lock service answers the calls of LockClient only, and not %s %s."
+					.formatted(method, path));
 		}
-		catch (IllegalArgumentException ex) {
-			return Answer.problem(400, "invalid-request", ex);
+		try {
+			return call(route, json.readTree(exchange.getRequestBody()));
+		}
+		catch (JacksonException ex) {
+			return LockProblem.MALFORMED_JSON.because(ex.getOriginalMessage());
 		}
 		catch (CompletionException ex) {
-			return Answer.problem(503, "ensemble-unreachable", ex);
+			return failed(Objects.requireNonNullElse(ex.getCause(), ex));
+		}
+		catch (RuntimeException ex) {
+			return failed(ex);
 		}
 	}
 
-	private CompletableFuture<Answer> call(String method, String[] path, JsonNode body) {
-		String token = body.path("fencingToken").asString(null);
-		return switch (method + " " + path.length) {
-			// PUT /api/v1/locks/{lock}/leases/{lease}
-			case "PUT 7" -> this.locks.acquire(request(List.of(lock(path)), path[6], body)).thenApply(Answer::of);
-			// POST /api/v1/locks/{lock}/leases/{lease}/renew
-			case "POST 8" -> this.locks.renew(claim(path), token, endAfter(body)).thenApply(Answer::of);
-			// DELETE /api/v1/locks/{lock}/leases/{lease}
-			case "DELETE 7" -> this.locks.release(claim(path)).thenApply(Answer::ok);
-			// POST /api/v1/multi-locks
-			case "POST 4" ->
-				this.locks.acquire(request(body.path("locks").valueStream().map(JsonNode::asString).toList(),
-						body.path("lease").asString(), body))
-					.thenApply(Answer::of);
-			// POST /api/v1/multi-locks/{lease}/renew
-			case "POST 6" -> this.locks.renew(new Claim(UUID.fromString(path[4]), null), token, endAfter(body))
-				.thenApply(Answer::of);
-			// DELETE /api/v1/multi-locks/{lease}
-			case "DELETE 5" -> this.locks.release(new Claim(UUID.fromString(path[4]), null)).thenApply(Answer::ok);
-			default -> throw new IllegalArgumentException(
-					"The embedded lock service answers the calls of LockClient only, and not " + method + " "
-							+ String.join("/", path));
+	private static Answer failed(Throwable cause) {
+		Answer known = LeaseAnswers.failed(cause);
+		return (known != null) ? known : LockProblem.INTERNAL_ERROR.because(cause.toString());
+	}
+
+	private Answer call(LeaseRoute route, JsonNode body) {
+		Answer answer = switch (route.type()) {
+			case ACQUIRE -> acquireOne(route, read(body, AcquireFields.class));
+			case ACQUIRE_SEVERAL -> acquireSeveral(body);
+			case RENEW, RENEW_SEVERAL -> renew(claim(route), read(body, RenewFields.class));
+			case RELEASE, RELEASE_SEVERAL -> LeaseAnswers.released(this.locks.release(claim(route)).join());
 		};
+		return MultiLease.ifSeveral(route.lock() == null, answer);
 	}
 
-	private static @Nullable Duration endAfter(JsonNode body) {
-		return body.has("endAfter") ? Duration.parse(body.path("endAfter").asString()) : null;
+	private Answer acquireOne(LeaseRoute route, AcquireFields fields) {
+		List<String> names = List.of(Objects.requireNonNull(route.name()));
+		return acquire(fields.toRequest(names, LockNames.parseLease(route.lease()), null, null, DEFAULT_TTL));
 	}
 
-	private static Claim claim(String[] path) {
-		return new Claim(lock(path), UUID.fromString(path[6]), null);
-	}
-
-	private static String lock(String[] path) {
-		return URLDecoder.decode(path[4], StandardCharsets.UTF_8);
-	}
-
-	private static AcquireRequest request(List<String> locks, String lease, JsonNode body) {
-		return new AcquireRequest(locks, UUID.fromString(lease), body.path("owner").asString(null),
-				Mode.valueOf(body.path("mode").asString("EXCLUSIVE")), Duration.parse(body.path("ttl").asString()),
-				Duration.parse(body.path("wait").asString()), metadata(body), null,
-				OnDeadlock.valueOf(body.path("onDeadlock").asString("WAIT")), body.path("fencingToken").asString(null));
-	}
-
-	private static Map<String, String> metadata(JsonNode body) {
-		Map<String, String> metadata = new HashMap<>();
-		body.path("metadata").forEachEntry((key, value) -> metadata.put(key, value.asString()));
-		return metadata;
-	}
-
-	/**
-	 * An answer of the lock service.
-	 *
-	 * @param status the HTTP status
-	 * @param body what becomes the JSON
-	 */
-	private record Answer(int status, Object body) {
-
-		static Answer ok(Object state) {
-			return new Answer(200, Map.of("state", state));
+	private Answer acquireSeveral(JsonNode body) {
+		if (isMissing(body)) {
+			return LeaseAnswers.invalid("body", "The body is missing.");
 		}
-
-		static Answer of(AcquireResult result) {
-			if (result instanceof AcquireResult.Held held) {
-				return new Answer(200, held.lease());
-			}
-			if (result instanceof AcquireResult.Waiting waiting) {
-				return new Answer(202, waiting.lease());
-			}
-			if (result instanceof AcquireResult.Gone) {
-				return problem(410, "lease-gone", result);
-			}
-			if (result instanceof AcquireResult.Refused refused) {
-				return new Answer(409, Map.of("type", "urn:roster:problem:lock-held", "holders", refused.holders()));
-			}
-			return problem(409, (result instanceof AcquireResult.Deadlocked) ? "deadlock" : "conflict", result);
+		try {
+			return acquire(read(body, MultiAcquireFields.class).toRequest(null, null, DEFAULT_TTL));
 		}
-
-		static Answer of(RenewResult result) {
-			return (result instanceof RenewResult.Renewed renewed) ? new Answer(200, renewed.lease())
-					: problem(410, "lease-gone", result);
+		catch (InvalidLockRequestException ex) {
+			throw MultiAcquireFields.renameField(ex);
 		}
+	}
 
-		static Answer problem(int status, String type, Object detail) {
-			return new Answer(status, Map.of("type", "urn:roster:problem:" + type, "title",
-					"The embedded lock service refused", "detail", detail.toString()));
+	private Answer acquire(AcquireRequest request) {
+		return LeaseAnswers.acquired(this.locks.acquire(request).join(), UnaryOperator.identity());
+	}
+
+	private Answer renew(Claim claim, RenewFields fields) {
+		return LeaseAnswers.renewed(this.locks.renew(claim, fields.fencingToken(), fields.parseEndAfter()).join());
+	}
+
+	private static Claim claim(LeaseRoute route) {
+		return new Claim(route.name(), LockNames.parseLease(route.lease()), null);
+	}
+
+	private static <T> T read(JsonNode body, Class<T> type) {
+		return json.treeToValue(isMissing(body) ? json.createObjectNode() : body, type);
+	}
+
+	private static boolean isMissing(JsonNode body) {
+		return body.isMissingNode() || body.isNull();
+	}
+
+	private static void refuse(HttpExchange exchange, Answer.Refusal refusal) throws IOException {
+		LockProblem problem = refusal.problem();
+		String fact = refusal.fact();
+		Map<String, Object> body = new LinkedHashMap<>();
+		body.put("type", "urn:roster:problem:" + problem.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+		body.put("title", problem.title());
+		body.put("status", problem.status());
+		body.put("detail", fact + (fact.endsWith(".") ? " " : ". ") + problem.advice());
+		body.putAll(refusal.members());
+		if (refusal.retryAfterSeconds() > 0) {
+			exchange.getResponseHeaders().set("Retry-After", Integer.toString(refusal.retryAfterSeconds()));
 		}
+		send(exchange, problem.status(), "application/problem+json", body);
+	}
 
+	private static void send(HttpExchange exchange, int status, String contentType, Object body) throws IOException {
+		byte[] bytes = json.writeValueAsBytes(body);
+		exchange.getResponseHeaders().set("Content-Type", contentType);
+		// On a connection that stays open, the body would wait for a delayed ACK.
+		exchange.getResponseHeaders().set("Connection", "close");
+		exchange.sendResponseHeaders(status, bytes.length);
+		exchange.getResponseBody().write(bytes);
 	}
 
 }

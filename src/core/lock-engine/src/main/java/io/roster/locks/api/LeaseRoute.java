@@ -1,15 +1,13 @@
-package io.roster.lockservice.api;
+package io.roster.locks.api;
 
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.roster.http.problem.InvalidRequestException;
-import lombok.RequiredArgsConstructor;
+import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.web.util.UriUtils;
 
 /**
  * The method and the path of a call that acquires, renews or releases a lease.
@@ -19,22 +17,24 @@ import org.springframework.web.util.UriUtils;
  * {@code /multi-locks}
  * @param lease the id of the lease, not checked yet; empty if the path has none
  */
-record LeaseRoute(Type type, @Nullable String lock, String lease) {
+public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 
-	static final String LEASE = "/api/v1/locks/{lock}/leases/{lease}";
+	public static final String LEASE = "/api/v1/locks/{lock}/leases/{lease}";
 
-	static final String MULTI_LOCKS = "/api/v1/multi-locks";
+	public static final String MULTI_LOCKS = "/api/v1/multi-locks";
 
 	/** Without a semicolon, which PathFirewall refuses in a request. */
 	private static final Pattern PATH = Pattern
 		.compile("/api/v1/(?:locks/([^/?;]+)/leases|multi-locks)(?:/([^/?;]+)(/renew)?)?");
+
+	private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
 
 	/**
 	 * Finds the route of a request.
 	 * @param path as it was sent, without the context path
 	 * @return {@code null} if the request is no lease call
 	 */
-	static @Nullable LeaseRoute parse(String method, String path) {
+	public static @Nullable LeaseRoute parse(String method, String path) {
 		Matcher parts = PATH.matcher(path);
 		if (!parts.matches()) {
 			return null;
@@ -59,19 +59,20 @@ record LeaseRoute(Type type, @Nullable String lock, String lease) {
 	}
 
 	/** The decoded name of the lock. */
-	@Nullable String name() {
-		try {
-			return (this.lock != null) ? UriUtils.decode(this.lock, StandardCharsets.UTF_8) : null;
+	public @Nullable String name() {
+		if (this.lock == null) {
+			return null;
 		}
-		catch (IllegalArgumentException ex) {
-			throw new InvalidRequestException("lock",
+		if (BROKEN_ESCAPE.matcher(this.lock).find()) {
+			throw new InvalidLockRequestException("lock",
 					"The name of the lock is not percent-encoded: " + this.lock + ".");
 		}
+		// URLDecoder reads forms, in which a plus sign is a space.
+		return URLDecoder.decode(this.lock.replace("+", "%2B"), StandardCharsets.UTF_8);
 	}
 
 	/** The calls, with their paths as the API's description has them. */
-	@RequiredArgsConstructor
-	enum Type {
+	public enum Type {
 
 		ACQUIRE("PUT", LEASE), RENEW("POST", LEASE + "/renew"), RELEASE("DELETE", LEASE),
 
@@ -79,9 +80,22 @@ record LeaseRoute(Type type, @Nullable String lock, String lease) {
 
 		RELEASE_SEVERAL("DELETE", MULTI_LOCKS + "/{lease}");
 
-		final String method;
+		private final String method;
 
-		final String template;
+		private final String template;
+
+		Type(String method, String template) {
+			this.method = method;
+			this.template = template;
+		}
+
+		public String method() {
+			return this.method;
+		}
+
+		public String template() {
+			return this.template;
+		}
 
 	}
 

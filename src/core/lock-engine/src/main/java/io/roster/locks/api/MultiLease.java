@@ -1,4 +1,4 @@
-package io.roster.lockservice.api;
+package io.roster.locks.api;
 
 import java.util.List;
 
@@ -6,8 +6,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.http.ResponseEntity;
 
 /**
  * The answer about a lease of several locks.
@@ -21,15 +19,16 @@ import org.springframework.http.ResponseEntity;
  * @param expiresInMs as that of a lease of one lock
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record MultiLease(String lease, @Nullable String owner, List<String> locks, LeaseState state,
+public record MultiLease(String lease, @Nullable String owner, List<String> locks, LeaseState state,
 		@Nullable String fencingToken, String ttl, long expiresInMs) {
 
 	/** Makes the answer about a lease of several locks out of that about one. */
-	static ResponseEntity<Object> ifSeveral(boolean several, ResponseEntity<Object> answer) {
-		return (several && answer.getBody() instanceof Lease lease) ? ResponseEntity.status(answer.getStatusCode())
-			.body(new MultiLease(lease.lease(), lease.owner(), lease.locks(), lease.state(), lease.fencingToken(),
-					lease.ttl(), lease.expiresInMs()))
-				: answer;
+	public static Answer ifSeveral(boolean several, Answer answer) {
+		if (several && answer instanceof Answer.Success success && success.body() instanceof Lease lease) {
+			return new Answer.Success(success.status(), new MultiLease(lease.lease(), lease.owner(), lease.locks(),
+					lease.state(), lease.fencingToken(), lease.ttl(), lease.expiresInMs()));
+		}
+		return answer;
 	}
 
 }

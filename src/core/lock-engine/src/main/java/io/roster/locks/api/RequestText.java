@@ -1,15 +1,15 @@
-package io.roster.lockservice.api;
+package io.roster.locks.api;
 
 import java.time.Duration;
 
 import io.roster.duration.Durations;
-import io.roster.http.problem.InvalidRequestException;
+import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the values in the parameters and the body of a request.
  */
-final class RequestText {
+public final class RequestText {
 
 	private RequestText() {
 	}
@@ -22,9 +22,9 @@ final class RequestText {
 	 * @param from the least that is taken
 	 * @param to the most that is taken
 	 * @return the number
-	 * @throws InvalidRequestException it is another one, or none
+	 * @throws InvalidLockRequestException it is another one, or none
 	 */
-	static long number(String field, @Nullable String text, long absent, long from, long to) {
+	public static long number(String field, @Nullable String text, long absent, long from, long to) {
 		if (text == null) {
 			return absent;
 		}
@@ -37,16 +37,16 @@ final class RequestText {
 		catch (NumberFormatException ex) {
 			// Refused below, like a number out of its range.
 		}
-		throw new InvalidRequestException(field,
+		throw new InvalidLockRequestException(field,
 				"%s is a number from %d to %d, and not '%s'.".formatted(field, from, to, text));
 	}
 
-	static Duration duration(String field, @Nullable String text, Duration absent) {
+	public static Duration duration(String field, @Nullable String text, Duration absent) {
 		if (text == null) {
 			return absent;
 		}
 		return Durations.parse(text)
-			.orElseThrow(() -> new InvalidRequestException(field,
+			.orElseThrow(() -> new InvalidLockRequestException(field,
 					"%s is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '%s'.".formatted(field,
 							text)));
 	}
@@ -55,12 +55,12 @@ final class RequestText {
 	 * Reads a constant of an enum by its exact name.
 	 * @param choices the names, for the refusal
 	 */
-	static <E extends Enum<E>> E constant(String field, @Nullable String text, E absent, String choices) {
+	public static <E extends Enum<E>> E constant(String field, @Nullable String text, E absent, String choices) {
 		try {
 			return (text != null) ? Enum.valueOf(absent.getDeclaringClass(), text) : absent;
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidRequestException(field, "%s is %s, and not '%s'.".formatted(field, choices, text));
+			throw new InvalidLockRequestException(field, "%s is %s, and not '%s'.".formatted(field, choices, text));
 		}
 	}
 

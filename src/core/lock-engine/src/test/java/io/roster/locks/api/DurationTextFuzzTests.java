@@ -1,11 +1,11 @@
-package io.roster.lockservice.api;
+package io.roster.locks.api;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.roster.http.problem.InvalidRequestException;
+import io.roster.locks.InvalidLockRequestException;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,8 +28,8 @@ class DurationTextFuzzTests {
 			Duration read = RequestText.duration("ttl", text, Duration.ZERO);
 			assertThat(RequestText.duration("ttl", read.toString(), Duration.ZERO)).isEqualTo(read);
 		}
-		catch (InvalidRequestException ex) {
-			assertThat(ex.fact()).contains("ttl is a duration");
+		catch (InvalidLockRequestException ex) {
+			assertThat(ex.getMessage()).contains("ttl is a duration");
 		}
 	}
 

@@ -1,4 +1,4 @@
-package io.roster.lockservice.api;
+package io.roster.locks.api;
 
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
@@ -26,8 +26,10 @@ class LeaseRouteFuzzTests {
 		for (String method : new String[] { "GET", "PUT", "POST", "DELETE" }) {
 			LeaseRoute route = LeaseRoute.parse(method, path);
 			if (route != null) {
-				assertThat(route.type().method).isEqualTo(method);
-				assertThat(route.type().template.replace("{lock}", "%1$s")
+				assertThat(route.type().method()).isEqualTo(method);
+				assertThat(route.type()
+					.template()
+					.replace("{lock}", "%1$s")
 					.replace("{lease}", "%2$s")
 					.formatted(route.lock(), route.lease())).isEqualTo(path);
 			}

@@ -1,0 +1,47 @@
+package io.roster.locks.api;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.roster.locks.AcquireRequest;
+import io.roster.locks.InvalidLockRequestException;
+import io.roster.locks.Mode;
+import io.roster.locks.OnDeadlock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of an acquire. Every field is read as text and checked here, so that a refusal
+ * can say which field is wrong and what it may be.
+ */
+public record AcquireFields(@Nullable String owner, @Nullable String mode, @Nullable String ttl,
+		@JsonProperty("wait") @Nullable String maxWait, @Nullable String onDeadlock, @Nullable String fencingToken,
+		@Nullable Map<String, String> metadata) {
+
+	/** Checks the fields, and creates the request. */
+	public AcquireRequest toRequest(List<String> locks, UUID lease, @Nullable String principal,
+			@Nullable String principalType, Duration defaultTtl) {
+		return new AcquireRequest(locks, lease, this.owner,
+				RequestText.constant("mode", this.mode, Mode.EXCLUSIVE, "EXCLUSIVE or SHARED"),
+				RequestText.duration("ttl", this.ttl, defaultTtl),
+				RequestText.duration("wait", this.maxWait, Duration.ZERO), checkedMetadata(), principal,
+				RequestText.constant("onDeadlock", this.onDeadlock, OnDeadlock.WAIT, "WAIT or REFUSE"),
+				this.fencingToken, principalType);
+	}
+
+	private Map<String, String> checkedMetadata() {
+		if (this.metadata == null) {
+			return Map.of();
+		}
+		this.metadata.forEach((key, value) -> {
+			if (value == null) {
+				throw new InvalidLockRequestException("metadata." + key,
+						"The values of metadata are strings, not null.");
+			}
+		});
+		return this.metadata;
+	}
+
+}

@@ -1,0 +1,172 @@
+package io.roster.locks.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+
+import io.roster.locks.AcquireResult;
+import io.roster.locks.FindResult;
+import io.roster.locks.InvalidLockRequestException;
+import io.roster.locks.LeaseState;
+import io.roster.locks.LocksUnavailableException;
+import io.roster.locks.Place;
+import io.roster.locks.ReleaseResult;
+import io.roster.locks.RenewResult;
+import org.jspecify.annotations.Nullable;
+
+/** The status and the body for each result of a call about a lease. */
+public final class LeaseAnswers {
+
+	/**
+	 * How long all names in a refusal may be, in characters. Thousands of refusals may
+	 * wait for their clients, and a hundred holders may have owners of 2,048 characters.
+	 */
+	private static final int MOST_NAMES = 8 * 1024;
+
+	private LeaseAnswers() {
+	}
+
+	/**
+	 * Returns the answer to an acquire.
+	 * @param conceal removes from a holder what the caller must not see
+	 */
+	public static Answer acquired(AcquireResult result, UnaryOperator<Place> conceal) {
+		if (result instanceof AcquireResult.Held held) {
+			return new Answer.Success(200, held.lease());
+		}
+		if (result instanceof AcquireResult.Waiting waiting) {
+			return new Answer.Success(202, waiting.lease());
+		}
+		if (result instanceof AcquireResult.Refused refused) {
+			List<Place> holders = named(refused.holders()).stream().map(conceal).toList();
+			return LockProblem.LOCK_HELD
+				.because("The lock was not free and the request did not want to wait; it left nothing behind.")
+				.with("holders", holders)
+				.with("holderCount", refused.holderCount());
+		}
+		if (result instanceof AcquireResult.NotYours) {
+			return notYours();
+		}
+		if (result instanceof AcquireResult.Deadlocked deadlocked) {
+			return LockProblem.DEADLOCK
+				.because("It would wait for itself: %s.".formatted(deadlocked.cycle().describe()))
+				.with("cycle", deadlocked.cycle());
+		}
+		if (result instanceof AcquireResult.WrongKind wrong) {
+			return LockProblem.MODE_NOT_AVAILABLE
+				.because("The lock is a %s, which does not have the mode asked for.".formatted(wrong.kind()))
+				.with("kind", wrong.kind());
+		}
+		if (result instanceof AcquireResult.OtherMode other) {
+			return LockProblem.LEASE_IN_OTHER_MODE
+				.because("The lease stands in the queue with the mode %s.".formatted(other.mode()))
+				.with("mode", other.mode());
+		}
+		if (result instanceof AcquireResult.Revoked revoked) {
+			return revoked(revoked.reason());
+		}
+		if (result instanceof AcquireResult.QueueFull full) {
+			return limited(LockProblem.QUEUE_FULL, "%d places wait for the lock already.", full.limit());
+		}
+		if (result instanceof AcquireResult.TooManyLocks tooMany) {
+			return limited(LockProblem.TOO_MANY_LOCKS, "There are %d locks already.", tooMany.limit());
+		}
+		if (result instanceof AcquireResult.TooManyOwnLocks tooMany) {
+			return limited(LockProblem.TOO_MANY_OWN_LOCKS, "Your principal uses %d locks already.", tooMany.limit());
+		}
+		return gone();
+	}
+
+	/** The first holders: as many as fit, and one in any case. */
+	private static List<Place> named(List<Place> holders) {
+		int count = 0;
+		for (int length = 0; count < holders.size() && length <= MOST_NAMES; count++) {
+			Place holder = holders.get(count);
+			length += length(holder.owner()) + length(holder.principal()) + length(holder.revoked());
+		}
+		return holders.subList(0, count);
+	}
+
+	private static int length(@Nullable String name) {
+		return (name != null) ? name.length() : 0;
+	}
+
+	private static Answer limited(LockProblem kind, String fact, int limit) {
+		return kind.because(fact.formatted(limit)).with("limit", limit);
+	}
+
+	private static Answer revoked(String reason) {
+		String fact = "An operator has revoked the lease: %s.".formatted(reason);
+		return LockProblem.LEASE_REVOKED.because(fact).with("reason", reason);
+	}
+
+	public static Answer renewed(RenewResult result) {
+		if (result instanceof RenewResult.Revoked revoked) {
+			return revoked(revoked.reason());
+		}
+		if (result instanceof RenewResult.NotYours) {
+			return notYours();
+		}
+		return (result instanceof RenewResult.Renewed renewed) ? new Answer.Success(200, renewed.lease()) : gone();
+	}
+
+	public static Answer found(FindResult result) {
+		if (result instanceof FindResult.NotYours) {
+			return notYours();
+		}
+		return (result instanceof FindResult.Found found) ? new Answer.Success(200, found.lease()) : gone();
+	}
+
+	public static Answer released(ReleaseResult result) {
+		return switch (result) {
+			case RELEASED, GONE -> new Answer.Success(200, Map.of("state", result));
+			case NOT_YOURS -> notYours();
+		};
+	}
+
+	/**
+	 * The answer to a call that waits no longer, because the replica stops or the client
+	 * has closed the connection.
+	 * @param result what was found of its lease
+	 */
+	public static Answer interrupted(FindResult result) {
+		return (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING)
+				? new Answer.Success(202, found.lease())
+				: LockProblem.REPLICA_STOPPING.because("The lease does not wait at this replica any more.")
+					.retryAfter(1);
+	}
+
+	/** Returns the answer to a request with a wrong field. */
+	public static Answer invalid(String field, String fact) {
+		return LockProblem.INVALID_REQUEST.because(fact).with("field", field);
+	}
+
+	/**
+	 * Returns the answer to a failure of the locks, or {@code null} for any other
+	 * exception.
+	 */
+	public static @Nullable Answer failed(Throwable cause) {
+		if (cause instanceof InvalidLockRequestException invalid) {
+			return invalid(invalid.field(), String.valueOf(invalid.getMessage()));
+		}
+		if (cause instanceof LocksUnavailableException unavailable) {
+			return LockProblem.ENSEMBLE_UNREACHABLE.because(String.valueOf(cause.getMessage()))
+				.retryAfter(Math.max(1, unavailable.retryAfter().toSeconds()));
+		}
+		if (cause instanceof TimeoutException || cause instanceof CancellationException) {
+			return LockProblem.ENSEMBLE_UNREACHABLE.because("There was no answer in time.").retryAfter(1);
+		}
+		return null;
+	}
+
+	private static Answer notYours() {
+		return LockProblem.NOT_YOUR_LEASE.because("The lease was made by another principal than yours.");
+	}
+
+	private static Answer gone() {
+		return LockProblem.LEASE_GONE.because("The lease has expired, or was given back or removed.");
+	}
+
+}
