@@ -6,7 +6,9 @@ import java.util.stream.Stream;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +27,8 @@ class JsonFuzzTests {
 	static Stream<byte[]> seeds() {
 		return Stream
 			.of("", "[{\"id\":1,\"body\":{\"token\":9223372036854775807}}]", " [ true, false, null, -0.5E+3, {} ] ",
-					"\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e9\\uD800\"", "{\"a\":1,\"a\":2}", "[01]", "{\"a\":1,}")
+					"\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e9\\uD800\"", "{\"a\":1,\"a\":2}", "{\"\\uD800l\":1}", "[01]",
+					"{\"a\":1,}")
 			.map((text) -> text.getBytes(StandardCharsets.UTF_8));
 	}
 
@@ -41,7 +44,17 @@ class JsonFuzzTests {
 			assertThat(ex).hasMessageStartingWith("this is not JSON");
 			return;
 		}
-		assertThat(JACKSON.readTree(JsonWriter.write(value))).isEqualTo(JACKSON.readTree(text));
+		JsonNode expected;
+		try {
+			expected = JACKSON.readTree(text);
+		}
+		catch (StreamReadException ex) {
+			// RFC 8259, section 8.2, allows a lone surrogate. Jackson rejects it in a
+			// name.
+			assertThat(ex).hasMessageContaining("surrogate");
+			return;
+		}
+		assertThat(JACKSON.readTree(JsonWriter.write(value))).isEqualTo(expected);
 	}
 
 }
