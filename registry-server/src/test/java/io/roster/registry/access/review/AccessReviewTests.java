@@ -18,8 +18,7 @@ import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -32,7 +31,7 @@ import static org.awaitility.Awaitility.await;
 
 /** An installation with weak settings starts, locks nobody out, and says what is open. */
 @ExtendWith(OutputCaptureExtension.class)
-@ResourceLock(Resources.SYSTEM_OUT)
+@Isolated("the servers of other tests log the same warnings")
 @Tag("slow")
 class AccessReviewTests {
 
