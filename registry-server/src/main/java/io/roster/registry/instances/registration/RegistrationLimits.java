@@ -39,7 +39,7 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	private static final int RETRY_AFTER_SECONDS = 30;
 
-	/** So many bytes of data a registration that stands may always grow by. */
+	/** The number of bytes by which an existing registration may always grow. */
 	private static final int GROWTH = 1_024;
 
 	/** Copies are withdrawn from a longer list, unless max-names is above it. */
@@ -58,7 +58,7 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	private final RegistrationProperties properties;
 
-	/** What is written and does not show yet, by the path of the record. */
+	/** The writes that the mirrors do not show yet, by the path of the record. */
 	private final Map<String, RegistrationShare> written = new HashMap<>();
 
 	/**
@@ -87,7 +87,7 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	@Override
 	public synchronized void synced(List<Change> changes) {
-		// What came and went during an outage never shows.
+		// The mirrors miss a registration that began and ended during an outage.
 		List.copyOf(this.written.keySet()).forEach(this::release);
 		changes.forEach(this::changed);
 	}
@@ -183,7 +183,7 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 					forget(record, adding);
 				}
 				else {
-					// It never shows if it is removed before the mirrors read it.
+					// The mirrors miss a znode that is deleted before they read it.
 					SHOWN.execute(() -> forget(record, adding));
 				}
 			});

@@ -37,7 +37,7 @@ record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, Registra
 		return new RegistrationPlan(this.kind, all, this.plainDeletes, this.result);
 	}
 
-	/** What a transaction does. */
+	/** The kind of a transaction. */
 	enum Kind {
 
 		/** Creates or changes a registration. */

@@ -29,7 +29,7 @@ record PropertyReader(String user, Predicate<ConfigurationPropertyName> reads, K
 		/** A change reaches it while the application runs. */
 		LIVE,
 
-		/** It belongs to a library, which may read a property once or each time. */
+		/** A bean of a library, which may read a property once or each time. */
 		LIBRARY,
 
 		/** A change reaches it at the next start. */

@@ -180,13 +180,13 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	/** The state of a bean after a change. */
 	enum Outcome {
 
-		/** It has the same content as a new bean. */
+		/** The bean has the same content as a new bean. */
 		AS_AFTER_START,
 
-		/** It differs from a new bean, or cannot be compared with one. */
+		/** The bean differs from a new bean, or cannot be compared with one. */
 		UNCERTAIN,
 
-		/** It has thrown an exception, and its simple values are as before. */
+		/** The bean has thrown an exception, and its simple values are unchanged. */
 		FAILED
 
 	}
