@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** A class with setters, and no record: so a changed price is bound without a restart. */
+/** Ride properties. Unlike a record, a class with setters can change at runtime. */
 @ConfigurationProperties("ride")
 public class RideProperties {
 

@@ -19,14 +19,14 @@ public class TripsApplication {
 		SpringApplication.run(TripsApplication.class, args);
 	}
 
-	/** For calls without Feign. */
+	/** Creates a load-balanced builder for blocking calls without Feign. */
 	@Bean(defaultCandidate = false)
 	@LoadBalanced
 	RestClient.Builder clients(RestClientBuilderConfigurer boot) {
 		return boot.configure(RestClient.builder());
 	}
 
-	/** For reactive calls. */
+	/** Creates a load-balanced builder for reactive calls. */
 	@Bean(defaultCandidate = false)
 	@LoadBalanced
 	WebClient.Builder reactiveClients(ObjectProvider<WebClientCustomizer> boot) {

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Sends vans to the stations. One instance of the application does it for all. */
+/** Sends vans to the stations while this instance is the elected leader. */
 @Component
 class Dispatcher {
 

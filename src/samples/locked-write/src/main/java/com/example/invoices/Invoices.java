@@ -32,7 +32,7 @@ class Invoices {
 		}
 	}
 
-	/** Throws a StaleTokenException if somebody else has had the lock since. */
+	/** Writes the payment, or throws StaleTokenException if the token is outdated. */
 	void write(String invoice, long fencingToken) throws SQLException {
 		try (Connection connection = this.database.getConnection()) {
 			connection.setAutoCommit(false);

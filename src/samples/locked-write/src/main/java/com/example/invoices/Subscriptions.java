@@ -14,7 +14,7 @@ class Subscriptions {
 		this.payments = payments;
 	}
 
-	/** Every instance has this schedule, and one of them runs the task each night. */
+	/** Runs each night in only one instance of the application. */
 	@Scheduled(cron = "0 0 4 * * *")
 	@WithLock("subscriptions")
 	void charge() {

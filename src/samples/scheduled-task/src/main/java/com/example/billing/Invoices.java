@@ -12,7 +12,7 @@ class Invoices {
 
 	private final AtomicInteger runs = new AtomicInteger();
 
-	/** Every instance has this schedule, and one of them runs the task each night. */
+	/** Runs each night in only one instance of the application. */
 	@Scheduled(cron = "0 0 3 * * *")
 	@SchedulerLock(name = "invoices", lockAtLeastFor = "1m")
 	void send() {
