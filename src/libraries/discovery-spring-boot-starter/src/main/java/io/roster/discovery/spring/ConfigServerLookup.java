@@ -26,9 +26,11 @@ import org.springframework.core.annotation.Order;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the config server of {@code spring.cloud.config.discovery.enabled=true}, before
- * there are beans. Spring Cloud ZooKeeper's own look-up reads Curator's layout alone, and
- * its client would take the place of {@link RosterDiscoveryClient}.
+ * Locates the config server during bootstrap, before any beans exist, when
+ * {@code spring.cloud.config.discovery.enabled} is {@code true}.
+ * <p>
+ * Replaces the lookup of Spring Cloud ZooKeeper, which reads only Curator's layout and
+ * whose discovery client would take the place of {@link RosterDiscoveryClient}.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ConfigServerLookup implements BootstrapRegistryInitializer {
@@ -42,7 +44,10 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 		}
 	}
 
-	/** Apart, for applications without the config client. */
+	/**
+	 * The lookup function. Kept in a nested class so that the outer class can be loaded
+	 * without the config client on the class path.
+	 */
 	private static final class Lookup implements ConfigServerInstanceProvider.Function {
 
 		private final BootstrapContext bootstrap;
@@ -53,12 +58,21 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 			this.bootstrap = bootstrap;
 		}
 
+		/**
+		 * Registers the lookup function and its close listener, and suppresses the
+		 * bootstrap discovery client of Spring Cloud ZooKeeper.
+		 */
 		static void register(BootstrapRegistry registry) {
 			registry.registerIfAbsent(ZookeeperDiscoveryClient.class, (context) -> null);
 			registry.registerIfAbsent(ConfigServerInstanceProvider.Function.class, Lookup::new);
 			registry.addCloseListener(Lookup::promote);
 		}
 
+		/**
+		 * Switches the lookup over to the application context and exposes the bootstrap
+		 * ZooKeeper client as a bean. Does nothing if there is no such client or another
+		 * lookup function is registered.
+		 */
 		private static void promote(BootstrapContextClosedEvent event) {
 			CuratorFramework client = event.getBootstrapContext().getOrElse(CuratorFramework.class, null);
 			if (client != null && event.getBootstrapContext()
@@ -68,7 +82,11 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 			}
 		}
 
-		/** Also asked at each change of the lists, when there are beans. */
+		/**
+		 * Returns the routable instances of the given service. During bootstrap, they are
+		 * read from ZooKeeper. Afterwards, this method is called whenever an instance
+		 * list changes, and uses the {@link ServiceLookup} bean.
+		 */
 		@Override
 		public List<ServiceInstance> apply(String service) {
 			ConfigurableApplicationContext running = this.application;
@@ -80,6 +98,10 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 			return (client != null && binder != null) ? lookUp(service, client, binder) : List.of();
 		}
 
+		/**
+		 * Reads the routable instances of a service from both layouts, using a temporary
+		 * directory.
+		 */
 		private static List<ServiceInstance> lookUp(String service, CuratorFramework client, Binder binder) {
 			RosterDiscoveryProperties properties = binder.bindOrCreate("roster.discovery",
 					RosterDiscoveryProperties.class);

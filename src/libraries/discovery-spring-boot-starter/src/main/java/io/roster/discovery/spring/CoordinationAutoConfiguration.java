@@ -31,8 +31,8 @@ import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the ZooKeeper connection. A process
- * has only one, the client of Spring Cloud ZooKeeper. Discovery, locks and the
- * application's own code share its session.
+ * has a single connection, which belongs to the client of Spring Cloud ZooKeeper.
+ * Discovery, locks and application code share its session.
  */
 @AutoConfiguration(after = ZookeeperAutoConfiguration.class)
 @ConditionalOnBean({ CuratorFramework.class, ZookeeperProperties.class })
@@ -46,8 +46,10 @@ public final class CoordinationAutoConfiguration {
 	private static final String RELEASED_NAME = "coordination";
 
 	/**
-	 * The members' own idea of their addresses need not be reachable from here. The first
-	 * customizer, so that one of the application can say otherwise.
+	 * Creates a customizer that validates the connect string, makes the client wait for
+	 * its threads on close, and disables Curator's ensemble tracking, because the
+	 * addresses that the members advertise may be unreachable from this host. The
+	 * customizer runs first so that the application can override these settings.
 	 */
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
@@ -59,6 +61,10 @@ public final class CoordinationAutoConfiguration {
 		};
 	}
 
+	/**
+	 * Creates the {@link Coordination} for the given client, or reuses that of a
+	 * configuration import if it has the same client, access and TLS settings.
+	 */
 	@Bean(name = BEAN_NAME, destroyMethod = "close")
 	@ConditionalOnMissingBean
 	Coordination rosterCoordination(CuratorFramework client, ObjectProvider<ZnodeAccess> access,
@@ -80,6 +86,9 @@ public final class CoordinationAutoConfiguration {
 			.orElseGet(() -> Coordination.over(client, options));
 	}
 
+	/**
+	 * Logs a warning if the client does not use the configured connect string.
+	 */
 	private static void reportOtherAddress(CuratorFramework client, String configured) {
 		String actual = client.getZookeeperClient().getCurrentConnectionString();
 		if (!configured.equals(actual)) {
@@ -90,7 +99,11 @@ public final class CoordinationAutoConfiguration {
 		}
 	}
 
-	/** Keeps the bean name of earlier releases, unless the application uses it. */
+	/**
+	 * Registers the {@link Coordination} bean under the name that it had in earlier
+	 * releases, with the current name as an alias, unless the application uses the
+	 * earlier name itself.
+	 */
 	static final class ReleasedBeanName implements ImportBeanDefinitionRegistrar {
 
 		@Override

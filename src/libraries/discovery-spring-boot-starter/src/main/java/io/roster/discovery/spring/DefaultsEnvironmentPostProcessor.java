@@ -12,27 +12,30 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Sets other defaults for some properties of Spring Cloud and Spring Boot. These defaults
- * have the lowest priority: a value from the application always wins.
+ * Overrides the defaults of some Spring Cloud and Spring Boot properties. The new
+ * defaults have the lowest precedence, so a value set by the application always wins.
  */
 public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
 	private static final Map<String, Object> DEFAULTS = Map.of(
-			// 60 s would keep a dead instance in the lists for a minute
+			// The default of 60 s would keep a dead instance listed for a minute.
 			"spring.cloud.zookeeper.session-timeout", "10s",
-			// a longer one than the session's makes Curator warn at each start
+			// Curator warns on every start if this exceeds the session timeout.
 			"spring.cloud.zookeeper.connection-timeout", "${spring.cloud.zookeeper.session-timeout}",
-			// roster.discovery.startup-wait waits for the ensemble instead
+			// roster.discovery.startup-wait controls the wait for the ensemble instead.
 			"spring.cloud.zookeeper.block-until-connected-wait", "0",
-			// the auto-registration fails to start without discovery
+			// Auto-registration fails to start without discovery.
 			"spring.cloud.service-registry.auto-registration.enabled", "${spring.cloud.discovery.enabled:true}");
 
-	/** Where Roster stands behind Spring Cloud's discovery. */
+	/**
+	 * The defaults that apply only when Roster implements Spring Cloud's discovery.
+	 */
 	static final Map<String, Object> OF_DISCOVERY = Map.of(
-			// its suppliers would compete with those that read the directory
+			// These instance suppliers would compete with those that read the directory.
 			"spring.cloud.zookeeper.loadbalancer.enabled", "false",
-			// it blocks and says DOWN in an outage that the application survives; the
-			// indicator "roster" says how old the lists are
+			// This indicator blocks and reports DOWN during an outage that the
+			// application survives. The "roster" indicator reports the age of the lists
+			// instead.
 			"management.health.zookeeper.enabled", "false");
 
 	@Override
@@ -47,8 +50,8 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 	}
 
 	/**
-	 * Before the configuration files, because {@code spring.config.import=zookeeper:}
-	 * connects while they are read.
+	 * Returns an order that precedes the loading of configuration files, because
+	 * {@code spring.config.import=zookeeper:} connects while they are being read.
 	 */
 	@Override
 	public int getOrder() {

@@ -13,10 +13,11 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Publishes a {@link HeartbeatEvent} when any list of instances has changed, which is how
- * Spring Cloud Gateway, for example, learns of new services. Its listeners may block: the
- * event is published on a thread of its own, and changes that come in the meantime are
- * one event.
+ * Publishes a {@link HeartbeatEvent} whenever an instance list changes. Spring Cloud
+ * Gateway, for example, relies on this event to detect new services.
+ * <p>
+ * Listeners may block: events are published on a dedicated thread, and changes that
+ * arrive in the meantime are coalesced into one event.
  */
 final class DirectoryHeartbeat implements SmartLifecycle {
 

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 
 /**
- * The {@link ServiceCache} of Curator for one service, implemented by Roster. The
- * instances come from Roster's lists in memory.
+ * Implementation of Curator's {@link ServiceCache} that is backed by Roster's in-memory
+ * instance list of one service.
  * <p>
- * Listeners run on a thread of the cache, and may block. They get changes of the
- * instances, but no changes of the connection.
+ * Listeners are invoked on the cache's executor and may block. They are notified of
+ * instance changes, but not of connection state changes.
  */
 public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstance> {
 
@@ -58,6 +58,10 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 				() -> this.executor.execute(() -> this.listeners.forEach(ServiceCacheListener::cacheChanged)));
 	}
 
+	/**
+	 * Starts the cache without waiting for the instances.
+	 * @return a latch that is already open
+	 */
 	@Override
 	public CountDownLatch startImmediate() {
 		start();
@@ -91,8 +95,8 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 	}
 
 	/**
-	 * Builds a {@link DirectoryServiceCache}. Without an executor of the caller, the
-	 * cache has one daemon thread.
+	 * Builder for a {@link DirectoryServiceCache}. Unless an executor is supplied, the
+	 * cache uses a single daemon thread.
 	 */
 	public static final class Builder implements ServiceCacheBuilder<ZookeeperInstance> {
 

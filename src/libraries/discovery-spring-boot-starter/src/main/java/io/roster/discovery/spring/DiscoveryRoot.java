@@ -5,7 +5,7 @@ import org.apache.zookeeper.common.PathUtils;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * Checks the path of the znode below which instances are registered.
+ * Validates the path of the znode below which instances are registered.
  */
 public final class DiscoveryRoot {
 
@@ -13,19 +13,19 @@ public final class DiscoveryRoot {
 	}
 
 	/**
-	 * Checks a path as ZooKeeper's client would.
+	 * Validates a path by the rules of the ZooKeeper client.
 	 * @param path the value of {@code roster.discovery.root}
-	 * @return the same
-	 * @throws InvalidConfigurationPropertyValueException if it is not absolute, or no
-	 * path
+	 * @return the given path
+	 * @throws InvalidConfigurationPropertyValueException if the value is not a valid
+	 * absolute path
 	 */
 	static String requireValid(String path) {
 		return requireValid("roster.discovery.root", path);
 	}
 
 	/**
-	 * Checks the root of Curator's layout. As in Spring Cloud ZooKeeper, the slash at the
-	 * beginning may be missing, and there may be one at the end.
+	 * Normalizes and validates the root of Curator's layout. As in Spring Cloud
+	 * ZooKeeper, the leading slash is optional and a trailing slash is ignored.
 	 * @param path the value of {@code spring.cloud.zookeeper.discovery.root}
 	 * @return the absolute path of the znode
 	 * @throws InvalidConfigurationPropertyValueException if the value is not a valid path

@@ -16,8 +16,8 @@ import org.springframework.cloud.zookeeper.ZookeeperProperties;
 import org.springframework.util.ClassUtils;
 
 /**
- * Registers the reflection and the proxy that the starter needs in a native image, where
- * Spring cannot infer them from the beans.
+ * Registers the reflection and proxy hints that the starter needs in a native image and
+ * that Spring cannot infer from the beans.
  */
 final class DiscoveryRuntimeHints implements RuntimeHintsRegistrar {
 

@@ -10,7 +10,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains a start that failed because the ensemble does not let this application in.
+ * Analyzes startup failures caused by the ensemble denying authentication or access to
+ * this application.
  */
 final class EnsembleRefusalFailureAnalyzer extends AbstractFailureAnalyzer<KeeperException> {
 

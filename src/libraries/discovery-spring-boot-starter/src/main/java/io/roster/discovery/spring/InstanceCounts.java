@@ -12,8 +12,9 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.ServiceList;
 
 /**
- * Counts the instances of a service by status. A suspect counts as {@code suspect} only,
- * and not by its last status. So the sum of the counts is the length of the list.
+ * Counts the instances of a service by status. A suspect (an instance that is still
+ * listed although its registration was lost) is counted only as {@code suspect},
+ * regardless of its last status, so the counts add up to the size of the list.
  */
 public final class InstanceCounts {
 
@@ -30,7 +31,7 @@ public final class InstanceCounts {
 	/**
 	 * Counts the instances by status.
 	 * @param list the instances of a service
-	 * @return the count for each of the {@link #STATUSES}, also if it is 0
+	 * @return the count for each of the {@link #STATUSES}, including counts of zero
 	 */
 	public static Map<String, Integer> of(ServiceList list) {
 		Map<String, Integer> counts = new LinkedHashMap<>();

@@ -6,8 +6,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains a start that failed because the instance says more about itself than a znode
- * takes.
+ * Analyzes startup failures caused by instance data that is too large for a znode.
  */
 final class InstanceSizeFailureAnalyzer extends AbstractFailureAnalyzer<InstanceTooLargeException> {
 

@@ -15,7 +15,6 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 final class OnCuratorLayout implements Condition {
 
-	/** The layout is bound, because an enum has several spellings. */
 	@Override
 	public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		Environment environment = context.getEnvironment();

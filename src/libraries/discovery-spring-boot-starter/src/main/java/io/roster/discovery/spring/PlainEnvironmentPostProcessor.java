@@ -10,11 +10,11 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Takes back those defaults that are right only where Roster stands behind Spring Cloud,
- * in an application that has {@code roster.discovery.enabled=false}: plain Spring Cloud
- * ZooKeeper needs its own instance suppliers and health indicator.
+ * Removes Roster's discovery-specific default properties when
+ * {@code roster.discovery.enabled} is {@code false}, because plain Spring Cloud ZooKeeper
+ * needs its own instance suppliers and health indicator.
  */
-// A configuration file may turn discovery off, so the files come first.
+// Runs after the configuration files are loaded, because they may disable discovery.
 @Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
 final class PlainEnvironmentPostProcessor implements EnvironmentPostProcessor {
 

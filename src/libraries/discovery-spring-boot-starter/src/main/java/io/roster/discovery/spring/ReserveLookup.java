@@ -19,12 +19,15 @@ import reactor.core.publisher.Mono;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Finds the instances of a service in other data centres, for the load balancers. A
- * reserve is read when it is first needed. No method blocks.
+ * Provides the load balancers with the reserve of a service, that is, its instances in
+ * other data centres. A reserve is read when it is first needed. No method blocks.
  */
 public final class ReserveLookup implements AutoCloseable {
 
-	/** The read takes milliseconds, unless ZooKeeper is unreachable. */
+	/**
+	 * The maximum wait for the first read, which takes milliseconds unless ZooKeeper is
+	 * unreachable.
+	 */
 	private static final Duration FIRST_READ = Duration.ofSeconds(1);
 
 	private final Reserves reserves;
@@ -44,9 +47,11 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Reads the reserve of a service, and follows it from now on.
-	 * @param asked the name that the caller uses
-	 * @return completes when it is read, or after a second. Never fails
+	 * Reads the reserve of a service and keeps it up to date from then on.
+	 * @param asked the service name as used by the caller
+	 * @return a {@code Mono} that completes when the reserve has been read or after one
+	 * second, and never fails. It completes immediately if the directory is stale or has
+	 * not loaded the service
 	 */
 	public Mono<Void> read(String asked) {
 		String service = this.lookup.name(asked);
@@ -60,9 +65,10 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * The reserve of a service.
-	 * @param asked the name that the caller uses
-	 * @return the same list until it changes; empty if it has not been {@link #read}
+	 * Returns the routable instances in the reserve of a service. The same list is
+	 * returned until the reserve changes.
+	 * @param asked the service name as used by the caller
+	 * @return the instances, or an empty list if the reserve has not been {@link #read}
 	 */
 	public List<ServiceInstance> instances(String asked) {
 		List<Instance> reserve = this.reserves.instances(this.lookup.name(asked));
@@ -71,21 +77,22 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Whether an instance is in another centre. registry-server also lists the reserve
-	 * under the name of a service that has nothing at home, for callers that know no
-	 * reserves.
-	 * @param instance any instance
-	 * @return {@code false} for an instance at home
+	 * Returns whether an instance is in another data centre. Such instances can appear in
+	 * the regular list: if a service has no local instances, registry-server also lists
+	 * the reserve under the service's name, for callers that do not support reserves.
+	 * @param instance the instance to check
+	 * @return {@code false} for an instance in the local data centre
 	 */
 	public static boolean isAbroad(ServiceInstance instance) {
 		return instance.getMetadata() != null && instance.getMetadata().containsKey(ReserveFormat.CENTRE_KEY);
 	}
 
 	/**
-	 * Whether instances have all lost their registration, so that requests should go
-	 * elsewhere if they can. A frozen one accepts connections, and would keep them.
-	 * @param instances those of a service at home, or in a lane
-	 * @return {@code true} if all are suspects
+	 * Returns whether all of the given instances have lost their registration, in which
+	 * case requests should go elsewhere if possible. A frozen instance still accepts
+	 * connections, so requests to it would hang.
+	 * @param instances the instances of a service in the local data centre or in a lane
+	 * @return {@code true} if all instances are suspects or the list is empty
 	 */
 	public boolean areSuspects(List<ServiceInstance> instances) {
 		return instances.stream()
@@ -93,9 +100,10 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Finds Roster's own object for an instance, as {@link ServiceLookup#unwrap} does.
-	 * @param instance any instance, also one at home
-	 * @return the listed instance, or the given one
+	 * Returns Roster's own object for an instance, like {@link ServiceLookup#unwrap}, but
+	 * also searches the reserves.
+	 * @param instance a local or remote instance
+	 * @return the listed instance, or the given instance if there is none
 	 */
 	public ServiceInstance unwrap(ServiceInstance instance) {
 		RoutableList known = (instance instanceof RosterServiceInstance) ? null
@@ -104,11 +112,11 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Follows all instances that a call of a service may use: those at home, in lanes and
-	 * in the reserve.
-	 * @param asked the name that the caller uses
-	 * @param change runs at each change; it must not block
-	 * @return ends it
+	 * Subscribes to changes of all instances that a call to a service may use: the local
+	 * instances, those in lanes and those in the reserve.
+	 * @param asked the service name as used by the caller
+	 * @param change the callback to run on each change; must not block
+	 * @return a subscription that stops the notifications when closed
 	 */
 	public Subscription subscribe(String asked, Runnable change) {
 		Consumer<String> changed = (name) -> {

@@ -45,10 +45,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the {@link Directory}, which has the
- * lists of instances, and for the {@code DiscoveryClient} that reads it. In a hierarchy
- * of application contexts, only the first context has the connection and the lists. Its
- * child contexts use them.
+ * {@link AutoConfiguration Auto-configuration} for the {@link Directory}, which holds the
+ * instance lists, and for the {@code DiscoveryClient} that reads it. In a hierarchy of
+ * application contexts, the first context owns the connection and the lists, and its
+ * child contexts share them.
  */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class,
 		before = { CuratorServiceDiscoveryAutoConfiguration.class, ZookeeperServiceRegistryAutoConfiguration.class,
@@ -85,6 +85,10 @@ public final class RosterDiscoveryAutoConfiguration {
 		return open(coordination, DiscoveryRoot.requireValid(properties.root()), properties, Layout.SEQUENTIAL);
 	}
 
+	/**
+	 * Opens a mirror of the given root. Depending on the properties, the mirror reads
+	 * only this application's own znodes, all services, or each service on demand.
+	 */
 	private static Mirror open(Coordination coordination, String root, RosterDiscoveryProperties properties,
 			Layout layout) {
 		if (!properties.follow()) {
@@ -118,6 +122,10 @@ public final class RosterDiscoveryAutoConfiguration {
 					.withSnapshotFile(properties.snapshotFile()));
 	}
 
+	/**
+	 * Creates the lookup, and starts reading the services that are listed in
+	 * {@code roster.discovery.services} or declared as dependencies.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	ServiceLookup rosterServiceLookup(Directory directory, CuratorFramework client,

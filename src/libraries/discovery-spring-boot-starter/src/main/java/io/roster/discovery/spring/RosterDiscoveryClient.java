@@ -11,14 +11,15 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependencies;
 
 /**
- * The {@code DiscoveryClient} of applications with Roster. It reads the lists in memory,
- * and not ZooKeeper.
+ * A {@code DiscoveryClient} that reads Roster's in-memory instance lists rather than
+ * querying ZooKeeper.
  * <p>
  * {@link #getInstances} returns the instances that are UP and have a host and a port. The
- * first call for a service blocks until its instances are read, for 3 s at most. While
- * the application starts, both methods also wait for the first answer of ZooKeeper, for
- * {@code roster.discovery.startup-wait} at most. If ZooKeeper does not answer in time,
- * they return what is known, or an empty list.
+ * first call for a service blocks for up to 3 seconds while its instances are read.
+ * During startup, {@link #getInstances} and {@link #getServices} also wait up to
+ * {@code roster.discovery.startup-wait} for the first response from ZooKeeper. If
+ * ZooKeeper does not respond in time, they return the data that is available, which may
+ * be an empty list.
  */
 public final class RosterDiscoveryClient extends ZookeeperDiscoveryClient {
 

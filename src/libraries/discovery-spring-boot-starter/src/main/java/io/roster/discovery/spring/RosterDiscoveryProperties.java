@@ -13,40 +13,38 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings of service discovery. The address of the ensemble and the session timeout are
- * Spring Cloud ZooKeeper's own properties ({@code spring.cloud.zookeeper.*}). So are the
- * address and the metadata of the own instance
+ * Configuration properties for service discovery. The ensemble address and the session
+ * timeout are configured through Spring Cloud ZooKeeper
+ * ({@code spring.cloud.zookeeper.*}), as are the address and metadata of this instance
  * ({@code spring.cloud.zookeeper.discovery.*}).
  *
  * @param enabled whether Roster provides the instances for Spring Cloud's service
  * discovery
- * @param root the znode below which instances are registered and found
- * @param follow whether the application finds the instances of other services. Set false
- * for an application that calls no other service: it registers, and finds only its own
+ * @param root the znode below which instances are registered and discovered
+ * @param follow whether to discover the instances of other services. Set to false for an
+ * application that calls no other service: it still registers, but discovers only its own
  * instance
- * @param services the services whose instances are read when the application starts. The
- * instances of any other service are read at the first call. Set * to read all services,
- * for example for a dashboard
- * @param startupWait the maximum time after the start that the first request for
- * instances waits until the list is loaded
+ * @param services the services whose instances are read on startup. Any other service is
+ * read when it is first called. Use * to read all services, for example for a dashboard
+ * @param startupWait the maximum time after startup for which instance lookups wait for
+ * the list to be loaded
  * @param drainGrace the time between the removal of the instance from the lists and the
- * shutdown of the web server. The application still answers requests during this time
- * @param curatorLayout whether instances of plain Spring Cloud ZooKeeper and Curator
- * applications are found too. They are registered below
- * spring.cloud.zookeeper.discovery.root
- * @param suspectGrace how long instances stay in the lists as suspects when more than
- * half of a service disappears at once. Set 0s to remove them immediately
- * @param snapshotFile a file in which the last lists are saved. The application can then
- * start with these lists while the ensemble is unreachable. By default no file is written
- * @param layout where the own instance is registered. sequential: below
+ * shutdown of the web server. The application keeps serving requests during this time
+ * @param curatorLayout whether to also discover instances of plain Spring Cloud ZooKeeper
+ * and Curator applications, which register below spring.cloud.zookeeper.discovery.root
+ * @param suspectGrace how long instances stay listed as suspects when more than half of
+ * the instances of a service disappear at once. Set to 0s to remove them immediately
+ * @param snapshotFile the file in which the latest instance lists are saved, so that the
+ * application can start with them while the ensemble is unreachable. By default, no file
+ * is written
+ * @param layout where this instance is registered. sequential: below
  * roster.discovery.root, where ZooKeeper sends each change to every application.
  * by-service: below spring.cloud.zookeeper.discovery.root, where it sends a change only
  * to the callers of the service
- * @param registerIn where the own instance is registered, if that is not what
- * roster.discovery.layout says. both: in both layouts, for programs that read only one of
- * them
- * @param health how the status of the own instance follows the health of the application
- * @param failover what happens to a request when its instance cannot be reached
+ * @param registerIn where this instance is registered, overriding
+ * roster.discovery.layout. both: in both layouts, for programs that read only one of them
+ * @param health how the health of the application affects the status of this instance
+ * @param failover how a request is handled when its instance cannot be reached
  */
 @ConfigurationProperties("roster.discovery")
 public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @DefaultValue("/servers") String root,
@@ -56,12 +54,19 @@ public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @
 		@Nullable Path snapshotFile, @DefaultValue("sequential") InstanceLayout layout, @Nullable RegisterIn registerIn,
 		@DefaultValue Health health, @DefaultValue Failover failover) {
 
-	/** Whether the instances of all services are read, and not only of those it calls. */
+	/**
+	 * Returns whether all services are read, rather than only those that the application
+	 * calls.
+	 */
 	boolean readsAll() {
 		return this.services.contains("*");
 	}
 
-	/** The layouts in which the own instance is registered. */
+	/**
+	 * Returns the layouts in which this instance is registered, as determined by
+	 * {@code registerIn} or, if that is not set, by {@code layout}.
+	 * @return one or both layouts
+	 */
 	public Set<Layout> registersIn() {
 		if (this.registerIn == RegisterIn.BOTH) {
 			return EnumSet.allOf(Layout.class);
@@ -71,52 +76,53 @@ public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @
 	}
 
 	/**
-	 * How the own instance is registered.
+	 * The znode layout in which this instance is registered.
 	 */
 	public enum InstanceLayout {
 
 		/**
-		 * As {@code /servers/<service><sequence>}.
+		 * Register as {@code /servers/<service><sequence>}.
 		 */
 		SEQUENTIAL,
 
 		/**
-		 * As {@code /services/<service>/<id>}.
+		 * Register as {@code /services/<service>/<id>}.
 		 */
 		BY_SERVICE
 
 	}
 
 	/**
-	 * Where the own instance is registered.
+	 * The roots below which this instance is registered.
 	 */
 	public enum RegisterIn {
 
 		/**
-		 * Below {@code roster.discovery.root} only.
+		 * Register only below {@code roster.discovery.root}.
 		 */
 		SEQUENTIAL,
 
 		/**
-		 * Below {@code spring.cloud.zookeeper.discovery.root} too. There, applications
-		 * with plain Spring Cloud ZooKeeper or Curator's discovery find the instance.
+		 * Also register below {@code spring.cloud.zookeeper.discovery.root}, where
+		 * applications that use plain Spring Cloud ZooKeeper or Curator can discover the
+		 * instance.
 		 */
 		BOTH
 
 	}
 
 	/**
-	 * How the status of the own instance follows the health of the application. This
-	 * needs Spring Boot's Actuator. The instance is OUT_OF_SERVICE while the health is
-	 * DOWN or OUT_OF_SERVICE.
+	 * Properties that tie the status of this instance to the health of the application.
+	 * The instance is OUT_OF_SERVICE while the health is DOWN or OUT_OF_SERVICE. Requires
+	 * Spring Boot Actuator.
 	 *
-	 * @param enabled whether the status of the own instance follows the health of the
+	 * @param enabled whether the status of this instance follows the health of the
 	 * application
-	 * @param group the health group that decides. The group must not contain a check that
-	 * calls another service: two services that check each other would wait for each other
-	 * forever
-	 * @param interval the pause between two health checks. A check without an answer for
-	 * two intervals counts as DOWN
+	 * @param group the health group that determines the status. The group must not
+	 * contain a check that calls another service: two services that check each other
+	 * would wait for each other forever
+	 * @param interval the delay between two health checks. A check that does not complete
+	 * within two intervals counts as DOWN
 	 */
 	public record Health(@DefaultValue("true") boolean enabled, @DefaultValue(READINESS) String group,
 			@DefaultValue("5s") Duration interval) {
@@ -126,10 +132,10 @@ public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @
 	}
 
 	/**
-	 * What happens to a request when its instance cannot be reached.
+	 * Properties for retrying a request when its instance cannot be reached.
 	 *
 	 * @param enabled whether a failed request is sent to the next instance. Applies to
-	 * requests that were never sent, and to idempotent requests without an answer
+	 * requests that were never sent, and to idempotent requests that received no response
 	 * @param maxAttempts the maximum number of instances to which one request is sent
 	 */
 	public record Failover(@DefaultValue("true") boolean enabled, @DefaultValue("5") int maxAttempts) {

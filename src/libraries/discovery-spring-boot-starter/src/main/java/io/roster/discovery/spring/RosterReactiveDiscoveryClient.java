@@ -10,7 +10,9 @@ import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDepende
 import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveDiscoveryClient;
 
 /**
- * Reads the directory instead of the ensemble, on the thread that subscribes.
+ * A reactive discovery client that reads the in-memory directory on the subscribing
+ * thread rather than querying ZooKeeper. If the data is not loaded yet, the client first
+ * waits for it without blocking.
  */
 final class RosterReactiveDiscoveryClient extends ZookeeperReactiveDiscoveryClient {
 

@@ -22,9 +22,9 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperServiceInstance;
 
 /**
- * The {@code ServiceInstance} that Roster's {@code DiscoveryClient} returns. The class
- * extends that of Spring Cloud ZooKeeper, so code that casts to it still works. The id of
- * the instance is the one in ZooKeeper.
+ * The {@code ServiceInstance} that Roster's {@code DiscoveryClient} returns. Extends
+ * {@link ZookeeperServiceInstance} so that existing casts keep working. The instance id
+ * is the id under which the instance is registered in ZooKeeper.
  */
 public final class RosterServiceInstance extends ZookeeperServiceInstance {
 
@@ -37,18 +37,22 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	private final @Nullable Instant startedAt;
 
 	/**
-	 * Converts an instance.
-	 * @param instance an instance with a host
+	 * Creates a Spring Cloud view of the given instance.
+	 * @param instance the instance, which must have a host
 	 */
 	public RosterServiceInstance(Instance instance) {
 		super(instance.name(), toCurator(instance));
 		this.candidate = new Candidate(new Identity(instance.path(), instance.czxid()), instance.zone(),
 				instance.weight(), instance.suspect());
 		this.warmUp = warmUp(instance.metadata().get(Instance.WARM_UP_KEY));
-		// The znode is new after a lost session, and the registration is not.
+		// Prefer the registration time, because the znode is recreated after a lost
+		// session.
 		this.startedAt = (instance.registrationTime() != null) ? instance.registrationTime() : instance.registeredAt();
 	}
 
+	/**
+	 * Parses a warm-up duration, returning zero if the text is missing or invalid.
+	 */
 	private static Duration warmUp(@Nullable String text) {
 		try {
 			return (text != null) ? DurationStyle.detectAndParse(text.strip()) : Duration.ZERO;
@@ -60,9 +64,9 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	}
 
 	/**
-	 * Converts a list to Curator's class. Leaves out instances without a host, and keeps
-	 * instances of any status. The status is in the metadata, with the key
-	 * {@value io.roster.discovery.InstanceData#STATUS_KEY}.
+	 * Converts instances to Curator's representation. Instances without a host are
+	 * omitted, while instances of any status are included. The status is stored in the
+	 * metadata under the key {@value io.roster.discovery.InstanceData#STATUS_KEY}.
 	 * @param list the instances of a service
 	 * @return a new, unmodifiable list
 	 */
@@ -75,9 +79,9 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	}
 
 	/**
-	 * Converts an instance to Curator's class.
-	 * @param instance an instance with a host
-	 * @return the same instance for Curator
+	 * Converts an instance to Curator's representation.
+	 * @param instance the instance, which must have a host
+	 * @return the equivalent Curator instance
 	 */
 	public static ServiceInstance<ZookeeperInstance> toCurator(Instance instance) {
 		Map<String, String> metadata = new HashMap<>(instance.metadata());
@@ -89,6 +93,9 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 				instance.secure() ? port : null, payload, registeredAt, ServiceType.DYNAMIC, URI_SPEC);
 	}
 
+	/**
+	 * Formats an address as the host of a URI, enclosing an IPv6 address in brackets.
+	 */
 	private static @Nullable String inUri(@Nullable String address) {
 		return (address != null && address.indexOf(':') >= 0) ? '[' + address + ']' : address;
 	}
@@ -107,7 +114,9 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	}
 
 	/**
-	 * A node that was deleted and created again under the same path is another instance.
+	 * The identity of an instance. Includes the id of the creating transaction, because a
+	 * znode that is deleted and recreated at the same path represents a different
+	 * instance.
 	 */
 	record Identity(String path, long czxid) {
 	}

@@ -11,14 +11,22 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * A list for the load balancer, and by identity the instances that it was made of. The
- * list is one of {@link List#copyOf}, so that the load balancer sorts it once and not for
- * each request.
+ * The cached routable instances of a service, converted for the load balancer.
+ *
+ * @param source the list from which the instances were converted
+ * @param instances the converted instances. Created with {@link List#copyOf}, so that the
+ * load balancer sorts the list once rather than for each request
+ * @param converted the converted instances, keyed by the identity of their source
+ * instance
+ * @param byEndpoint the converted instances, keyed by host and port
  */
 record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 		IdentityHashMap<Instance, ServiceInstance> converted, Map<String, ServiceInstance> byEndpoint) {
 
-	/** The instances of a service, which are made anew only if their source is new. */
+	/**
+	 * Returns the routable instances of a service from the given cache, first rebuilding
+	 * the cache entry if it is missing or was built from a different source list.
+	 */
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	static List<ServiceInstance> update(Map<String, RoutableList> lists, String service, List<Instance> source) {
 		RoutableList list = lists.get(service);
@@ -29,6 +37,10 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 		return list.instances;
 	}
 
+	/**
+	 * Converts the routable instances of the source, reusing the objects of the previous
+	 * list where possible.
+	 */
 	private static RoutableList of(List<Instance> source, @Nullable RoutableList before) {
 		IdentityHashMap<Instance, ServiceInstance> converted = new IdentityHashMap<>();
 		List<ServiceInstance> instances = List.copyOf(source.stream()
@@ -40,12 +52,18 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 		return new RoutableList(source, instances, converted, byEndpoint);
 	}
 
+	/**
+	 * Returns the previous list's object for the instance, or creates a new one.
+	 */
 	private static ServiceInstance convert(Instance instance, @Nullable RoutableList before) {
 		ServiceInstance known = (before != null) ? before.converted.get(instance) : null;
 		return (known != null) ? known : new RosterServiceInstance(instance);
 	}
 
-	/** The listed instance with the same host and port, or else the given one. */
+	/**
+	 * Returns the listed instance with the same host and port, or the given instance if
+	 * there is none.
+	 */
 	ServiceInstance find(ServiceInstance instance) {
 		return this.byEndpoint.getOrDefault(endpoint(instance), instance);
 	}

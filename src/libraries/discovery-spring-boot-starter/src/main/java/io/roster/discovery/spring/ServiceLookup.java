@@ -25,33 +25,37 @@ import reactor.core.scheduler.Schedulers;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Finds the instances of services for Spring Cloud's {@code DiscoveryClient} and load
- * balancer. The lists come from the {@link Directory}, in memory.
+ * Looks up service instances in the in-memory {@link Directory} for Spring Cloud's
+ * {@code DiscoveryClient} and load balancer.
  * <p>
- * All methods accept the names that callers use: the name of the service in upper or
- * lower case, or an alias from {@code spring.cloud.zookeeper.dependencies}.
+ * All methods accept the service name in upper or lower case, or an alias from
+ * {@code spring.cloud.zookeeper.dependencies}.
  * <p>
  * {@link #routable}, {@link #all} and {@link #services} can block in two cases:
  * <ul>
- * <li>While the application starts, they wait for the first names of services, for
- * {@code roster.discovery.startup-wait} at most.</li>
- * <li>The first call for a service waits until its instances are read, for 3 s at most.
- * After a wait without success, no call waits until ZooKeeper has answered.</li>
+ * <li>During startup, they wait up to {@code roster.discovery.startup-wait} for the
+ * service names to be loaded.</li>
+ * <li>The first call for a service waits up to 3 seconds for its instances to be read.
+ * Once such a wait has timed out, further calls skip the wait until ZooKeeper has
+ * responded.</li>
  * </ul>
- * They never block a thread of Reactor that must not block, or the event thread of
- * ZooKeeper. These threads get what is known, and can wait with {@link #ready(String)}
- * instead.
+ * These methods never block a non-blocking Reactor thread or ZooKeeper's event thread.
+ * Callers on those threads receive the data that is available, and can use
+ * {@link #ready(String)} to wait instead.
  */
 public final class ServiceLookup {
 
 	private static final Logger logger = LoggerFactory.getLogger(ServiceLookup.class);
 
 	/**
-	 * A bulk read takes milliseconds, and an election of the ensemble a second or two.
+	 * The maximum wait for the first read of a service. A bulk read takes milliseconds,
+	 * and a leader election takes a second or two.
 	 */
 	private static final Duration FIRST_READ = Duration.ofSeconds(3);
 
-	/** How ZooKeeper's client ends the name of the thread that brings all answers. */
+	/**
+	 * The name suffix of the ZooKeeper client thread that delivers all responses.
+	 */
 	private static final String EVENT_THREAD = "-EventThread";
 
 	private final Directory directory;
@@ -60,13 +64,19 @@ public final class ServiceLookup {
 
 	private final CompletableFuture<Void> readFromEnsemble;
 
-	/** Completes with the first names, or when the startup wait has passed. */
+	/**
+	 * Completes when the service names are loaded or the startup wait has elapsed.
+	 */
 	private final CompletableFuture<Void> firstNames;
 
-	/** By service: with its first list, or when that was waited for long enough. */
+	/**
+	 * Futures, keyed by service, that complete when the first read finishes or times out.
+	 */
 	private final Map<String, CompletableFuture<Void>> firstReads = new ConcurrentHashMap<>();
 
-	/** The last read that was waited for in vain. Until it is done, nobody waits. */
+	/**
+	 * The latest read that timed out. While it is pending, callers do not wait for reads.
+	 */
 	private volatile CompletableFuture<Void> unanswered = CompletableFuture.completedFuture(null);
 
 	private final Map<String, RoutableList> routable = new ConcurrentHashMap<>();
@@ -81,6 +91,10 @@ public final class ServiceLookup {
 					.exceptionally((failure) -> goOn(failure, client));
 	}
 
+	/**
+	 * Swallows a failure of the startup wait so that the application continues, logging a
+	 * warning if the wait timed out.
+	 */
 	private @Nullable Void goOn(Throwable failure, CuratorFramework client) {
 		if (failure instanceof TimeoutException) {
 			logger.warn("{}. The application runs and tries again: until the instances are read, it is not registered "
@@ -89,6 +103,10 @@ public final class ServiceLookup {
 		return null;
 	}
 
+	/**
+	 * Describes why the instances have not been read: access was refused, the read is
+	 * still in progress, or the ensemble is unreachable.
+	 */
 	private String explainUnread(CuratorZookeeperClient client) {
 		String refusal = this.directory.refusal();
 		if (refusal != null) {
@@ -99,30 +117,40 @@ public final class ServiceLookup {
 				: "No ZooKeeper ensemble answers at " + address + " (spring.cloud.zookeeper.connect-string)";
 	}
 
-	/** Completes when the names can be had, or have been waited for long enough. */
+	/**
+	 * Returns a {@code Mono} that completes when the service names are loaded or the
+	 * startup wait has elapsed.
+	 */
 	Mono<Void> ready() {
 		return ready(this.firstNames);
 	}
 
 	/**
-	 * Waits for the instances of a service, without blocking a thread.
-	 * @param asked the name that the caller uses; the service need not exist
-	 * @return completes when the instances are read, or when the maximum wait has passed.
-	 * Never fails
+	 * Waits for the instances of a service without blocking a thread.
+	 * @param asked the service name as used by the caller; the service need not exist
+	 * @return a {@code Mono} that completes when the instances have been read or the
+	 * maximum wait has elapsed, and never fails
 	 */
 	public Mono<Void> ready(String asked) {
 		return ready(
 				this.firstNames.isDone() ? firstRead(asked) : this.firstNames.thenCompose((first) -> firstRead(asked)));
 	}
 
-	/** What the subscriber does next is nothing for ZooKeeper's event thread. */
+	/**
+	 * Adapts a future to a {@code Mono}. If the future is still pending, its completion
+	 * is signalled on the parallel scheduler, to keep the subscriber's work off
+	 * ZooKeeper's event thread.
+	 */
 	static Mono<Void> ready(CompletableFuture<Void> wait) {
 		return wait.isDone() ? Mono.empty() : Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());
 	}
 
 	/**
-	 * Reads a service of which only the name is loaded. A service without instances
-	 * counts as loaded. So its first instance is read only at the next request.
+	 * Starts reading a service of which only the name is loaded. A service without
+	 * instances counts as loaded, so its first instance is not read until the next
+	 * request.
+	 * @return the future to wait for, which is already complete if there is nothing to
+	 * read or a timed-out read is still pending
 	 */
 	private CompletableFuture<Void> firstRead(String asked) {
 		String service = this.names.find(asked);
@@ -133,6 +161,10 @@ public final class ServiceLookup {
 		return this.unanswered.isDone() ? read : CompletableFuture.completedFuture(null);
 	}
 
+	/**
+	 * Starts reading a service and returns a future that completes normally even on a
+	 * timeout, in which case the read is recorded in {@link #unanswered}.
+	 */
 	private CompletableFuture<Void> startReading(String service) {
 		CompletableFuture<Void> read = this.directory.read(service);
 		return read.copy().orTimeout(FIRST_READ.toMillis(), TimeUnit.MILLISECONDS).exceptionally((failure) -> {
@@ -141,6 +173,9 @@ public final class ServiceLookup {
 		});
 	}
 
+	/**
+	 * Blocks until the future completes, unless the current thread must not block.
+	 */
 	private static void await(CompletableFuture<Void> wait) {
 		if (!wait.isDone() && !Schedulers.isInNonBlockingThread()
 				&& !Thread.currentThread().getName().endsWith(EVENT_THREAD)) {
@@ -149,9 +184,9 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Returns the instances that can get requests: they are UP, and have a host and a
-	 * port. The same list is returned until the service changes.
-	 * @param asked the name that the caller uses; the service need not exist
+	 * Returns the instances that can receive requests, that is, those that are UP and
+	 * have a host and a port. The same list is returned until the service changes.
+	 * @param asked the service name as used by the caller; the service need not exist
 	 * @return an unmodifiable list, empty if there is no such instance
 	 */
 	public List<ServiceInstance> routable(String asked) {
@@ -159,9 +194,11 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Returns the instances that can get requests, if they have been read. Never blocks.
-	 * @param asked the name that the caller uses; the service need not exist
-	 * @return the list of {@link #routable(String)}, or {@code null} if it is not loaded
+	 * Returns the instances that can receive requests, provided that they have been read.
+	 * Never blocks.
+	 * @param asked the service name as used by the caller; the service need not exist
+	 * @return the result of {@link #routable(String)}, or {@code null} if the service is
+	 * not loaded
 	 */
 	public @Nullable List<ServiceInstance> routableIfLoaded(String asked) {
 		if (!this.firstNames.isDone()) {
@@ -171,6 +208,10 @@ public final class ServiceLookup {
 		return list.loaded() ? routable(list) : null;
 	}
 
+	/**
+	 * Returns the routable instances of a list, updating the service's cache entry or
+	 * evicting it if the list is empty.
+	 */
 	private List<ServiceInstance> routable(ServiceList list) {
 		String service = list.name();
 		if (list.instances().isEmpty()) {
@@ -181,18 +222,18 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Finds the name of a service.
-	 * @param asked the name that the caller uses; the service need not exist
-	 * @return the name under which its instances register
+	 * Resolves an alias or a differently cased name to the name of a service.
+	 * @param asked the service name as used by the caller; the service need not exist
+	 * @return the name under which the service's instances register
 	 */
 	public String name(String asked) {
 		return this.names.find(asked);
 	}
 
 	/**
-	 * Finds the lanes of a service.
-	 * @param asked the name that the caller uses; the service need not exist
-	 * @return the names under which instances are registered in lanes
+	 * Returns the names under which a service is registered in lanes.
+	 * @param asked the service name as used by the caller; the service need not exist
+	 * @return names of the form {@code service@lane}
 	 */
 	public List<String> lanes(String asked) {
 		return this.names.lanes(asked);
@@ -214,9 +255,10 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Follows a service.
-	 * @param asked what a caller calls the service, known or not
-	 * @param change runs at each change from now on; it must not block
+	 * Subscribes to future changes of a service, and triggers a read of its instances
+	 * whenever only its name is loaded.
+	 * @param asked the service name as used by the caller; the service need not exist
+	 * @param change the callback to run on each change; must not block
 	 */
 	Subscription subscribe(String asked, Runnable change) {
 		AtomicBoolean subscribed = new AtomicBoolean();

@@ -6,7 +6,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains a start that failed because no service can have the application's name.
+ * Analyzes startup failures caused by an application name that is not a valid service
+ * name.
  */
 final class ServiceNameFailureAnalyzer extends AbstractFailureAnalyzer<InvalidServiceNameException> {
 

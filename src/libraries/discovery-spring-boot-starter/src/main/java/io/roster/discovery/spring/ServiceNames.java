@@ -16,10 +16,9 @@ import io.roster.discovery.lane.Lanes;
 import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependencies;
 
 /**
- * Finds a service by the name that a caller uses. This can be the name of the service,
- * the same name in upper or lower case, or an alias from
- * {@code spring.cloud.zookeeper.dependencies}. Upper and lower case do not matter,
- * because host names ignore them.
+ * Resolves the name that a caller uses to the name of a service. Callers may use the
+ * service name itself or an alias from {@code spring.cloud.zookeeper.dependencies}.
+ * Service names are matched case-insensitively, because host names are case-insensitive.
  */
 public final class ServiceNames {
 
@@ -27,7 +26,10 @@ public final class ServiceNames {
 
 	private final ZookeeperDependencies dependencies;
 
-	/** Names that differ only in case stand side by side, upper case first. */
+	/**
+	 * The names of the services that have instances. Names that differ only in case are
+	 * adjacent, with upper case first.
+	 */
 	private final NavigableSet<String> known = new ConcurrentSkipListSet<>(
 			String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder()));
 
@@ -38,16 +40,20 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Whether only the name of a service is known, because its instances have not been
-	 * read.
-	 * @param event the event of a service
-	 * @return {@code true} if the instances are still to be read
+	 * Returns whether an event carries only the name of a service, because its instances
+	 * have not been read.
+	 * @param event the event to check
+	 * @return {@code true} if the instances have yet to be read
 	 */
 	public static boolean isNameAlone(ServiceEvent event) {
 		return event instanceof ServiceEvent.Snapshot snapshot && !snapshot.list().loaded();
 	}
 
-	/** Reads the present list. If it is newer than the event, another event follows. */
+	/**
+	 * Adds or removes the name of the event's service, depending on whether the service
+	 * has instances. Using the current list is safe: if it is newer than the event,
+	 * another event follows.
+	 */
 	private void onEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Updated) {
 			return;
@@ -61,10 +67,10 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Finds the name of a service.
-	 * @param asked what a caller calls the service
-	 * @return the name of a service that has instances; if there is none, what such a
-	 * service would be called
+	 * Resolves an alias, a path or a differently cased name to the name of a service.
+	 * @param asked the service name as used by the caller
+	 * @return the name of a matching service that has instances or, if there is none, the
+	 * name that such a service would have
 	 */
 	String find(String asked) {
 		String path = this.dependencies.hasDependencies() ? this.dependencies.getPathForAlias(asked) : "";
@@ -76,7 +82,10 @@ public final class ServiceNames {
 		return (similar != null && similar.equalsIgnoreCase(name)) ? similar : name;
 	}
 
-	/** The registered names of a service in lanes. 'A' follows '@'. */
+	/**
+	 * Returns the names, of the form {@code service@lane}, under which a service is
+	 * registered in lanes.
+	 */
 	List<String> lanes(String asked) {
 		String prefix = find(asked).toUpperCase(Locale.ROOT);
 		return this.known.subSet(prefix + '@', prefix + 'A')
@@ -86,19 +95,22 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Returns the name of a service for a path of Spring Cloud ZooKeeper. With
-	 * {@code spring.cloud.zookeeper.prefix}, names of services are paths. Their slashes
-	 * become dots, because the name of a znode cannot contain a slash.
-	 * @param path a path that begins with a slash, or a name
-	 * @return the name; a name is returned as it is
+	 * Converts a Spring Cloud ZooKeeper path to a service name. When
+	 * {@code spring.cloud.zookeeper.prefix} is set, services are named by paths. The
+	 * leading slash is dropped and the others become dots, because a znode name cannot
+	 * contain a slash.
+	 * @param path a path that begins with a slash, or a plain name
+	 * @return the service name; a plain name is returned unchanged
 	 */
 	public static String ofPath(String path) {
 		return path.startsWith("/") ? path.substring(1).replace('/', '.') : path;
 	}
 
 	/**
-	 * Why nobody can be called.
-	 * @param asked what a caller calls the service
+	 * Explains why a service has no routable instance: it has not been read, none of its
+	 * instances accepts requests, or it does not exist. In the last case, a similar name
+	 * is suggested if there is one.
+	 * @param asked the service name as used by the caller
 	 * @return a sentence for the log
 	 */
 	String explainMissing(String asked) {
@@ -122,6 +134,9 @@ public final class ServiceNames {
 		return "No service is called '" + list.name() + "'" + similar;
 	}
 
+	/**
+	 * Returns only the letters and digits of a name, in lower case.
+	 */
 	private static String letters(String name) {
 		return name.replaceAll("[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
 	}

@@ -6,9 +6,10 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryAutoConfi
 import org.springframework.cloud.zookeeper.discovery.ZookeeperServiceWatch;
 
 /**
- * Takes out Spring Cloud ZooKeeper's {@link ZookeeperServiceWatch}, which no condition
- * can: it would keep a second copy of the tree, in a Curator cache with a watch for each
- * node. {@link DirectoryHeartbeat} publishes its events.
+ * Removes Spring Cloud ZooKeeper's {@link ZookeeperServiceWatch} bean, which cannot be
+ * disabled through a condition. The bean would keep a second copy of the tree in a
+ * Curator cache, with a watch on each znode. {@link DirectoryHeartbeat} publishes the
+ * heartbeat events instead.
  */
 final class ServiceWatchRemoval implements BeanDefinitionRegistryPostProcessor {
 

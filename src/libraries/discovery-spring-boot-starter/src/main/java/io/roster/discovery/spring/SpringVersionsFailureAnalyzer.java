@@ -11,19 +11,25 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Says which Spring Cloud to import, if the one that is there does not fit the
- * application's Spring Boot. Spring Cloud's own analysis advises to change Spring Boot.
- *
+ * Analyzes startup failures caused by incompatible Spring versions. If Spring Cloud does
+ * not match the application's Spring Boot version, the analysis names the Spring Cloud
+ * release to import, whereas Spring Cloud's own analysis advises changing Spring Boot. A
+ * linkage error on Spring Boot 3 is reported as an unsupported Spring Boot version.
  * <p>
- * Spring Boot 3 loads this class, too, so it uses only what Spring Boot 3 has.
+ * Spring Boot 3 also loads this class, so it must use only APIs that exist in that
+ * version.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 
-	/** Thrown by the verifier of Spring Cloud. The class is not public. */
+	/**
+	 * The name of the non-public exception that Spring Cloud's verifier throws.
+	 */
 	private static final String INCOMPATIBLE = "org.springframework.cloud.configuration.CompatibilityNotMetException";
 
-	/** The releases of Spring Cloud, by the minor versions of Spring Boot. */
+	/**
+	 * Map from Spring Boot minor version to the matching Spring Cloud release.
+	 */
 	private static final Map<String, String> CLOUDS = Map.of("4.0", "2025.1.5", "4.1", "2025.1.5", "4.2", "2026.0.0");
 
 	private final String boot;
@@ -53,6 +59,10 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 		return null;
 	}
 
+	/**
+	 * Returns the coordinates of the matching Spring Cloud BOM, or a pointer to Spring's
+	 * website if the release is unknown.
+	 */
 	private String cloud() {
 		String dependencies = "org.springframework.cloud:spring-cloud-dependencies";
 		String release = CLOUDS.get(this.boot.replaceAll("^(\\d+\\.\\d+).*", "$1"));

@@ -8,8 +8,9 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Warns an application on Spring Boot 3. With a Spring Cloud of that generation, such an
- * application starts, but Spring Boot 3 does not load all parts of Roster.
+ * Logs a warning if the application runs on Spring Boot 3. With a matching Spring Cloud
+ * release such an application starts, but Spring Boot 3 does not load all parts of
+ * Roster.
  */
 final class UnsupportedBootWarning implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -31,6 +32,9 @@ final class UnsupportedBootWarning implements ApplicationContextInitializer<Conf
 		return boot.startsWith("3.");
 	}
 
+	/**
+	 * Returns a message that states the required and the actual Spring Boot version.
+	 */
 	static String requirement(String boot) {
 		return "roster-discovery-spring-boot-starter needs Spring Boot 4.0 or newer, and this application has " + boot
 				+ ".";

@@ -40,12 +40,17 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 		if (root != null && root.getName().equals(LogLevel.OFF.name())) {
 			return;
 		}
-		// Selects first, so that one default does not count as the parent of another.
+		// Filter before setting any level, so that a default is not mistaken for the
+		// configured parent of another logger.
 		Map<String, LogLevel> levels = new HashMap<>(DEFAULTS);
 		levels.keySet().removeIf((logger) -> isConfigured(logging, logger));
 		levels.forEach(logging::setLogLevel);
 	}
 
+	/**
+	 * Returns whether a level is set for the logger or one of its parent packages, not
+	 * counting the root logger.
+	 */
 	private static boolean isConfigured(LoggingSystem logging, String logger) {
 		for (String name = logger; !name.isEmpty(); name = ClassUtils.getPackageName(name)) {
 			if (configuredLevel(logging, name) != null) {
@@ -55,6 +60,10 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 		return false;
 	}
 
+	/**
+	 * Returns the level that is set directly on the logger, or {@code null} if there is
+	 * none.
+	 */
 	private static @Nullable LevelConfiguration configuredLevel(LoggingSystem logging, String logger) {
 		LoggerConfiguration configuration = logging.getLoggerConfiguration(logger);
 		return (configuration != null) ? configuration.getLevelConfiguration(ConfigurationScope.DIRECT) : null;

@@ -8,13 +8,13 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Shows the age of the lists of instances, and how this application is registered. Does
- * not call ZooKeeper.
+ * A health indicator that reports the age of the instance lists and the registrations of
+ * this application, without calling ZooKeeper.
  * <p>
- * The status is UP while the lists are current, and UNKNOWN before they are read and
- * while ZooKeeper is unreachable. It is not DOWN then, because the application continues
- * with the last lists. With DOWN, an outage of ZooKeeper would take all applications out
- * of service.
+ * The status is UP while the lists are current, and UNKNOWN before they have been read or
+ * while ZooKeeper is unreachable. An outage is not reported as DOWN, because the
+ * application continues with the last known lists, and DOWN would take all applications
+ * out of service.
  */
 public final class DirectoryHealthIndicator extends AbstractHealthIndicator {
 

@@ -17,8 +17,9 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
 
 /**
- * Binds {@code roster.discovery.*}: the age and the sizes of the lists, the own
- * registrations, and what the connection has been through.
+ * Binds the {@code roster.discovery.*} meters, which cover the age and size of the
+ * instance lists, this application's registrations, and the state and history of the
+ * ZooKeeper connection.
  */
 final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 
@@ -48,6 +49,10 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 		});
 	}
 
+	/**
+	 * Registers the meters for the instance lists, and subscribes to the mirrors and the
+	 * directory to keep the publication timer and the per-service gauges up to date.
+	 */
 	private void bindLists(Directory directory, MeterRegistry registry) {
 		Gauge.builder("roster.discovery.services", directory, (each) -> each.services().services().size())
 			.description("Services that have instances")
@@ -85,7 +90,9 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 			.register(registry);
 	}
 
-	/** Ends the subscriptions. */
+	/**
+	 * Closes the subscriptions and removes the per-service gauges.
+	 */
 	@Override
 	public void close() {
 		this.subscriptions.forEach(Subscription::close);

@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * What the health indicator, the endpoint and the meters show. All of it is in memory, so
- * it is there in an outage, too.
+ * The state that the health indicator, the endpoint and the meters expose. The state is
+ * held in memory, so it remains available during an outage.
  */
 record DiscoveryState(Directory directory, Coordination coordination, ObjectProvider<Registrar> registrar) {
 
-	/** The last contact with ZooKeeper; {@code null} for fresh or unread lists. */
+	/**
+	 * Returns the time of the last contact with ZooKeeper, or {@code null} if the lists
+	 * are current or have not been read.
+	 */
 	static @Nullable Instant staleSince(ServiceCatalog catalog) {
 		return (catalog.loaded() && catalog.stale()) ? Instant.now().minus(catalog.age()) : null;
 	}

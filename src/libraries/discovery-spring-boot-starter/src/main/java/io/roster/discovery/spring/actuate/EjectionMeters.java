@@ -20,9 +20,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The counters {@code roster.discovery.ejections}, by service, and a gauge
- * {@code roster.discovery.ejected} for each ejected instance. A gauge goes when its
- * instance takes part again, or leaves the list.
+ * Maintains a {@code roster.discovery.ejections} counter per service and a
+ * {@code roster.discovery.ejected} gauge per ejected instance. A gauge is removed when
+ * its instance is readmitted or is no longer listed.
  */
 final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoCloseable {
 
@@ -32,7 +32,9 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 
 	private final Subscription subscription;
 
-	/** What removes each gauge: by service, and by the id of the instance. */
+	/**
+	 * The callbacks that remove the gauges, keyed by service and then by instance id.
+	 */
 	private final Map<String, Map<String, Runnable>> removals = new HashMap<>();
 
 	EjectionMeters(ObjectProvider<MeterRegistry> registries, Directory directory) {
@@ -41,6 +43,10 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 		this.subscription = directory.subscribe((event) -> removeUnlisted(event.service()));
 	}
 
+	/**
+	 * Increments the service's counter, and adds a gauge if this is the first pause of a
+	 * Roster instance's ejection.
+	 */
 	@Override
 	public void ejected(ServiceInstance instance, Ejection ejection) {
 		this.registries.ifAvailable((registry) -> {
@@ -55,6 +61,10 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 		});
 	}
 
+	/**
+	 * Registers the gauge of an ejected instance, replacing any previous one, and then
+	 * removes the gauges of the service's unlisted instances.
+	 */
 	private synchronized void add(MeterRegistry registry, ServiceInstance instance, Ejection ejection) {
 		readmitted(instance, "");
 		String id = String.valueOf(instance.getInstanceId());
@@ -75,6 +85,9 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 		remove(instance.getServiceId(), String.valueOf(instance.getInstanceId()));
 	}
 
+	/**
+	 * Removes the gauges of the service's instances that are no longer in the directory.
+	 */
 	private synchronized void removeUnlisted(String service) {
 		Set<String> unlisted = new HashSet<>(this.removals.getOrDefault(service, Map.of()).keySet());
 		if (!unlisted.isEmpty()) {

@@ -8,20 +8,21 @@ import io.roster.discovery.registration.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One registered instance of this application, as this application knows it.
+ * The local view of one registered instance of this application.
  *
  * @param service the name of the service
- * @param id the id of the instance; {@code null} while the instance is not registered.
- * While ZooKeeper is unreachable, this is the last id, and the next id may differ
- * @param status the status that this application gives the instance. The change may not
- * be written yet
+ * @param id the id of the instance, or {@code null} while the instance is not registered.
+ * While ZooKeeper is unreachable, this is the last known id, which may change afterwards
+ * @param status the status that this application has set, which may not have been written
+ * to ZooKeeper yet
  * @param state whether the instance is registered in ZooKeeper
  */
 public record OwnRegistration(String service, @Nullable String id, InstanceStatus status, State state) {
 
 	/**
-	 * What this application keeps registered.
-	 * @param registrar the registrar, {@code null} where nothing is registered
+	 * Describes all registrations of the given registrar.
+	 * @param registrar the registrar, or {@code null} if the application registers
+	 * nothing
 	 */
 	static List<OwnRegistration> of(@Nullable Registrar registrar) {
 		if (registrar == null) {
@@ -31,13 +32,19 @@ public record OwnRegistration(String service, @Nullable String id, InstanceStatu
 		return registrar.registrations().stream().map((each) -> of(each, standing)).toList();
 	}
 
+	/**
+	 * Describes a registration, using the given state if it has an id and
+	 * {@link State#REGISTERING} otherwise.
+	 */
 	private static OwnRegistration of(Registration registration, State standing) {
 		String id = registration.registeredAs().orElse(null);
 		return new OwnRegistration(registration.service(), id, registration.data().status(),
 				(id != null) ? standing : State.REGISTERING);
 	}
 
-	/** Whether an instance is registered in ZooKeeper. */
+	/**
+	 * The state of an instance's registration in ZooKeeper.
+	 */
 	public enum State {
 
 		/** The instance is registered. */

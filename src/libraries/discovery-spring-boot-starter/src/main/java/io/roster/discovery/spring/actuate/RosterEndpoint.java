@@ -21,10 +21,10 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
 /**
- * {@link Endpoint @Endpoint} that shows what this process knows: the connection, its own
- * registrations, the services, and the instances of one of them as this process's load
- * balancer sees them. Of the metadata it shows the zone and the weight alone, because
- * applications put credentials there.
+ * {@link Endpoint @Endpoint} that exposes this process's view of discovery: the
+ * connection, its own registrations, the services, and the instances of a service as the
+ * load balancer sees them. The zone and the weight are the only metadata shown, because
+ * applications store credentials in metadata.
  */
 @Endpoint(id = "roster")
 final class RosterEndpoint {
@@ -51,15 +51,19 @@ final class RosterEndpoint {
 				this.state.registrations(), services);
 	}
 
-	/** Nothing is counted of a service that this application does not call. */
+	/**
+	 * Returns the instance counts by status, or an empty map if the service is not loaded
+	 * because this application does not call it.
+	 */
 	private Map<String, Integer> counts(ServiceCatalog.Entry service) {
 		return (service.instances() == ServiceCatalog.NOT_LOADED) ? Map.of()
 				: InstanceCounts.of(this.state.directory().instances(service.name()));
 	}
 
 	/**
-	 * One service, which is read if it was not.
-	 * @return {@code null}, which becomes 404, if it has no instances
+	 * Describes a service and its instances, reading them first if necessary.
+	 * @return the description, or {@code null} (a 404 response) if the service has no
+	 * instances
 	 */
 	@ReadOperation
 	@Nullable ServiceDescription service(@Selector String service) {
@@ -94,7 +98,11 @@ final class RosterEndpoint {
 			List<InstanceDescription> instances) implements OperationResponseBody {
 	}
 
-	/** Transactions are 64-bit numbers, which JavaScript does not keep: they are text. */
+	/**
+	 * The description of an instance and of its ejection, if any. The transaction id
+	 * {@code czxid} is a string, because JavaScript numbers cannot represent all 64-bit
+	 * values.
+	 */
 	record InstanceDescription(String id, String path, @Nullable String address, @Nullable Integer port, boolean secure,
 			String status, @Nullable String zone, int weight, boolean suspect, boolean routable, String czxid,
 			@Nullable Instant registeredAt, String layout, @Nullable Long passedOverForMs,

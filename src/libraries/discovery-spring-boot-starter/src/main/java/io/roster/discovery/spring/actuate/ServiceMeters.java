@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gauges {@code roster.discovery.instances}, by service and status. They come with a
- * service's first instance and go with its last, so that a registry does not fill up with
- * old services. A service that is not read has no gauges. At most {@value #MAX_SERVICES}
- * services have gauges.
+ * Maintains the {@code roster.discovery.instances} gauges, by service and status. The
+ * gauges are added with a service's first instance and removed with its last, so that the
+ * meter registry does not fill up with old services. A service that has not been read has
+ * no gauges. At most {@value #MAX_SERVICES} services have gauges.
  */
 final class ServiceMeters implements ServiceListener {
 
@@ -41,7 +41,11 @@ final class ServiceMeters implements ServiceListener {
 		this.registry = registry;
 	}
 
-	/** Reads the present list. If it is newer than the event, another event follows. */
+	/**
+	 * Adds or removes the gauges of the event's service, depending on whether the service
+	 * has instances. Using the current list is safe: if it is newer than the event,
+	 * another event follows.
+	 */
 	@Override
 	public synchronized void onEvent(ServiceEvent event) {
 		if (this.closed || event instanceof ServiceEvent.Updated || ServiceNames.isNameAlone(event)) {
@@ -57,6 +61,10 @@ final class ServiceMeters implements ServiceListener {
 		}
 	}
 
+	/**
+	 * Registers one gauge per status for a service. If the service limit has been
+	 * reached, logs a one-time warning instead.
+	 */
 	private void add(String service) {
 		if (this.meters.size() < MAX_SERVICES) {
 			this.meters.put(service,
@@ -81,6 +89,9 @@ final class ServiceMeters implements ServiceListener {
 			.register(this.registry);
 	}
 
+	/**
+	 * Removes all gauges and ignores further events.
+	 */
 	synchronized void close() {
 		this.closed = true;
 		this.meters.values().forEach((gauges) -> gauges.forEach(this.registry::remove));

@@ -1,5 +1,5 @@
 /**
- * Shows discovery to operators: health, metrics and the endpoint {@code roster}. Begin
+ * Actuator support for discovery: health, metrics and the {@code roster} endpoint. Begin
  * with {@code RosterActuatorAutoConfiguration}.
  */
 @NullMarked

@@ -23,8 +23,9 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Compares the {@link CalledServices} with the present lists every three seconds, and
- * writes the report if it has news.
+ * Publishes this application's call report to ZooKeeper. Every three seconds, the
+ * {@link CalledServices} are compared with the current instance lists, and the report is
+ * written if it has changed significantly.
  */
 final class CallReport implements SmartInitializingSingleton, AutoCloseable {
 
@@ -56,10 +57,15 @@ final class CallReport implements SmartInitializingSingleton, AutoCloseable {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		// Not at once: the application does not know its port yet.
+		// Delay the first report, because the application's port is not known yet.
 		this.thread.runAfter(PAUSE, () -> this.thread.repeat(this::publish, PAUSE));
 	}
 
+	/**
+	 * Builds the report and writes it if it has changed significantly. A service without
+	 * instances is included only if a request recently failed to find one and its list is
+	 * loaded. Does nothing while disconnected.
+	 */
 	synchronized void publish() {
 		if (!this.coordination.status().connected()) {
 			return;
@@ -75,7 +81,10 @@ final class CallReport implements SmartInitializingSingleton, AutoCloseable {
 		this.node.publish(content.news(), () -> content.toJson(System.nanoTime()), this.node.session());
 	}
 
-	/** An instance that has left the lists, or is a suspect, is not reported. */
+	/**
+	 * Summarizes the calls to a service, including the faults of its local and reserve
+	 * instances. Suspects and instances that are no longer listed are left out.
+	 */
 	private Edge edge(String name, Called called) {
 		List<ServiceInstance> listed = new ArrayList<>(this.lookup.routable(name));
 		listed.addAll(this.reserves.instances(name));

@@ -18,7 +18,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** The report of calls. A hierarchy of application contexts has one. */
+/**
+ * Configuration for the call report, which is shared by all application contexts of a
+ * hierarchy.
+ */
 @Configuration(proxyBeanMethods = false)
 public final class CallReportConfiguration {
 
@@ -45,6 +48,10 @@ public final class CallReportConfiguration {
 							environment.getProperty("local.server.port", Integer.class)))));
 	}
 
+	/**
+	 * Returns {@code host:port}, or {@code host/pid} if there is no port. An IPv6 address
+	 * is enclosed in brackets.
+	 */
 	private static String address(@Nullable String host, @Nullable Integer port) {
 		return ((host != null && host.contains(":") && !host.startsWith("[")) ? '[' + host + ']' : host)
 				+ ((port != null) ? ":" + port : "/" + ProcessHandle.current().pid());

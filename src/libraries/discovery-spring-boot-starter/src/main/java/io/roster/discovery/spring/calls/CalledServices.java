@@ -13,10 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
 
-/** The services that this application has called. Thread-safe, and nothing blocks. */
+/**
+ * In-memory statistics of the services that this application has called. Thread-safe and
+ * non-blocking.
+ */
 public final class CalledServices {
 
-	/** Anybody can make a gateway ask for a name. */
+	/**
+	 * The maximum number of unknown service names to track. A limit is needed because any
+	 * client can make a gateway look up arbitrary names.
+	 */
 	private static final int MOST_UNKNOWN = 20;
 
 	private static final int LONGEST_NAME = 255;
@@ -25,16 +31,22 @@ public final class CalledServices {
 
 	private final Map<String, Called> served = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
-	/** When a request last found no instance. */
+	/**
+	 * The time at which a request last found no instance, keyed by service.
+	 */
 	private final Map<String, Long> missed = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	private final LongSupplier ticker;
 
+	/**
+	 * The ticker value until which the statistics are incomplete because a name was
+	 * dropped.
+	 */
 	private volatile long completeAt;
 
 	/**
-	 * Begins without services.
-	 * @param ticker monotonic nanoseconds
+	 * Creates empty statistics.
+	 * @param ticker a monotonic clock in nanoseconds
 	 */
 	public CalledServices(LongSupplier ticker) {
 		this.ticker = ticker;
@@ -42,9 +54,10 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Notes a request. A reserve counts as its service, and a lane does not.
-	 * @param instance gets the request
-	 * @param balancer gets its outcome
+	 * Records that a request was sent. A request to a reserve counts towards its service,
+	 * whereas a lane counts as a separate service.
+	 * @param instance the instance that receives the request
+	 * @param balancer the balancer that tracks the outcome of the request
 	 * @param grpc whether the balancer is for gRPC
 	 */
 	public void sent(ServiceInstance instance, LeastRequests<ServiceInstance> balancer, boolean grpc) {
@@ -55,11 +68,11 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Notes the final result of a request, after all its attempts. Do not call it for a
+	 * Records the final result of a request, after all attempts. Must not be called for a
 	 * request that its own caller has abandoned.
 	 * @param lastInstance the instance of the last attempt
-	 * @param failed whether the request got a server error, or no answer
-	 * @param status as in HTTP; 0 without an answer
+	 * @param failed whether the request received a server error or no response
+	 * @param status the HTTP status, or 0 if there was no response
 	 */
 	public void finished(ServiceInstance lastInstance, boolean failed, int status) {
 		FailedShare share = serviceOf(lastInstance).share;
@@ -71,6 +84,9 @@ public final class CalledServices {
 		}
 	}
 
+	/**
+	 * Returns the statistics of the instance's service, creating them if necessary.
+	 */
 	private Called serviceOf(ServiceInstance instance) {
 		String name = instance.getServiceId();
 		String service = name.endsWith("@" + Lanes.RESERVE) ? name.substring(0, name.lastIndexOf('@')) : name;
@@ -78,7 +94,9 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Notes a request that has found no instance.
+	 * Records that a request found no instance, which counts as a failure if the service
+	 * has been called before. An unknown name that exceeds the limits is dropped, and the
+	 * statistics are marked as truncated.
 	 * @param service the name under which instances would register
 	 */
 	public void missed(String service) {
@@ -96,7 +114,10 @@ public final class CalledServices {
 		}
 	}
 
-	/** All services that got a request, and the names missed in the last minute. */
+	/**
+	 * Returns all services that have received a request, plus those for which no instance
+	 * was found during the last minute. Older misses are discarded.
+	 */
 	Map<String, Called> current() {
 		this.missed.values().removeIf((at) -> this.ticker.getAsLong() - at >= LAPSE);
 		Map<String, Called> all = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -105,28 +126,42 @@ public final class CalledServices {
 		return all;
 	}
 
+	/**
+	 * Returns whether a recent request found no instance of the service.
+	 */
 	boolean isMissed(String service) {
 		return this.missed.containsKey(service);
 	}
 
+	/**
+	 * Returns whether an unknown service name was dropped during the last minute.
+	 */
 	boolean isTruncated() {
 		return this.completeAt - this.ticker.getAsLong() > 0;
 	}
 
-	/** One service. */
+	/**
+	 * The call statistics of one service.
+	 */
 	static final class Called {
 
 		/**
-		 * With fewer requests in a {@link #WINDOW}, a caller would hardly see a fault.
+		 * The number of requests within a {@link #WINDOW} that makes a service busy. With
+		 * fewer requests, a caller would be unlikely to notice a fault.
 		 */
 		private static final int BUSY = 10;
 
 		private static final long WINDOW = Duration.ofSeconds(30).toNanos();
 
-		/** More than a minute: a task of each minute is always idle, or never. */
+		/**
+		 * The time after which a busy service becomes idle. Longer than a minute, so that
+		 * a task that runs every minute does not alternate between the two states.
+		 */
 		private static final long IDLE_AFTER = Duration.ofSeconds(90).toNanos();
 
-		/** Each with whether it is for gRPC. */
+		/**
+		 * The balancers that have sent requests, each mapped to whether it is for gRPC.
+		 */
 		final Map<LeastRequests<ServiceInstance>, Boolean> balancers = new ConcurrentHashMap<>();
 
 		final FailedShare share = new FailedShare();
@@ -140,6 +175,10 @@ public final class CalledServices {
 
 		private @Nullable Long busyAt;
 
+		/**
+		 * Counts a request, and marks the service as busy when the current window reaches
+		 * {@link #BUSY} requests.
+		 */
 		private synchronized void count(long now) {
 			if (this.requests == 0 || now - this.windowStart >= WINDOW) {
 				this.requests = 0;
@@ -151,6 +190,9 @@ public final class CalledServices {
 			}
 		}
 
+		/**
+		 * Returns whether the service has not been busy within {@link #IDLE_AFTER}.
+		 */
 		synchronized boolean isIdle(long now) {
 			return this.busyAt == null || now - this.busyAt >= IDLE_AFTER;
 		}

@@ -3,15 +3,17 @@ package io.roster.discovery.spring.calls;
 import io.roster.discovery.spring.calls.RecentResults.Sum;
 
 /**
- * The share of failed requests that is reported for one service. Each change costs a
- * write, so the figure ignores single events and random variation. Thread-safe. All times
- * are nanoseconds.
+ * Tracks the failure rate that is reported for one service. Each change of the reported
+ * rate costs a write, so isolated events and random variation are ignored. Thread-safe.
+ * All times are in nanoseconds.
  */
 final class FailedShare {
 
 	private static final int LEAST_FAILURES = 5;
 
-	/** A burst with a larger part of all failures counts as one event. */
+	/**
+	 * The fraction of all failures above which a burst counts as an isolated event.
+	 */
 	private static final double LARGEST_BURST = 0.75;
 
 	private static final double LEAST_CHANGE = 0.02;
@@ -33,7 +35,11 @@ final class FailedShare {
 		this.lastReason = reason;
 	}
 
-	/** Updates the figure, and returns it. */
+	/**
+	 * Updates and returns the reported rate. The rate is reset when there are no recent
+	 * failures. Otherwise, it changes only if the measured rate differs significantly,
+	 * and rises only if the failures are sustained.
+	 */
 	synchronized Figure current(long now) {
 		Sum sum = this.results.current(now);
 		if (sum.failures() == 0) {
@@ -44,13 +50,18 @@ final class FailedShare {
 		int percent = (int) Math.round(100 * share);
 		boolean isLasting = sum.failures() >= LEAST_FAILURES && sum.largestBurst() <= LARGEST_BURST * sum.failures();
 		if (differsClearly(share, sum.requests()) && (isLasting || percent < this.reported.percent())) {
-			// An outage does not date from the start of the background errors before it.
+			// If the rate more than doubles, restart the clock, so that an outage is not
+			// dated back to the background errors that preceded it.
 			long since = (percent > 2 * this.reported.percent()) ? now : this.reported.since();
 			this.reported = new Figure(percent, this.lastReason, since);
 		}
 		return this.reported;
 	}
 
+	/**
+	 * Returns whether the measured rate differs from the reported rate by at least two
+	 * percentage points and at least three standard errors.
+	 */
 	private boolean differsClearly(double share, long requests) {
 		double before = this.reported.percent() / 100.0;
 		double mean = (share + before) / 2;
@@ -59,11 +70,11 @@ final class FailedShare {
 	}
 
 	/**
-	 * The reported failures.
+	 * A reported failure rate.
 	 *
-	 * @param percent the share of failed requests
-	 * @param reason how the last request had failed when the share changed
-	 * @param since when the failures were first reported
+	 * @param percent the percentage of failed requests
+	 * @param reason the reason for the latest failure at the time the rate changed
+	 * @param since the time at which the failures were first reported
 	 */
 	record Figure(int percent, String reason, long since) {
 

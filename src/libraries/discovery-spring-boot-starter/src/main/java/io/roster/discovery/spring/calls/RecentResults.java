@@ -5,9 +5,9 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The final results of the requests to one service: those of the last minute, or those
- * since the share of failures has clearly changed. Not thread-safe. All times are
- * nanoseconds.
+ * A sliding window over the final results of the requests to one service. The window
+ * covers the last minute, or only the time since the failure rate changed significantly.
+ * Not thread-safe. All times are in nanoseconds.
  */
 final class RecentResults {
 
@@ -15,13 +15,21 @@ final class RecentResults {
 
 	private static final long WINDOW = TimeUnit.MINUTES.toNanos(1);
 
-	/** These results always count, so that a pause between failures is no recovery. */
+	/**
+	 * The period for which results are always retained, so that a pause between failures
+	 * is not mistaken for a recovery.
+	 */
 	private static final long SHORTEST_WINDOW = TimeUnit.SECONDS.toNanos(10);
 
-	/** A log-likelihood ratio that chance exceeds in about one of 100,000 comparisons. */
+	/**
+	 * The log-likelihood ratio above which a change is significant. Random variation
+	 * exceeds it in about one of 100,000 comparisons.
+	 */
 	private static final double CLEAR_CHANGE = 10;
 
-	/** The seconds in which requests have ended, oldest first. */
+	/**
+	 * One bucket for each second in which requests have ended, oldest first.
+	 */
 	private final Deque<Second> seconds = new ArrayDeque<>();
 
 	void add(boolean failed, long now) {
@@ -43,7 +51,11 @@ final class RecentResults {
 		return sum();
 	}
 
-	/** Finds the second that best divides the results into two different shares. */
+	/**
+	 * Discards the results that precede a significant change of the failure rate, if
+	 * there is one, but retains those within {@link #SHORTEST_WINDOW}. The change point
+	 * is the second that best splits the results into two different rates.
+	 */
 	private void removeUntilChange(long now) {
 		Sum all = sum();
 		if (all.failures() == 0) {
@@ -68,6 +80,9 @@ final class RecentResults {
 		}
 	}
 
+	/**
+	 * Returns the binomial log-likelihood of the given counts at their own failure rate.
+	 */
 	private static double logLikelihood(long failures, long requests) {
 		if (failures == 0 || failures == requests) {
 			return 0;
@@ -76,6 +91,9 @@ final class RecentResults {
 		return failures * Math.log(share) + (requests - failures) * Math.log(1 - share);
 	}
 
+	/**
+	 * Discards the buckets that started at or before the given time.
+	 */
 	private void removeUntil(long time) {
 		this.seconds.removeIf((second) -> second.start - time <= 0);
 	}
@@ -95,11 +113,11 @@ final class RecentResults {
 	}
 
 	/**
-	 * The sum of the results.
+	 * The totals of the results in the window.
 	 *
-	 * @param requests all requests
-	 * @param failures the failed requests
-	 * @param largestBurst the most failures in two successive seconds with requests
+	 * @param requests the number of requests
+	 * @param failures the number of failed requests
+	 * @param largestBurst the highest number of failures in two consecutive buckets
 	 */
 	record Sum(long requests, long failures, long largestBurst) {
 	}

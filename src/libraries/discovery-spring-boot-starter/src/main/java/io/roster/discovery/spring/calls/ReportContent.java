@@ -15,11 +15,12 @@ import io.roster.discovery.spring.calls.CalledServices.Called;
 import io.roster.discovery.spring.calls.FailedShare.Figure;
 
 /**
- * The state from which a {@link ReportOnCalls} is written. All times are nanoseconds.
+ * The data from which a {@link ReportOnCalls} is written. All times are in nanoseconds.
  *
  * @param caller this application
- * @param edges the called services. Those with trouble come first, and survive a cut
- * @param truncated whether names of services are missing
+ * @param edges the called services. Unhealthy services are sorted first, so that they
+ * survive truncation
+ * @param truncated whether some service names were dropped
  */
 record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 
@@ -31,16 +32,22 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 		edges = edges.stream().sorted(Comparator.comparing(Edge::isWell)).toList();
 	}
 
-	/** Returns the part of the content whose change is worth a write. */
+	/**
+	 * Returns a key for detecting changes. The report is worth rewriting only if this key
+	 * differs from the previous one.
+	 */
 	Object news() {
 		return List.of(this.caller, this.truncated, this.edges.stream().map(Edge::news).toList());
 	}
 
+	/**
+	 * Serializes the report, truncating it if it has too many services or faults.
+	 */
 	String toJson(long now) {
 		List<Service> calls = new ArrayList<>();
 		int room = MOST_FAULTS;
 		for (Edge edge : this.edges.subList(0, Math.min(this.edges.size(), MOST_SERVICES))) {
-			// A service with faults keeps one, or it would look well.
+			// Keep at least one fault per service, or the service would appear healthy.
 			calls.add(edge.reported(Math.max(room, 1), now));
 			room -= edge.faults().size();
 		}
@@ -48,24 +55,41 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 		return new ReportOnCalls(this.caller.application(), this.caller.instance(), calls, isCut).toJson();
 	}
 
-	/** This application. */
+	/**
+	 * The name and the instance address of the reporting application.
+	 */
 	record Caller(String application, String instance) {
 	}
 
-	/** The calls to one service. */
+	/**
+	 * A summary of the calls to one service.
+	 */
 	record Edge(String service, int instances, boolean idle, Figure failed, List<Fault> faults) {
 
+		/**
+		 * Creates a summary from the statistics of a service. A service with failures is
+		 * never idle, and a service from another registry counts as having at least one
+		 * instance.
+		 */
 		static Edge of(String service, Called called, int listed, List<Fault> faults, long now) {
 			Figure failed = called.share.current(now);
 			boolean idle = faults.isEmpty() && failed.percent() == 0 && called.isIdle(now);
 			return new Edge(service, Math.max(listed, called.foreign ? 1 : 0), idle, failed, faults);
 		}
 
+		/**
+		 * Returns whether the service has instances, and neither faults nor failed
+		 * requests.
+		 */
 		private boolean isWell() {
 			return this.instances > 0 && this.faults.isEmpty() && this.failed.percent() == 0;
 		}
 
-		/** A new instance must not make all its callers write. */
+		/**
+		 * Returns a key for detecting changes. The key omits the number of instances, so
+		 * that a new instance does not make all callers of its service rewrite their
+		 * reports.
+		 */
 		private Object news() {
 			return List.of(this.service, this.idle, this.failed.percent(), this.instances == this.faults.size(),
 					this.faults.stream()
@@ -73,6 +97,10 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 						.toList());
 		}
 
+		/**
+		 * Converts this summary to a report entry with at most the given number of
+		 * faults, split into ejected and failing instances.
+		 */
 		private Service reported(int mostFaults, long now) {
 			List<FaultyInstance> ejected = new ArrayList<>();
 			List<FaultyInstance> failing = new ArrayList<>();
@@ -87,7 +115,9 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 
 	}
 
-	/** An instance that fails. */
+	/**
+	 * A failing or ejected instance.
+	 */
 	record Fault(String address, Symptom symptom, boolean grpc) {
 
 		private FaultyInstance reported(long now) {

@@ -63,6 +63,10 @@ public class CachingClientFactory extends LoadBalancerClientFactory {
 		return beans;
 	}
 
+	/**
+	 * Returns whether all beans that match the lookup are singletons. The result is
+	 * cached.
+	 */
 	private boolean isCacheable(Lookup lookup) {
 		// No computeIfAbsent: the check may create beans that use this factory.
 		Boolean cacheable = this.onlySingletons.get(lookup);

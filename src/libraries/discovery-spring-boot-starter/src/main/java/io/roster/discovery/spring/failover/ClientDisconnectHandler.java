@@ -9,9 +9,10 @@ import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 
 /**
- * Distinguishes a client that leaves a gateway from a time limiter. Both cancel the
- * request to the instance, but only the web server's cancellation passes through this
- * decorator. A {@code WebFilter} would add a checkpoint to each request.
+ * Detects that a client has disconnected from a gateway, as opposed to a time limiter
+ * having expired. Both cancel the request to the instance, but only the web server's
+ * cancellation passes through this decorator. A {@code WebFilter} is not used, because it
+ * would add a checkpoint to each request.
  */
 public final class ClientDisconnectHandler implements HttpHandlerDecoratorFactory {
 
@@ -26,9 +27,10 @@ public final class ClientDisconnectHandler implements HttpHandlerDecoratorFactor
 	}
 
 	/**
-	 * Returns a check whether the client of the request that is being served has left.
+	 * Returns a supplier that reports whether the client of the current request has
+	 * disconnected.
 	 * @param context the subscriber's context
-	 * @return a check that is always {@code false} outside a gateway
+	 * @return the supplier, which always returns {@code false} outside a gateway
 	 */
 	public static BooleanSupplier disconnected(ContextView context) {
 		AtomicBoolean disconnected = context.getOrDefault(ClientDisconnectHandler.class, null);

@@ -23,14 +23,19 @@ public final class IgnoredRetryProperties {
 
 	private static final Logger logger = LoggerFactory.getLogger(IgnoredRetryProperties.class);
 
-	/** Matches the beginning of a name without dashes, also for one client. */
+	/**
+	 * A regular expression for the prefix of a global or per-client retry property, with
+	 * dashes removed.
+	 */
 	private static final String PREFIX = "spring\\.cloud\\.loadbalancer\\.(clients\\..+\\.)?retry\\.";
 
 	private static final String STATUS_CODES = "retryablestatuscodes";
 
 	private static final String MAX_RETRIES = "maxretriesonnextserviceinstance";
 
-	/** The values that describe what the failover does anyway. */
+	/**
+	 * The property values that match the behaviour of the failover and need no warning.
+	 */
 	private static final Map<String, String> MATCHING_VALUES = Map.of("enabled", "true", "avoidpreviousinstance",
 			"true", "retryonalloperations", "false", "retryonallexceptions", "false", "maxretriesonsameserviceinstance",
 			"0", "backoffenabled", "false");
@@ -69,6 +74,9 @@ public final class IgnoredRetryProperties {
 		}
 	}
 
+	/**
+	 * Returns the names of all load balancer retry properties that are set.
+	 */
 	private static Set<ConfigurationPropertyName> retryProperties(Environment environment) {
 		ConfigurationPropertyName root = ConfigurationPropertyName.of("spring.cloud.loadbalancer");
 		Set<ConfigurationPropertyName> names = new HashSet<>();

@@ -8,12 +8,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * What the caller of one request finally gets. Each attempt replaces the result of the
- * previous attempt, and the last result is counted once for the service. Thread-safe.
+ * The final result of a request, as its caller sees it. Each attempt replaces the result
+ * of the previous attempt, and the last result is counted once for the service.
+ * Thread-safe.
  */
 public final class RequestResult {
 
-	/** As for ejections, a cancellation after this time counts as a timeout. */
+	/**
+	 * The time after which a cancellation counts as a timeout, as it does for ejections.
+	 */
 	private static final long SHORTEST_TIMEOUT = Duration.ofMillis(500).toNanos();
 
 	private @Nullable Destination destination;
@@ -25,9 +28,9 @@ public final class RequestResult {
 	private boolean reported;
 
 	/**
-	 * Notes the beginning of an attempt.
-	 * @param instance gets the attempt
-	 * @param listener gets the result
+	 * Records the start of an attempt and resets the outcome.
+	 * @param instance the instance that receives the attempt
+	 * @param listener the listener to notify of the final result
 	 */
 	public synchronized void sent(ServiceInstance instance, Listener listener) {
 		this.destination = new Destination(instance, listener, System.nanoTime());
@@ -35,9 +38,9 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Notes the end of an attempt.
-	 * @param outcome what happened
-	 * @param status as in HTTP; 0 without an answer
+	 * Records the end of an attempt.
+	 * @param outcome the outcome of the attempt
+	 * @param status the HTTP status, or 0 if there was no response
 	 */
 	public synchronized void ended(Outcome outcome, int status) {
 		this.outcome = outcome;
@@ -45,8 +48,9 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Counts the result, unless it says nothing about the service. Only the first call
-	 * has an effect.
+	 * Passes the result of the last attempt to the listener, at most once. Unknown
+	 * outcomes and early cancellations are skipped, because they reveal nothing about the
+	 * service.
 	 */
 	public synchronized void report() {
 		Destination last = this.destination;
@@ -63,8 +67,9 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Hands over the running attempt.
-	 * @param other reports the attempt in place of this result
+	 * Transfers the running attempt to another result. This result is then never
+	 * reported.
+	 * @param other the result that reports the attempt instead
 	 */
 	public synchronized void moveTo(RequestResult other) {
 		if (this.destination != null) {
@@ -73,14 +78,16 @@ public final class RequestResult {
 		this.reported = true;
 	}
 
-	/** Gets the final result, on the thread that ends the request. */
+	/**
+	 * Callback for the final result, invoked on the thread that ends the request.
+	 */
 	public interface Listener {
 
 		/**
-		 * Counts a request.
+		 * Records a finished request.
 		 * @param instance the instance of the last attempt
-		 * @param failed whether the request got a server error, or no answer
-		 * @param status as in HTTP; 0 without an answer
+		 * @param failed whether the request received a server error or no response
+		 * @param status the HTTP status, or 0 if there was no response
 		 */
 		void finished(ServiceInstance instance, boolean failed, int status);
 

@@ -12,23 +12,31 @@ import io.roster.discovery.spring.loadbalancer.Attempt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports what happened to one attempt, as for an HTTP request. The attempt begins with
- * its first write: gRPC also makes tracers for calls that have already ended, and never
- * closes those. Thread-safe.
+ * Reports the outcome of one gRPC attempt in the same way as for an HTTP request. The
+ * attempt starts with its first write, because gRPC also creates tracers for calls that
+ * have already ended, and never closes those tracers. Thread-safe.
  */
 final class CallTracer extends ClientStreamTracer {
 
 	private final boolean stream;
 
+	/**
+	 * Starts a call that the load balancer counts as in flight.
+	 */
 	private final Supplier<Call> counts;
 
+	/**
+	 * Starts the observed attempt for a counted call.
+	 */
 	private final Function<Call, Attempt> observes;
 
 	private @Nullable Call count;
 
 	private @Nullable Attempt attempt;
 
-	/** Whether a stream has had its headers, and nothing after them. */
+	/**
+	 * Whether a streaming call has received its headers, but nothing since.
+	 */
 	private boolean quiet;
 
 	private boolean endedByServer;
@@ -41,6 +49,9 @@ final class CallTracer extends ClientStreamTracer {
 		this.observes = observes;
 	}
 
+	/**
+	 * Starts the attempt, unless it has already started or the stream is closed.
+	 */
 	@Override
 	public synchronized void outboundHeaders() {
 		if (this.count == null && !this.closed) {
@@ -49,13 +60,20 @@ final class CallTracer extends ClientStreamTracer {
 		}
 	}
 
-	/** The headers may still wait for the connection's thread. */
+	/**
+	 * Starts the attempt if necessary, because the headers may still be queued for the
+	 * connection's thread.
+	 */
 	@Override
 	public void outboundMessage(int number) {
 		outboundHeaders();
 	}
 
-	/** An open stream is no load. Headers have no status, so its outcome comes later. */
+	/**
+	 * Ends the attempt of a streaming call, because an open stream does not count as
+	 * load. Headers carry no status, so the outcome is reported to the load balancer
+	 * later.
+	 */
 	@Override
 	public synchronized void inboundHeaders() {
 		if (this.stream && this.count != null) {
@@ -65,6 +83,9 @@ final class CallTracer extends ClientStreamTracer {
 		}
 	}
 
+	/**
+	 * Reports a successful response.
+	 */
 	@Override
 	public void inboundMessage(int number) {
 		answered(200);
@@ -76,8 +97,9 @@ final class CallTracer extends ClientStreamTracer {
 	}
 
 	/**
-	 * Many servers send no headers before the first event, so a cancelled stream is no
-	 * timeout.
+	 * Reports the final status, unless a stream has received only headers and was not
+	 * ended by the server. A cancelled stream does not count as a timeout, because many
+	 * servers send no headers before the first event.
 	 */
 	@Override
 	public synchronized void streamClosed(Status status) {
@@ -92,6 +114,10 @@ final class CallTracer extends ClientStreamTracer {
 		}
 	}
 
+	/**
+	 * Maps a gRPC status to an HTTP status: 200, 429, 500 for server faults and timeouts,
+	 * or 400 otherwise.
+	 */
 	static int httpStatus(Status status) {
 		return switch (status.getCode()) {
 			case OK -> 200;
@@ -101,6 +127,11 @@ final class CallTracer extends ClientStreamTracer {
 		};
 	}
 
+	/**
+	 * Reports a response with the given HTTP status to the attempt. If the attempt
+	 * already ended with the headers of a stream, the outcome is reported to the load
+	 * balancer as a separate call.
+	 */
 	private synchronized void answered(int status) {
 		if (this.quiet) {
 			this.quiet = false;

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * One call, through all its attempts. gRPC repeats a call by the channel's service
- * config, and picks again for a waiting call whenever a connection changes. Thread-safe.
+ * The routing state of one gRPC call across all of its attempts. gRPC retries a call
+ * according to the channel's service config, and repeats the pick for a waiting call
+ * whenever a connection changes. Thread-safe.
  */
 final class ChannelCall {
 
@@ -34,7 +35,9 @@ final class ChannelCall {
 	private static final Metadata.Key<String> BAGGAGE = Metadata.Key.of(Baggage.HEADER,
 			Metadata.ASCII_STRING_MARSHALLER);
 
-	/** The service config limits them. */
+	/**
+	 * The attempts of this call, whose number is limited only by the service config.
+	 */
 	private final Attempts attempts = new Attempts(Integer.MAX_VALUE, false);
 
 	final RequestResult result = new RequestResult();
@@ -47,7 +50,9 @@ final class ChannelCall {
 
 	private final @Nullable Observation parent;
 
-	/** The instance of the attempt that is not sent yet. */
+	/**
+	 * The instance that was chosen for an attempt that has not been sent yet.
+	 */
 	private @Nullable ServiceInstance chosen;
 
 	ChannelCall(MethodDescriptor<?, ?> method, @Nullable String lane, Discovery discovery) {
@@ -57,20 +62,29 @@ final class ChannelCall {
 		this.parent = discovery.observations().getCurrentObservation();
 	}
 
+	/**
+	 * Returns the lane from the baggage header, falling back to the lane in which the
+	 * call was created.
+	 */
 	@Nullable String lane(Metadata headers) {
 		String named = Baggage.lane(baggage(headers));
 		return (named != null) ? named : this.lane;
 	}
 
+	/**
+	 * Returns the places (lane, local data centre, reserve) to search for an instance, in
+	 * order of preference.
+	 */
 	synchronized List<Place> places(boolean inLane, boolean registeredAtHome) {
 		return this.attempts.places(inLane, registeredAtHome);
 	}
 
 	/**
-	 * Chooses in one place. The call waits for the connection to its instance, unless an
-	 * equal instance is connected and usable.
-	 * @param place {@code null} for the last resort
-	 * @return {@code null} if the call should look in its next place
+	 * Picks an instance from the given group, keeping an earlier choice that has not been
+	 * sent yet. If the instance is not connected, the call waits for it, unless an
+	 * instance with the same zone and weight is connected and usable.
+	 * @param place the place of the group, or {@code null} for a last-resort pick
+	 * @return the result, or {@code null} if the next place should be tried
 	 */
 	synchronized @Nullable PickResult pick(Group group, @Nullable Place place) {
 		ServiceInstance instance = (this.chosen != null && group.instances().contains(this.chosen)) ? this.chosen
@@ -87,6 +101,10 @@ final class ChannelCall {
 				: PickResult.withNoResult();
 	}
 
+	/**
+	 * Asks the load balancer to choose among the preferred instances of a group,
+	 * returning {@code null} if none is usable.
+	 */
 	private @Nullable ServiceInstance choose(Group group, List<ServiceInstance> preferred, @Nullable Place place) {
 		return preferred.isEmpty() ? null
 				: this.discovery.balancer(preferred.get(0))
@@ -105,6 +123,10 @@ final class ChannelCall {
 		};
 	}
 
+	/**
+	 * Records that an attempt is being sent to the instance, adds the lane to the baggage
+	 * header unless it already names one, and returns the tracer for the attempt.
+	 */
 	private synchronized CallTracer send(ServiceInstance instance, Metadata headers) {
 		this.chosen = null;
 		this.result.sent(instance, this.discovery.balancers()::finished);

@@ -10,19 +10,23 @@ import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * What a channel needs of its application context.
+ * The beans that a channel needs from its application context.
  *
- * @param lookup has the instances at home and in lanes
- * @param reserves has those of other data centres
- * @param balancers chooses among them
- * @param observations gets the attempts
+ * @param lookup the source of the local instances, including those in lanes
+ * @param reserves the source of the instances in other data centres
+ * @param balancers the load balancers that choose among the instances
+ * @param observations the registry in which attempts are observed
  */
 record Discovery(ServiceLookup lookup, ReserveLookup reserves, ServiceBalancers balancers,
 		ObservationRegistry observations) {
 
 	static final NameResolver.Args.Key<Discovery> KEY = NameResolver.Args.Key.create(Discovery.class.getName());
 
-	/** A service's gRPC server may be sick while its web server is well. */
+	/**
+	 * Returns the gRPC load balancer of the instance's service. gRPC has a separate
+	 * balancer, because a gRPC server can fail while the web server of the same instance
+	 * is healthy.
+	 */
 	LeastRequests<ServiceInstance> balancer(ServiceInstance instance) {
 		return this.balancers.of(instance.getServiceId() + ServiceBalancers.GRPC);
 	}

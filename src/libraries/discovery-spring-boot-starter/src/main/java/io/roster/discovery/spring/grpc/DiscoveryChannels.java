@@ -16,9 +16,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /**
- * Prepares the channels whose target is {@code discovery:///name}.
+ * Customizes the gRPC channels whose target is {@code discovery:///name}.
  *
- * @param <T> the kind of builder
+ * @param <T> the type of the channel builder
  */
 record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environment, Discovery discovery,
 		CurrentLane lane) implements GrpcChannelBuilderCustomizer<T>, ClientInterceptor {
@@ -30,6 +30,11 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 
 	private static final Logger logger = LoggerFactory.getLogger(DiscoveryChannels.class);
 
+	/**
+	 * Adds the discovery beans and this interceptor to a channel that Roster resolves,
+	 * and selects Roster's load balancing policy unless another is configured. Logs a
+	 * warning if gRPC health checks are enabled, because Roster's policy ignores them.
+	 */
 	@Override
 	public void customize(String channel, T builder) {
 		String properties = "spring.grpc.client.channel." + channel;
@@ -39,7 +44,8 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 			.getProviderForScheme(DiscoveryResolver.SCHEME) instanceof DiscoveryResolver.Provider;
 		if (isOwn && target.startsWith(DiscoveryResolver.SCHEME + ":")) {
 			builder.setNameResolverArg(Discovery.KEY, this.discovery).intercept(this);
-			// A service config of the resolver would replace that of the application.
+			// Set the policy here, because a service config from the resolver would
+			// replace the application's own.
 			if (!this.environment.containsProperty(properties + ".default.load-balancing-policy")) {
 				builder.defaultLoadBalancingPolicy(InstanceConnections.POLICY);
 				if (this.environment.getProperty(properties + ".health.enabled", Boolean.class, false)) {
@@ -52,7 +58,11 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 		}
 	}
 
-	/** The instance may be picked later, on another thread. */
+	/**
+	 * Attaches a {@link ChannelCall} to the call and arranges for its final result to be
+	 * reported. The current lane is captured here, because the instance may be picked
+	 * later on another thread.
+	 */
 	@Override
 	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
 		ChannelCall call = new ChannelCall(method, this.lane.get(), this.discovery);

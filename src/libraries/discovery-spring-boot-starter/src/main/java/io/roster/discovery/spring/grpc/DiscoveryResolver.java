@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Tells a channel the instances of its service. Its addresses are those at home, for any
- * policy of gRPC. Lanes and the reserve are in the attribute {@link Lists}.
+ * A {@link NameResolver} that supplies a channel with the instances of its service. The
+ * resolved addresses are those of the local data centre and work with any gRPC policy.
+ * The instances in lanes and in the reserve are passed in the {@link Lists} attribute.
  */
 final class DiscoveryResolver extends NameResolver {
 
@@ -47,13 +48,20 @@ final class DiscoveryResolver extends NameResolver {
 
 	private final Args channel;
 
-	/** By host, the last answer of DNS. Only one resolution runs at a time. */
+	/**
+	 * The latest DNS result for each host. Only one resolution runs at a time.
+	 */
 	private final Map<String, InetAddress> addresses = new HashMap<>();
 
-	/** By the id of the instance, why the last resolution got no address. */
+	/**
+	 * The errors of the latest resolution, keyed by instance id.
+	 */
 	private Map<String, Exception> errors = Map.of();
 
-	/** The fields are used in the channel's synchronization context. */
+	/**
+	 * The channel's listener, or {@code null} unless the resolver is running. This field
+	 * and the following ones are confined to the channel's synchronization context.
+	 */
 	private @Nullable Listener2 listener;
 
 	private @Nullable Subscription subscription;
@@ -70,7 +78,11 @@ final class DiscoveryResolver extends NameResolver {
 		this.channel = args;
 	}
 
-	/** Each address has the authority of its instance, whose name TLS checks. */
+	/**
+	 * Returns the service name, with dashes in place of characters that are invalid in a
+	 * host name. Each address overrides this authority with that of its instance, which
+	 * is the name that TLS verifies.
+	 */
 	@Override
 	public String getServiceAuthority() {
 		return this.service.replaceAll("[^A-Za-z0-9.-]", "-");
@@ -84,6 +96,10 @@ final class DiscoveryResolver extends NameResolver {
 		refresh();
 	}
 
+	/**
+	 * Starts a resolution on the offload executor. If one is already running, another
+	 * follows when it has finished.
+	 */
 	@Override
 	public void refresh() {
 		this.outdated = true;
@@ -98,6 +114,10 @@ final class DiscoveryResolver extends NameResolver {
 		}
 	}
 
+	/**
+	 * Passes a result to the listener. Then resolves again: immediately if a refresh was
+	 * requested in the meantime, or after one second if a DNS lookup failed.
+	 */
 	private void resolved(ResolutionResult result) {
 		this.resolving = false;
 		if (this.listener != null) {
@@ -114,6 +134,10 @@ final class DiscoveryResolver extends NameResolver {
 		}
 	}
 
+	/**
+	 * Resolves the addresses of the local, lane and reserve instances, and logs new
+	 * errors. Lanes that contain only suspects are omitted. May block.
+	 */
 	private ResolutionResult resolve() {
 		Map<String, Exception> logged = this.errors;
 		this.errors = new HashMap<>();
@@ -152,6 +176,10 @@ final class DiscoveryResolver extends NameResolver {
 			.build();
 	}
 
+	/**
+	 * Resolves the gRPC endpoints of the given instances. An instance without a usable
+	 * address or port is skipped, and its error is recorded.
+	 */
 	private List<Endpoint> endpoints(List<ServiceInstance> instances) {
 		List<Endpoint> endpoints = new ArrayList<>();
 		for (ServiceInstance instance : instances) {
@@ -173,7 +201,11 @@ final class DiscoveryResolver extends NameResolver {
 		return endpoints;
 	}
 
-	/** The last address stays while DNS fails, and so does its connection. */
+	/**
+	 * Resolves the host of an instance. If DNS fails, records the error and returns the
+	 * last known address, so that the existing connection is kept.
+	 * @throws IOException if DNS fails and no earlier address is known
+	 */
 	private InetAddress address(ServiceInstance instance) throws IOException {
 		try {
 			InetAddress address = InetAddress.getByName(instance.getHost());
@@ -194,7 +226,9 @@ final class DiscoveryResolver extends NameResolver {
 		}
 	}
 
-	/** An instance, and where its gRPC server listens. */
+	/**
+	 * An instance and the address of its gRPC server.
+	 */
 	record Endpoint(ServiceInstance instance, EquivalentAddressGroup address) {
 
 	}
@@ -202,11 +236,12 @@ final class DiscoveryResolver extends NameResolver {
 	/**
 	 * All instances that a call may use.
 	 *
-	 * @param service the name that the channel uses
+	 * @param service the service name that the channel uses
 	 * @param discovery the beans of the channel's application
-	 * @param groups by the name of a lane, {@link #HOME} or {@link #RESERVE}
-	 * @param registeredAtHome whether an instance at home is no suspect
-	 * @param unresolved why an instance has no address; empty if all have one
+	 * @param groups the endpoints, keyed by lane name, {@link #HOME} or {@link #RESERVE}
+	 * @param registeredAtHome whether at least one local instance is not a suspect
+	 * @param unresolved the error of an instance that could not be resolved, or an empty
+	 * string if there is none
 	 */
 	record Lists(String service, Discovery discovery, Map<String, List<Endpoint>> groups, boolean registeredAtHome,
 			String unresolved) {
@@ -219,7 +254,10 @@ final class DiscoveryResolver extends NameResolver {
 
 	}
 
-	/** Knows no application context, so all share it. */
+	/**
+	 * The provider of the resolver. Holds no application state, so all application
+	 * contexts can share it.
+	 */
 	static final class Provider extends NameResolverProvider {
 
 		@Override
@@ -233,7 +271,8 @@ final class DiscoveryResolver extends NameResolver {
 		}
 
 		/**
-		 * The lowest: another resolver of this scheme wins, and DNS stays the default.
+		 * Returns the lowest priority, so that any other resolver for this scheme takes
+		 * precedence and DNS remains the default.
 		 */
 		@Override
 		protected int priority() {

@@ -25,21 +25,30 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The connections of one channel: to all instances at home, and to those of a lane or the
- * reserve once a call has needed them. Used in the channel's synchronization context.
+ * A gRPC {@link LoadBalancer} that manages the connections of one channel. Connects
+ * eagerly to all local instances, and to the instances of a lane or the reserve once a
+ * call has needed them. Confined to the channel's synchronization context.
  */
 final class InstanceConnections extends LoadBalancer {
 
 	static final String POLICY = "roster";
 
-	/** So long a call waits for a connection, if it could go elsewhere: as for HTTP. */
+	/**
+	 * The time for which a call waits for a connection if it could use another instance.
+	 * The same as for HTTP.
+	 */
 	private static final int CONNECT_SECONDS = 2;
 
 	private final Helper helper;
 
+	/**
+	 * The names of the instance groups to which connections are kept.
+	 */
 	private final Set<String> needed = new HashSet<>(Set.of(Lists.HOME));
 
-	/** By the id and the address of the instance. */
+	/**
+	 * The connections, keyed by instance id and address.
+	 */
 	private Map<List<Object>, Link> links = Map.of();
 
 	private @Nullable Lists lists;
@@ -69,6 +78,10 @@ final class InstanceConnections extends LoadBalancer {
 				new FixedResultPicker(PickResult.withError(error)));
 	}
 
+	/**
+	 * Marks a group as needed and connects to its instances. May be called from any
+	 * thread.
+	 */
 	private void need(String group) {
 		this.helper.getSynchronizationContext().execute(() -> {
 			if (this.needed.add(group)) {
@@ -77,7 +90,11 @@ final class InstanceConnections extends LoadBalancer {
 		});
 	}
 
-	/** An instance that has left the list still answers the calls that it has. */
+	/**
+	 * Opens and closes connections to match the needed groups, and publishes a new picker
+	 * and channel state. An instance that is no longer listed still completes its calls
+	 * in progress.
+	 */
 	private void update() {
 		if (this.lists == null) {
 			return;
@@ -99,6 +116,12 @@ final class InstanceConnections extends LoadBalancer {
 		this.helper.updateBalancingState(state, new InstancePicker(this.lists, groups, this.failure));
 	}
 
+	/**
+	 * Ensures that there is a connection to each endpoint, and returns the group for the
+	 * picker.
+	 * @param before the previous connections; those that are reused are removed from this
+	 * map
+	 */
 	private InstancePicker.Group connect(List<Endpoint> endpoints, Map<List<Object>, Link> before) {
 		List<ServiceInstance> instances = new ArrayList<>();
 		IdentityHashMap<ServiceInstance, Subchannel> subchannels = new IdentityHashMap<>();
@@ -130,7 +153,10 @@ final class InstanceConnections extends LoadBalancer {
 
 		private final Subchannel subchannel;
 
-		/** After a failure, it stays a failure until the connection is ready. */
+		/**
+		 * The state of the connection. A failure state is retained during reconnection,
+		 * until the connection is ready.
+		 */
 		private ConnectivityState state = ConnectivityState.CONNECTING;
 
 		private SynchronizationContext.ScheduledHandle timer;
@@ -142,6 +168,10 @@ final class InstanceConnections extends LoadBalancer {
 			this.timer = connect();
 		}
 
+		/**
+		 * Requests a connection, and returns a timer that updates the picker when the
+		 * connect timeout expires.
+		 */
 		private SynchronizationContext.ScheduledHandle connect() {
 			Helper channel = InstanceConnections.this.helper;
 			this.subchannel.requestConnection();
@@ -150,6 +180,10 @@ final class InstanceConnections extends LoadBalancer {
 						channel.getScheduledExecutorService());
 		}
 
+		/**
+		 * Handles a state change of the subchannel and updates the picker. Reconnects if
+		 * the subchannel has become idle, and refreshes name resolution if it has failed.
+		 */
 		private void changed(ConnectivityStateInfo now) {
 			ConnectivityState next = now.getState();
 			if (this.state == ConnectivityState.SHUTDOWN || next == ConnectivityState.CONNECTING) {
@@ -177,7 +211,10 @@ final class InstanceConnections extends LoadBalancer {
 
 	}
 
-	/** Knows no application context, so all share it. */
+	/**
+	 * The provider of the policy. Holds no application state, so all application contexts
+	 * can share it.
+	 */
 	static final class Provider extends LoadBalancerProvider {
 
 		@Override

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Offers a call the instances of its places, in the order that {@link Attempts} gives.
- * Immutable.
+ * Picks the instance for a call by trying its lane, the local data centre and the reserve
+ * in the order that {@link Attempts} determines. Immutable.
  */
 final class InstancePicker extends SubchannelPicker {
 
@@ -29,7 +29,9 @@ final class InstancePicker extends SubchannelPicker {
 
 	private final Map<String, Group> groups;
 
-	/** Why a connection has failed last. */
+	/**
+	 * The status of the most recent connection failure.
+	 */
 	private final Status failure;
 
 	InstancePicker(Lists lists, Map<String, Group> groups, Status failure) {
@@ -66,6 +68,12 @@ final class InstancePicker extends SubchannelPicker {
 		return lastResort(call, offered);
 	}
 
+	/**
+	 * Tries the given groups again, this time including ejected instances. If there is
+	 * still no instance, the call waits while a connection is being established, and
+	 * otherwise fails with {@code UNAVAILABLE}. A service without instances is recorded
+	 * for the call report.
+	 */
 	private PickResult lastResort(ChannelCall call, List<Group> offered) {
 		for (Group group : offered) {
 			PickResult result = call.pick(group, null);
@@ -87,17 +95,23 @@ final class InstancePicker extends SubchannelPicker {
 	}
 
 	/**
-	 * The instances at home, in a lane, or in the reserve.
+	 * The instances of the local data centre, of one lane, or of the reserve.
 	 *
-	 * @param instances those that are connected, or have just begun to connect
-	 * @param ready the connections that are made
-	 * @param connects whether a connection is being made, for however long
-	 * @param need makes the connections; {@code null} once a call has needed them
+	 * @param instances the instances that are connected or have only just started to
+	 * connect
+	 * @param ready the established connections
+	 * @param connects whether any connection is being established, regardless of how long
+	 * it has taken
+	 * @param need the callback that opens the connections, or {@code null} once a call
+	 * has requested them
 	 */
 	record Group(List<ServiceInstance> instances, IdentityHashMap<ServiceInstance, Subchannel> ready, boolean connects,
 			@Nullable Runnable need) {
 
-		/** The connected instances of the same zone and weight. */
+		/**
+		 * Returns the connected instances that have the same zone and weight as the given
+		 * instance.
+		 */
 		List<ServiceInstance> readyLike(ServiceInstance instance) {
 			return this.ready.keySet().stream().filter((other) -> kind(other).equals(kind(instance))).toList();
 		}

@@ -9,11 +9,11 @@ import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.spring.failover.RequestResult;
 
 /**
- * Reports what the caller gets after gRPC's retries. A stream succeeds with its first
- * message.
+ * A {@link ClientCall} that reports the final result that the caller receives after
+ * gRPC's retries. A streaming call counts as successful once its first message arrives.
  *
- * @param <Q> the request
- * @param <A> the answer
+ * @param <Q> the request type
+ * @param <A> the response type
  */
 final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
@@ -56,6 +56,10 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 		}, requestHeaders);
 	}
 
+	/**
+	 * Converts the status to an outcome and reports it. A stream that is cancelled, or
+	 * that exceeds its deadline after receiving headers, is not counted.
+	 */
 	private void report(Status status) {
 		boolean isOpenStream = this.stream && this.hasHeaders;
 		int httpStatus = CallTracer.httpStatus(status);

@@ -1,17 +1,18 @@
 /**
- * Lets a channel of Spring gRPC find a service as {@code discovery:///bikes}.
+ * Service discovery for Spring gRPC channels with a target such as
+ * {@code discovery:///bikes}.
  * <p>
  * <b>A gRPC call finds its instance.</b>
  * <ol>
- * <li>{@code DiscoveryChannels} gives the channel the beans of its application context.
- * gRPC's own registries hold nothing of a context.</li>
- * <li>{@code DiscoveryResolver} tells the channel the instances at home, in lanes and in
- * the reserve, after each change.</li>
+ * <li>{@code DiscoveryChannels} passes the beans of the application context to the
+ * channel. gRPC's global registries hold no reference to a context.</li>
+ * <li>After each change, {@code DiscoveryResolver} supplies the channel with the
+ * instances in the local data centre, in lanes and in the reserve.</li>
  * <li>{@code InstanceConnections} keeps a connection to each instance that calls
  * need.</li>
- * <li>{@code InstancePicker} offers the {@code ChannelCall} its places. There,
- * {@code LeastRequests} chooses as for HTTP. {@code CallTracer} reports how the attempt
- * has ended.</li>
+ * <li>{@code InstancePicker} offers these groups to the {@code ChannelCall} in turn.
+ * Within a group, {@code LeastRequests} chooses an instance as it does for HTTP.
+ * {@code CallTracer} reports the outcome of the attempt.</li>
  * </ol>
  */
 @NullMarked

@@ -12,10 +12,12 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
 /**
- * Runs a method with {@code @Async} in the lane of its caller, whatever its executor is:
- * one advice stands before the change of threads, and one behind it.
+ * Runs {@code @Async} methods in the lane of their caller, regardless of the executor.
+ * One advice captures the lane before the thread switch, and another applies it
+ * afterwards.
  * <p>
- * It has no order, so it runs after the post-processor of {@code @Async}.
+ * This post-processor is unordered, so it runs after the post-processor for
+ * {@code @Async}.
  */
 final class AsyncLanes implements BeanPostProcessor {
 
@@ -37,11 +39,18 @@ final class AsyncLanes implements BeanPostProcessor {
 		return new DefaultPointcutAdvisor(async.getPointcut(), advice);
 	}
 
+	/**
+	 * Stores the calling thread's lane in the invocation and proceeds.
+	 */
 	private static @Nullable Object remember(MethodInvocation call) throws Throwable {
 		((ProxyMethodInvocation) call).setUserAttribute(CurrentLane.KEY, CurrentLane.ofThread());
 		return call.proceed();
 	}
 
+	/**
+	 * Proceeds in the lane that is stored in the invocation, and then restores the
+	 * thread's previous lane.
+	 */
 	private static @Nullable Object enter(MethodInvocation call) throws Throwable {
 		String before = CurrentLane.enter((String) ((ProxyMethodInvocation) call).getUserAttribute(CurrentLane.KEY));
 		try {

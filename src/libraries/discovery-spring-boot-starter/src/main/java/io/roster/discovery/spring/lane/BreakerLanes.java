@@ -16,13 +16,19 @@ import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreaker;
 import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreakerFactory;
 
 /**
- * Runs what a circuit breaker of Spring Cloud protects in the lane of its caller. A
- * breaker has threads of its own, and HTTP interfaces use it without being asked. A
- * reactive breaker is looked up in the lane of its chain, for {@link Resilience4jLanes}.
+ * Runs code that is protected by a Spring Cloud circuit breaker in the lane of its
+ * caller. This is needed because a circuit breaker has its own threads, and HTTP
+ * interface clients use one implicitly. A reactive circuit breaker is looked up in the
+ * lane of its reactive chain, so that {@link Resilience4jLanes} can supply the lane's
+ * copy.
  */
 final class BreakerLanes implements BeanPostProcessor {
 
-	/** Applications inject the factory by its class, so the proxy extends that. */
+	/**
+	 * Wraps a circuit breaker factory in a subclass proxy, because applications inject
+	 * the factory by its class. Other beans, and factories that cannot be subclassed, are
+	 * returned unchanged.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (!(bean instanceof CircuitBreakerFactory || bean instanceof ReactiveCircuitBreakerFactory)
@@ -32,6 +38,10 @@ final class BreakerLanes implements BeanPostProcessor {
 		return SubclassProxies.create(bean, BreakerLanes::create);
 	}
 
+	/**
+	 * Invokes a factory method and, if it returns a circuit breaker, wraps the result to
+	 * propagate the lane.
+	 */
 	private static @Nullable Object create(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();
 		Class<?> type = call.getMethod().getReturnType();
@@ -42,6 +52,9 @@ final class BreakerLanes implements BeanPostProcessor {
 				: result;
 	}
 
+	/**
+	 * A circuit breaker that runs the protected code in the lane of the calling thread.
+	 */
 	private record InLane(CircuitBreaker breaker) implements CircuitBreaker {
 
 		@Override
@@ -52,6 +65,10 @@ final class BreakerLanes implements BeanPostProcessor {
 
 	}
 
+	/**
+	 * A reactive circuit breaker that calls its delegate on subscription, in the lane
+	 * from the Reactor context.
+	 */
 	private record InLaneOfChain(ReactiveCircuitBreaker breaker) implements ReactiveCircuitBreaker {
 
 		@Override

@@ -38,6 +38,10 @@ final class CacheLanes implements BeanPostProcessor {
 		};
 	}
 
+	/**
+	 * Invokes a method of the key generator, and appends the request's lane if the result
+	 * is a cache key.
+	 */
 	private static @Nullable Object addLane(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();
 		if (result instanceof String key && ClassUtils.hasMethod(CacheKeyGenerator.class, call.getMethod())) {
@@ -53,6 +57,10 @@ final class CacheLanes implements BeanPostProcessor {
 		return result;
 	}
 
+	/**
+	 * Returns the key suffix for the lane in the request's baggage, or an empty string if
+	 * there is no lane.
+	 */
 	private static String laneOf(ServerHttpRequest request) {
 		return Lanes.registeredName("", Baggage.lane(request.getHeaders().getOrEmpty(Baggage.HEADER)));
 	}

@@ -14,17 +14,22 @@ import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 /**
- * A chain that a thread in a lane subscribes to stays in this lane on other threads.
+ * A publisher that adds the subscribing thread's lane to the Reactor context, so that a
+ * reactive chain stays in that lane on other threads. A lane that is already in the
+ * context is kept.
  * <p>
- * With automatic context propagation, {@code contextWrite} and {@code Operators.lift}
- * clear all thread-locals that the context lacks, such as the user of Spring Security.
- * This publisher only adds the lane.
+ * {@code contextWrite} and {@code Operators.lift} cannot be used: with automatic context
+ * propagation, they clear all thread-locals that the context lacks, such as Spring
+ * Security's current user.
  */
 record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePublisher<Object>, Scannable {
 
 	private static volatile boolean followed;
 
-	/** The hook comes with the first lane, so that other applications do not pay. */
+	/**
+	 * Installs the global Reactor hook if necessary. This is deferred until a thread
+	 * first enters a lane, so that applications without lanes have no overhead.
+	 */
 	static void follow() {
 		if (!followed) {
 			Hooks.onLastOperator(CurrentLane.KEY, ChainInLane::ofThread);
@@ -32,13 +37,20 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 		}
 	}
 
+	/**
+	 * Wraps a {@code Mono} or {@code Flux} if the current thread is in a lane, and
+	 * otherwise returns the publisher unchanged.
+	 */
 	private static Publisher<Object> ofThread(Publisher<Object> chain) {
 		String lane = CurrentLane.ofThread();
 		return (lane != null && (chain instanceof Mono || chain instanceof Flux))
 				? new ChainInLane((CorePublisher<Object>) chain, lane) : chain;
 	}
 
-	/** Reactor decides by the attributes whether it restores thread-locals. */
+	/**
+	 * Returns the attribute of the wrapped publisher. Reactor uses these attributes to
+	 * decide whether to restore thread-locals.
+	 */
 	@Override
 	@SuppressWarnings("rawtypes")
 	public @Nullable Object scanUnsafe(Attr key) {
@@ -57,6 +69,9 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 				: new WithContext(subscriber, context.put(CurrentLane.KEY, this.lane)));
 	}
 
+	/**
+	 * A subscriber that forwards all signals and exposes a different context.
+	 */
 	private record WithContext(Subscriber<Object> actual, Context currentContext) implements CoreSubscriber<Object> {
 
 		@Override

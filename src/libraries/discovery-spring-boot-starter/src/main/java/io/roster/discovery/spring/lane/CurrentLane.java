@@ -7,12 +7,15 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /**
- * The lane in which the application's calls are: that of the request that it serves, or
- * else {@code roster.lane}. Inject this bean to pass the lane on where Roster does not.
+ * Provides the lane for the application's outgoing calls: the lane of the request being
+ * served or, if there is none, the value of {@code roster.lane}. Inject this bean to
+ * propagate the lane where Roster does not do so automatically.
  */
 public final class CurrentLane {
 
-	/** In Reactor's context, and for Micrometer's context propagation. */
+	/**
+	 * The key of the lane in the Reactor context and in Micrometer's context propagation.
+	 */
 	static final String KEY = CurrentLane.class.getName();
 
 	private static final ThreadLocal<@Nullable String> OF_THREAD = new ThreadLocal<>();
@@ -24,16 +27,16 @@ public final class CurrentLane {
 	}
 
 	/**
-	 * The lane of this instance.
-	 * @return {@code roster.lane}, or {@code null} for none
+	 * Returns the lane of this instance.
+	 * @return the value of {@code roster.lane}, or {@code null} if it is not set
 	 */
 	public @Nullable String own() {
 		return this.own;
 	}
 
 	/**
-	 * The lane of this thread.
-	 * @return its name, or {@code null} for none
+	 * Returns the lane of the current thread, falling back to the lane of this instance.
+	 * @return the name of the lane, or {@code null} if there is none
 	 */
 	public @Nullable String get() {
 		String lane = OF_THREAD.get();
@@ -41,21 +44,27 @@ public final class CurrentLane {
 	}
 
 	/**
-	 * The lane of a reactive chain.
-	 * @param context from {@link Mono#deferContextual}
-	 * @return its name, or {@code null} for none
+	 * Returns the lane of a reactive chain, falling back to the lane of this instance.
+	 * @param context the context of the chain, as provided by
+	 * {@link Mono#deferContextual}
+	 * @return the name of the lane, or {@code null} if there is none
 	 */
 	public @Nullable String get(ContextView context) {
 		return context.getOrDefault(KEY, this.own);
 	}
 
+	/**
+	 * Returns the lane that is bound to the current thread, without any fallback.
+	 */
 	static @Nullable String ofThread() {
 		return OF_THREAD.get();
 	}
 
 	/**
-	 * Puts this thread into a lane.
-	 * @return the lane before, with which to call this again at the end
+	 * Binds a lane to the current thread, and ensures that reactive chains inherit it.
+	 * @param lane the lane, or {@code null} to clear the binding
+	 * @return the previous lane, which the caller must restore by calling this method
+	 * again
 	 */
 	static @Nullable String enter(@Nullable String lane) {
 		String before = OF_THREAD.get();
@@ -69,7 +78,10 @@ public final class CurrentLane {
 		return before;
 	}
 
-	/** Does some work on this thread, in a lane or in none. */
+	/**
+	 * Calls the supplier with the given lane (or none) bound to the current thread, and
+	 * then restores the previous lane.
+	 */
 	static <T extends @Nullable Object> T in(@Nullable String lane, Supplier<T> work) {
 		String before = enter(lane);
 		try {

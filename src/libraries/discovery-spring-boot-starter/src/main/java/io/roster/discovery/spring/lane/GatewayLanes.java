@@ -12,18 +12,26 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
- * Sends the lane of a request on from the WebFlux gateway. Its tracing removes the header
- * {@code baggage} after all filters, and writes what the thread knows, which is usually
- * nothing. So the client writes the lane again.
+ * Forwards the lane of a request from the WebFlux gateway. After all filters have run,
+ * the gateway's tracing replaces the {@code baggage} header with the current thread's
+ * baggage, which is usually empty. This class therefore makes the HTTP client write the
+ * lane again.
  */
 final class GatewayLanes implements GlobalFilter, Ordered, HttpClientCustomizer {
 
-	/** After the filters of the route, which may change the header. */
+	/**
+	 * Returns an order that follows the route's filters, which may change the header.
+	 */
 	@Override
 	public int getOrder() {
 		return Ordered.LOWEST_PRECEDENCE - 2;
 	}
 
+	/**
+	 * Stores the lane from the baggage header in the Reactor context for the HTTP client.
+	 * If a filter has changed the lane, also marks the response as private to keep it out
+	 * of the response cache.
+	 */
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
 		String lane = Baggage.lane(exchange.getRequest().getHeaders().getOrEmpty(Baggage.HEADER));

@@ -4,8 +4,8 @@ import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Micrometer's context propagation carry the lane, as it carries traces. It finds
- * this class by {@link java.util.ServiceLoader}.
+ * A {@link ThreadLocalAccessor} that lets Micrometer propagate the lane between threads,
+ * as it does for traces. Loaded through {@link java.util.ServiceLoader}.
  */
 public final class LaneAccessor implements ThreadLocalAccessor<String> {
 

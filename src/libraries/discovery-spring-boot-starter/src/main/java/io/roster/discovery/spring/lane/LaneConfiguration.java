@@ -14,8 +14,9 @@ import org.springframework.context.annotation.Import;
 import org.springframework.util.ClassUtils;
 
 /**
- * The beans for lanes. Every application passes the lane of a request on, also if it is
- * in no lane itself, unless {@code roster.lanes.enabled} is false.
+ * Configuration for lanes. Unless {@code roster.lanes.enabled} is {@code false}, every
+ * application propagates the lane of a request, even if the application itself is not in
+ * a lane.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LaneProperties.class)
@@ -24,11 +25,17 @@ public final class LaneConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(LaneConfiguration.class);
 
-	/** Spring Cloud Gateway has one of these beans, unless it is turned off. */
+	/**
+	 * The bean types that indicate an enabled Spring Cloud Gateway.
+	 */
 	private static final List<String> GATEWAYS = List.of(
 			"org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange",
 			"org.springframework.cloud.gateway.handler.FilteringWebHandler");
 
+	/**
+	 * Creates the {@link CurrentLane}. If lanes are disabled, rejects properties that
+	 * require them, and logs a warning if the application is a gateway.
+	 */
 	@Bean
 	CurrentLane rosterCurrentLane(LaneProperties properties, ApplicationContext context) {
 		if (!properties.lanes().enabled()) {
@@ -45,6 +52,10 @@ public final class LaneConfiguration {
 		return new CurrentLane(own);
 	}
 
+	/**
+	 * Returns the value of {@code roster.lanes.gateway} or, if it is not set, whether the
+	 * context contains a Spring Cloud Gateway.
+	 */
 	static boolean isGateway(LaneProperties properties, ApplicationContext context) {
 		return Objects.requireNonNullElseGet(properties.lanes().gateway(), () -> hasGateway(context));
 	}

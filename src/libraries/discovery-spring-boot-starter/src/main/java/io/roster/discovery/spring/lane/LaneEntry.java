@@ -23,13 +23,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
 
-/** Decides the lane of a request that the application serves. */
+/**
+ * Determines the lane of an incoming request.
+ */
 final class LaneEntry implements AutoCloseable {
 
-	/** Tracing makes baggage of this header, if it is among its remote fields. */
+	/**
+	 * The name of a header that tracing converts to baggage if it is configured as a
+	 * remote field.
+	 */
 	static final String FIELD = "lane";
 
-	/** Whether a value of {@link #FIELD} could move a request into a lane. */
+	/**
+	 * Tests whether a value of the {@link #FIELD} header could move a request into a
+	 * lane.
+	 */
 	private final Predicate<String> becomesLane;
 
 	private final @Nullable String own;
@@ -38,10 +46,16 @@ final class LaneEntry implements AutoCloseable {
 
 	private final Set<String> allowed;
 
-	/** Only a gateway has one. */
+	/**
+	 * The mirror of the lanes' traffic shares, or {@code null} if this application is not
+	 * a gateway.
+	 */
 	private final @Nullable Mirror mirror;
 
-	/** Gateways begin at different numbers, so that their first requests are no rule. */
+	/**
+	 * The request counter for splitting traffic. Starts at a random value, so that
+	 * gateways do not all assign their first requests alike.
+	 */
 	private final AtomicLong requests = new AtomicLong(ThreadLocalRandom.current().nextLong());
 
 	private volatile Shares shares = Shares.NONE;
@@ -54,15 +68,20 @@ final class LaneEntry implements AutoCloseable {
 		this.mirror = isGateway ? follow(coordination.mirror(Shares.PATH, MirrorOptions.withData())) : null;
 	}
 
+	/**
+	 * Subscribes to the mirror to keep the traffic shares up to date, and returns the
+	 * mirror.
+	 */
 	private Mirror follow(Mirror mirror) {
 		Subscription unused = mirror.subscribe((event) -> this.shares = Shares.in(mirror.snapshot()));
 		return mirror;
 	}
 
 	/**
-	 * Decides once for a request.
-	 * @param headers finds the lines of a header by its name
-	 * @param cookies finds the value of a cookie by its name
+	 * Determines the lane of a request, and the header changes that make the request
+	 * consistent with that lane. Must be called only once per request.
+	 * @param headers a function that returns the values of a header
+	 * @param cookies a function that returns the value of a cookie
 	 */
 	Decision decide(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
 		List<String> baggage = headers.apply(Baggage.HEADER);
@@ -81,10 +100,18 @@ final class LaneEntry implements AutoCloseable {
 		return new Decision(lane, corrected);
 	}
 
+	/**
+	 * Returns whether a request may ask for the given lane. Only gateways restrict lanes.
+	 */
 	private boolean isAllowed(String lane) {
 		return this.mirror == null || this.allowed.contains(lane) || this.allowed.contains(LaneProperties.Entry.ALL);
 	}
 
+	/**
+	 * Assigns a lane according to the traffic shares: per user if the sticky header or
+	 * cookie is present, and otherwise per request.
+	 * @return the lane, or {@code null} for the normal instances
+	 */
 	private @Nullable String draw(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
 		Shares now = this.shares;
 		if (now.lanes().isEmpty()) {
@@ -109,10 +136,11 @@ final class LaneEntry implements AutoCloseable {
 	}
 
 	/**
-	 * Where a request goes.
+	 * The lane that was determined for a request.
 	 *
-	 * @param lane its lane, {@code null} for none
-	 * @param headers the new lines of the headers that change; none removes a header
+	 * @param lane the lane, or {@code null} for none
+	 * @param headers the new values of the headers to change; an empty list removes the
+	 * header
 	 */
 	record Decision(@Nullable String lane, Map<String, List<String>> headers) {
 

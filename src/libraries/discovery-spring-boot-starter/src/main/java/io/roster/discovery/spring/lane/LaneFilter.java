@@ -23,8 +23,11 @@ import org.springframework.web.context.request.async.WebAsyncUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.WebUtils;
 
-/** Serves a servlet request in its lane. */
-// Before the filter that begins a trace.
+/**
+ * A servlet filter that binds the lane of a request to the processing thread and corrects
+ * the request's lane headers.
+ */
+// Runs before the filter that starts a trace.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class LaneFilter extends OncePerRequestFilter {
 
@@ -61,6 +64,11 @@ final class LaneFilter extends OncePerRequestFilter {
 		}
 	}
 
+	/**
+	 * Returns the lane decision for a request. On the first dispatch, the decision is
+	 * stored as a request attribute, and an interceptor is registered to carry the lane
+	 * into asynchronous processing.
+	 */
 	private LaneEntry.Decision decide(HttpServletRequest request) {
 		LaneEntry.Decision decision = this.entry.decide((name) -> Collections.list(request.getHeaders(name)),
 				(name) -> {
@@ -74,7 +82,10 @@ final class LaneFilter extends OncePerRequestFilter {
 		return decision;
 	}
 
-	/** For a controller that returns a {@link Callable}, or streams its answer. */
+	/**
+	 * Binds the lane to the thread that runs a controller's {@link Callable} or streams
+	 * its response.
+	 */
 	private record InLane(String lane) implements CallableProcessingInterceptor {
 
 		@Override
@@ -89,6 +100,10 @@ final class LaneFilter extends OncePerRequestFilter {
 
 	}
 
+	/**
+	 * A request wrapper that overrides the given headers, and hides those that have no
+	 * values.
+	 */
 	private static final class WithHeaders extends HttpServletRequestWrapper {
 
 		private final Map<String, List<String>> headers;

@@ -11,8 +11,9 @@ import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
 /**
- * Serves a request of WebFlux in its lane. A {@code WebFilter} would come after the
- * beginning of the trace.
+ * Stores the lane of a WebFlux request in the Reactor context and corrects the request's
+ * lane headers. A {@code WebFilter} is not used, because it would run after the trace has
+ * started.
  */
 record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 
@@ -29,6 +30,10 @@ record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 		};
 	}
 
+	/**
+	 * Returns the request with the given headers replaced. A header without values is
+	 * removed.
+	 */
 	private static ServerHttpRequest withHeaders(ServerHttpRequest request, Map<String, List<String>> changed) {
 		return changed.isEmpty() ? request : request.mutate().headers((headers) -> changed.forEach((name, lines) -> {
 			headers.remove(name);

@@ -10,7 +10,11 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Serves a gRPC call in its lane. Each of its events may come on another thread. */
+/**
+ * A gRPC server interceptor that runs a call in its lane and corrects the call's lane
+ * headers. The lane is bound separately for each event, because events may arrive on
+ * different threads.
+ */
 record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 
 	@Override
@@ -34,6 +38,10 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 		return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
 	}
 
+	/**
+	 * A listener that binds the lane to the current thread while its delegate handles an
+	 * event.
+	 */
 	private static final class InLane<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
 
 		private final String lane;

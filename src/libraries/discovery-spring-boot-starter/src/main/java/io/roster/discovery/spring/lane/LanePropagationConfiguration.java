@@ -29,7 +29,8 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The filters and proxies that carry the lane of a request to the application's calls.
+ * Configuration for the filters and proxies that propagate the lane of an incoming
+ * request to the application's outgoing calls.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty(name = "roster.lanes.enabled", matchIfMissing = true)
@@ -86,6 +87,10 @@ final class LanePropagationConfiguration {
 			return new CacheLanes();
 		}
 
+		/**
+		 * Creates a listener that warns about services for which the gateway's discovery
+		 * locator creates no route because they run only in a lane.
+		 */
 		@Bean
 		@ConditionalOnProperty("spring.cloud.gateway.server.webflux.discovery.locator.enabled")
 		ApplicationListener<HeartbeatEvent> rosterMissingRoutes(OtherLanes lanes) {

@@ -12,15 +12,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * The lane of this application, and how a gateway lets requests into lanes.
+ * Configuration properties for the lane of this application and for assigning requests to
+ * lanes.
  *
- * @param lane the lane of this instance, such as anna or canary. The instance gets only
- * requests of this lane
- * @param lanes how requests enter lanes
+ * @param lane the lane of this instance, such as anna or canary. The instance receives
+ * only requests in this lane
+ * @param lanes how requests are assigned to lanes
  */
 @ConfigurationProperties("roster")
 record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 
+	/**
+	 * Returns the validated lane of this instance, or {@code null} if none is set.
+	 */
 	@Nullable String ownLane() {
 		return (this.lane == null || this.lane.isBlank()) ? null : require("roster.lane", this.lane);
 	}
@@ -38,11 +42,18 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 		}
 	}
 
+	/**
+	 * Creates the exception for a property that cannot be used while lanes are disabled.
+	 */
 	private static RuntimeException needsLanes(String property, @Nullable Object value) {
 		return new InvalidConfigurationPropertyValueException(property, value,
 				"It cannot work with roster.lanes.enabled=false. Remove one of the two properties.");
 	}
 
+	/**
+	 * Validates and returns a lane name, reporting an invalid name as an error in the
+	 * given property.
+	 */
 	private static String require(String property, String lane) {
 		try {
 			return Lanes.require(lane);
@@ -53,21 +64,26 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 	}
 
 	/**
-	 * How requests enter lanes.
+	 * Properties for assigning requests to lanes.
 	 *
-	 * @param enabled whether this application reads the lane of a request, and passes it
-	 * on
-	 * @param gateway whether requests come from outside to this application. By default
+	 * @param enabled whether this application reads and propagates the lane of a request
+	 * @param gateway whether this application receives requests from outside. Defaults to
 	 * true with Spring Cloud Gateway
-	 * @param allowed the lanes that a request to a gateway may ask for; * for all
-	 * @param stickyHeader a header that names the user, who then stays in a share
-	 * @param stickyCookie a cookie that names the user, where the header is missing
+	 * @param allowed the lanes that a request to a gateway may ask for. Use * to allow
+	 * all lanes
+	 * @param stickyHeader the header that identifies the user, so that all requests of a
+	 * user fall into the same traffic share
+	 * @param stickyCookie the cookie that identifies the user if the header is missing
 	 */
 	record Entry(@DefaultValue("true") boolean enabled, @Nullable Boolean gateway, @DefaultValue List<String> allowed,
 			@Nullable String stickyHeader, @Nullable String stickyCookie) {
 
 		static final String ALL = "*";
 
+		/**
+		 * Returns the validated names of the allowed lanes, which may include the
+		 * wildcard.
+		 */
 		Set<String> allowedLanes() {
 			return this.allowed.stream()
 				.map((lane) -> lane.equals(ALL) ? lane : require("roster.lanes.allowed", lane))

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The lanes that have instances, without the lane of this instance. Thread-safe. */
+/**
+ * Tracks the lanes that have instances, excluding the lane of this instance. Thread-safe.
+ */
 final class OtherLanes {
 
 	private static final Logger logger = LoggerFactory.getLogger(OtherLanes.class);
@@ -22,7 +24,10 @@ final class OtherLanes {
 
 	private final @Nullable String own;
 
-	/** With the revision of the directory that they are from. */
+	/**
+	 * The cached lane names, paired with the directory revision from which they were
+	 * computed.
+	 */
 	private volatile Map.Entry<String, Set<String>> running = Map.entry("", Set.of());
 
 	private List<String> withoutRoute = List.of();
@@ -32,6 +37,9 @@ final class OtherLanes {
 		this.own = lane.own();
 	}
 
+	/**
+	 * Returns the names of the other lanes that currently have instances.
+	 */
 	Set<String> running() {
 		String revision = this.directory.revision();
 		Map.Entry<String, Set<String>> known = this.running;
@@ -45,7 +53,11 @@ final class OtherLanes {
 		return known.getValue();
 	}
 
-	/** A route of the locator would also take normal requests from other routes. */
+	/**
+	 * Logs a warning for each service that runs only in a lane, unless the previous call
+	 * already found it. The gateway's discovery locator creates no route for such a
+	 * service, because that route would also take normal requests away from other routes.
+	 */
 	synchronized void logMissingRoutes() {
 		Set<String> names = names().collect(Collectors.toSet());
 		List<String> missing = names.stream().filter((name) -> !names.contains(Lanes.serviceOf(name))).toList();

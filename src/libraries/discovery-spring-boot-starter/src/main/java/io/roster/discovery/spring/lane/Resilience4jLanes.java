@@ -27,15 +27,19 @@ import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives a thread in a lane its own copy of each circuit breaker and bulkhead that it
- * takes from a registry. The copies are in no registry, so health and meters ignore them.
- * A lane without instances has only normal calls, and gets no copies.
+ * Proxies Resilience4j registries so that each lane gets its own copy of every circuit
+ * breaker and bulkhead that its threads look up. The copies are not registered, so they
+ * affect neither health nor metrics. A lane without instances gets no copies, because all
+ * of its calls go to the normal instances.
  */
 final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(Resilience4jLanes.class);
 
-	/** By name, because an application may lack the classes of bulkheads. */
+	/**
+	 * The registry methods to intercept. Matched by name, because the bulkhead classes
+	 * may not be on the class path.
+	 */
 	private static final Set<String> LOOKUPS = Set.of("circuitBreaker", "bulkhead");
 
 	private final Map<Key, Object> copies = new ConcurrentHashMap<>();
@@ -68,6 +72,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		return proxy.getProxy(bean.getClass().getClassLoader());
 	}
 
+	/**
+	 * Returns whether the type has a method that looks up a circuit breaker or bulkhead
+	 * by name.
+	 */
 	private static boolean hasLookup(Class<?> type) {
 		return LOOKUPS.stream().anyMatch((lookup) -> ClassUtils.hasMethod(type, lookup, String.class));
 	}
@@ -85,6 +93,12 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		return this.beans.getBeanDefinition(name).getResolvableType().toClass().isInterface();
 	}
 
+	/**
+	 * Invokes a registry method, and substitutes the lane's copy for a circuit breaker or
+	 * bulkhead if the current thread is in another lane that has instances. A circuit
+	 * breaker whose state was set manually is not substituted. Creating a copy also
+	 * discards the copies of lanes that no longer have instances.
+	 */
 	private @Nullable Object lookUp(MethodInvocation call) throws Throwable {
 		Object normal = call.proceed();
 		String lane = CurrentLane.ofThread();
@@ -99,7 +113,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		return this.copies.computeIfAbsent(key, Key::copy);
 	}
 
-	/** No call changes these states. */
+	/**
+	 * Returns whether the object is a circuit breaker in a manually set state, which the
+	 * outcome of calls never changes.
+	 */
 	private static boolean isSetByHand(Object normal) {
 		return normal instanceof CircuitBreaker breaker && switch (breaker.getState()) {
 			case FORCED_OPEN, DISABLED, METRICS_ONLY -> true;
@@ -107,6 +124,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		};
 	}
 
+	/**
+	 * Removes the copies of all lanes other than the given ones, and closes their thread
+	 * pools.
+	 */
 	private void keepOnly(Set<String> running) throws Exception {
 		for (Key key : Set.copyOf(this.copies.keySet())) {
 			if (!running.contains(key.lane()) && this.copies.remove(key) instanceof AutoCloseable threads) {
@@ -122,6 +143,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 
 	private record Key(Object normal, String lane) {
 
+		/**
+		 * Creates a circuit breaker or bulkhead named {@code name@lane} with the
+		 * configuration of the original.
+		 */
 		Object copy() {
 			if (this.normal instanceof CircuitBreaker breaker) {
 				return CircuitBreaker.of(breaker.getName() + '@' + this.lane, breaker.getCircuitBreakerConfig());

@@ -33,12 +33,14 @@ public final class SubclassProxies {
 	}
 
 	/**
-	 * Creates a proxy that extends the class of the target.
-	 * @param contract the interface whose methods go to the decorator
+	 * Creates a subclass proxy of the target that routes the methods of an interface to a
+	 * decorator.
+	 * @param contract the interface whose methods are routed to the decorator
 	 * @param target the decorated object
 	 * @param decorator the decorator
-	 * @param otherMethods intercepts all other calls on their way to the target
-	 * @return the proxy, or the decorator if the target's class cannot be extended
+	 * @param otherMethods the interceptor for all other calls to the target
+	 * @return the proxy, or the decorator itself if the target's class cannot be extended
+	 * or has a public final method
 	 */
 	public static <T> T decorate(Class<T> contract, T target, T decorator, MethodInterceptor otherMethods) {
 		Class<?> type = ClassUtils.getUserClass(target);
@@ -56,7 +58,11 @@ public final class SubclassProxies {
 		return contract.cast(proxy);
 	}
 
-	/** A final method would run on the proxy, whose fields are not initialized. */
+	/**
+	 * Returns whether the type has a public final method other than those of
+	 * {@code Object}. Such a method would run on the proxy, whose fields are not
+	 * initialized.
+	 */
 	private static boolean hasFinalMethod(Class<?> type) {
 		return Stream.of(type.getMethods())
 			.filter((method) -> method.getDeclaringClass() != Object.class)

@@ -32,20 +32,23 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /**
- * Registers this application: usually one instance. Spring Cloud adds an instance when
- * the web server listens. It is registered when the application is ready for the first
- * time. From then on, its status follows the readiness and the health of the application.
- * After a stop, only a new start registers it again.
+ * Manages the registration of this application, which usually has a single instance.
+ * Spring Cloud adds the instance when the web server starts listening, and this class
+ * registers it when the application first becomes ready. From then on, the instance's
+ * status follows the application's readiness and health. After a stop, the instance is
+ * not registered again until the application restarts.
  * <p>
- * In a hierarchy of application contexts, one context serves the application: the one
- * that starts the first server to register. Until then, it is the first context with
- * discovery. All other contexts change nothing.
+ * In a hierarchy of application contexts, only the <em>serving context</em> affects the
+ * registration. This is the context that starts the first server to be registered or,
+ * until then, the first context with discovery.
  */
 final class ApplicationRegistration implements RegisteredInstance, PauseHandler {
 
 	private static final Logger logger = LoggerFactory.getLogger(ApplicationRegistration.class);
 
-	/** RFC 1123, section 2.1: what the host of a URI may be. */
+	/**
+	 * The pattern of a valid URI host name (RFC 1123, section 2.1).
+	 */
 	private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
 	private static final String REASON_KEY = InstanceData.STATUS_KEY + "_reason";
@@ -58,25 +61,37 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 
 	private final @Nullable String lane;
 
-	/** By the id that Spring Cloud gave them. */
+	/**
+	 * The added instances, keyed by the id that Spring Cloud assigned.
+	 */
 	private final Map<String, AddedInstance> instances = new LinkedHashMap<>();
 
-	/** The first one with discovery. Its child contexts close before it. */
+	/**
+	 * The first context with discovery. Its child contexts close before it does.
+	 */
 	private final ConfigurableApplicationContext firstContext;
 
 	private ConfigurableApplicationContext servingContext;
 
 	private boolean hasServer;
 
-	/** Of the web server in the serving context. */
+	/**
+	 * The port of the serving context's web server, if any.
+	 */
 	private @Nullable Integer localPort;
 
+	/**
+	 * Whether the serving context has been ready at least once.
+	 */
 	private boolean ready;
 
 	private boolean refusing;
 
 	private boolean paused;
 
+	/**
+	 * The reason why the application is unhealthy, or {@code null} if it is healthy.
+	 */
 	private @Nullable String ill;
 
 	private boolean healthKnown = true;
@@ -94,7 +109,8 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Adds an instance, or replaces the description of one.
+	 * Adds or updates an instance, and writes it to the registry if the application is
+	 * ready. Logs a warning if the name of a new instance is not a valid host name.
 	 * @throws IllegalArgumentException if the name or the data is not valid
 	 */
 	synchronized void put(ServiceInstance<ZookeeperInstance> instance) {
@@ -113,6 +129,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		reconcile(added);
 	}
 
+	/**
+	 * Removes an instance, and deregisters it if it is registered.
+	 */
 	synchronized void remove(ServiceInstance<ZookeeperInstance> instance) {
 		AddedInstance added = this.instances.remove(instance.getId());
 		if (added != null && added.registration != null) {
@@ -126,10 +145,12 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * A server has started. The first one counts, until its context closes. If the
-	 * application was registered at a port before a web server listened there, this web
-	 * server is the first one.
-	 * @param port the port of a web server of Spring Boot, {@code null} for any other
+	 * Records that a server has started, and makes its context the serving context unless
+	 * another active context already has a server. As an exception, a web server takes
+	 * over if the application was registered at its port before any web server was
+	 * listening there.
+	 * @param port the port of a Spring Boot web server, or {@code null} for any other
+	 * server
 	 */
 	synchronized void serverStarted(ConfigurableApplicationContext context, @Nullable Integer port) {
 		if (context != this.servingContext) {
@@ -143,11 +164,17 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		this.localPort = port;
 	}
 
+	/**
+	 * Records the port of the gRPC server and updates the registered instances.
+	 */
 	synchronized void grpcServerStarted(int port) {
 		this.ownData.grpcServerStarted(port);
 		reconcileAll();
 	}
 
+	/**
+	 * Returns whether any added instance uses the given port as its plain or TLS port.
+	 */
 	private boolean isRegisteredAt(@Nullable Integer port) {
 		return port != null && this.instances.values()
 			.stream()
@@ -155,6 +182,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 			.anyMatch((each) -> port.equals(each.getPort()) || port.equals(each.getSslPort()));
 	}
 
+	/**
+	 * Returns whether a server has started and the serving context is still active.
+	 */
 	synchronized boolean hasServer() {
 		return this.hasServer && this.servingContext.isActive();
 	}
@@ -164,20 +194,23 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Whether the application must deregister because a context stops. If the application
-	 * has deregistered already, it need not.
+	 * Returns whether the application must deregister because the given context is
+	 * stopping. This is the case if it has not deregistered yet, and either the context
+	 * is the serving context or {@link #firstContext} is closing.
 	 * <p>
-	 * When {@link #firstContext} closes, its child contexts close too, also the one that
-	 * serves the application. So the first context deregisters it before that.
+	 * Closing the first context also closes its children, including the serving context,
+	 * so the first context deregisters the application beforehand.
 	 */
 	synchronized boolean needsDeregistration(ApplicationContext stopping) {
 		return !this.stopped && (isServedBy(stopping) || this.firstContext.isClosed());
 	}
 
 	/**
-	 * Deregisters all instances. Does not block.
-	 * @return completes when the ensemble has confirmed that the instances are gone, with
-	 * whether there were any; exceptionally when it does not answer
+	 * Deregisters all instances and suspends registration until a restart. Does not
+	 * block.
+	 * @return a future that completes when the ensemble has confirmed the removal, with
+	 * {@code true} if there was any instance to remove. The future fails if the ensemble
+	 * does not respond
 	 */
 	synchronized CompletableFuture<Boolean> deregisterAll() {
 		this.stopped = true;
@@ -186,7 +219,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return CompletableFuture.allOf(gone.toArray(CompletableFuture[]::new)).thenApply((done) -> !gone.isEmpty());
 	}
 
-	/** The application has started again. */
+	/**
+	 * Registers the instances again if the application had been stopped.
+	 */
 	synchronized void restarted() {
 		if (this.stopped) {
 			this.stopped = false;
@@ -198,6 +233,11 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return this.instances.values().stream().map((added) -> added.registration).filter(Objects::nonNull);
 	}
 
+	/**
+	 * Applies a readiness change to the instances. Ignores events from other contexts,
+	 * and the {@code REFUSING_TRAFFIC} event of a closing context that is about to
+	 * deregister.
+	 */
 	@EventListener
 	synchronized void readinessChanged(AvailabilityChangeEvent<ReadinessState> event) {
 		boolean accepts = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
@@ -210,8 +250,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * From {@code /actuator/pause} on, the application is out of service, whatever its
-	 * readiness and its health are. It stays registered, so an operator's status stays.
+	 * Takes the application out of service in response to {@code /actuator/pause},
+	 * regardless of its readiness and health. The instances stay registered, so a status
+	 * set by an operator is preserved.
 	 */
 	@Override
 	public synchronized void pause() {
@@ -225,16 +266,21 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		reconcileAll();
 	}
 
-	/** Events of child contexts come here too. */
+	/**
+	 * Returns whether an event applies to the registration, that is, whether its source
+	 * is the serving context or is not a context at all. The check is needed because
+	 * listeners also receive the events of child contexts.
+	 */
 	boolean follows(AvailabilityChangeEvent<ReadinessState> event) {
 		return !(event.getSource() instanceof ApplicationContext) || isServedBy(event.getSource());
 	}
 
 	/**
-	 * Whether this thread closes a context. Spring Boot's web contexts publish
-	 * REFUSING_TRAFFIC as the first step of a close, while they are still active. To
-	 * write that status would delay the deregistration, which follows at once. Only the
-	 * call stack tells this event from one that the application publishes.
+	 * Returns whether the current thread is closing an application context. Spring Boot's
+	 * web contexts publish {@code REFUSING_TRAFFIC} as the first step of closing, while
+	 * they are still active. Writing that status would delay the deregistration that
+	 * immediately follows. Only the call stack distinguishes this event from one that the
+	 * application publishes.
 	 */
 	private static boolean isClosing() {
 		return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -242,15 +288,19 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 					&& ApplicationContext.class.isAssignableFrom(frame.getDeclaringClass())));
 	}
 
-	/** A child context without auto-configuration has no such bean. */
+	/**
+	 * Returns whether the source is a context with a {@link GracefulDeregistration} bean.
+	 * A child context without auto-configuration has no such bean.
+	 */
 	private static boolean deregisters(Object source) {
 		return source instanceof ApplicationContext context
 				&& context.getBeanNamesForType(GracefulDeregistration.class, false, false).length > 0;
 	}
 
 	/**
-	 * From now on, nothing is registered before the health is known. If a server runs
-	 * already, it is a child context that asks, and its health does not count.
+	 * Defers registration until the first health result is available. Has no effect if a
+	 * server is already running, because the caller is then a child context, whose health
+	 * is irrelevant.
 	 */
 	synchronized void requireHealth() {
 		if (!hasServer()) {
@@ -259,8 +309,10 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * The health has been checked.
-	 * @param illness what is wrong, {@code null} for nothing
+	 * Records the result of a health check. Updates the instances on the first result,
+	 * and whenever the application switches between healthy and unhealthy.
+	 * @param illness the reason why the application is unhealthy, or {@code null} if it
+	 * is healthy
 	 */
 	synchronized void healthChanged(@Nullable String illness) {
 		boolean news = !this.healthKnown || (this.ill == null) != (illness == null);
@@ -271,12 +323,20 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 	}
 
-	/** Also runs when the metadata or the address may have changed. */
+	/**
+	 * Brings the registrations of all instances up to date. Also called when the metadata
+	 * or the address may have changed.
+	 */
 	@EventListener(EnvironmentChangeEvent.class)
 	synchronized void reconcileAll() {
 		this.instances.values().forEach(this::reconcile);
 	}
 
+	/**
+	 * Registers an instance, or updates its registration if its data or status has
+	 * changed. Does nothing before the application is ready and its health is known, or
+	 * after it has stopped.
+	 */
 	private void reconcile(AddedInstance added) {
 		if (!this.ready || !this.healthKnown || this.stopped) {
 			return;
@@ -291,11 +351,15 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 					effective, options(added.instance));
 		}
 		else if (!effective.equals(added.registration.data())) {
-			// written again and again by the registrar until it stands
+			// The registrar retries the write until it succeeds.
 			CompletableFuture<Void> unused = added.registration.update((before) -> effective);
 		}
 	}
 
+	/**
+	 * Returns why the application is out of service (paused, refusing traffic or
+	 * unhealthy), or {@code null} if it is in service.
+	 */
 	private @Nullable String reasonForOutOfService() {
 		if (this.paused) {
 			return "the application is paused";
@@ -303,7 +367,10 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return this.refusing ? "the application refuses traffic" : this.ill;
 	}
 
-	/** The reason is for an operator who wonders why the instance is not UP. */
+	/**
+	 * Returns a copy of the data with the status {@code OUT_OF_SERVICE}, and with the
+	 * reason added to the metadata for operators.
+	 */
 	private static InstanceData outOfService(InstanceData data, String reason) {
 		Map<String, String> metadata = new LinkedHashMap<>(data.metadata());
 		metadata.put(REASON_KEY, reason);
@@ -316,6 +383,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return (uriSpec != null) ? options.withUriSpec(text(uriSpec)) : options;
 	}
 
+	/**
+	 * Formats a URI specification as a template, with its variables in braces.
+	 */
 	private static String text(UriSpec uriSpec) {
 		return uriSpec.getParts()
 			.stream()
@@ -326,7 +396,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	/** An instance that Spring Cloud has added. */
 	private static final class AddedInstance {
 
-		/** Of the web server when the instance was added. */
+		/**
+		 * The port of the web server at the time the instance was added.
+		 */
 		private final @Nullable Integer localPort;
 
 		private ServiceInstance<ZookeeperInstance> instance;

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 
 /**
- * The {@link ServiceDiscovery} of Curator, implemented by Roster. Spring Cloud ZooKeeper
- * uses it to register the application.
+ * Roster's implementation of Curator's {@link ServiceDiscovery}, which Spring Cloud
+ * ZooKeeper uses to register the application.
  * <p>
- * {@link #registerService} does not register at once: Spring Cloud calls it when the web
- * server listens, and Roster registers the application when it is ready. The query
- * methods read the lists in memory, and return instances of any status. They can block as
- * described at {@link ServiceLookup}.
+ * {@link #registerService} does not register immediately: Spring Cloud calls it when the
+ * web server starts listening, and Roster registers the application once it is ready. The
+ * query methods read the in-memory lists and return instances of any status. They can
+ * block as described in {@link ServiceLookup}.
  */
 public final class CuratorDiscoveryAdapter implements ServiceDiscovery<ZookeeperInstance> {
 
@@ -34,6 +34,9 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 		this.lookup = lookup;
 	}
 
+	/**
+	 * Does nothing, because the underlying beans have their own lifecycle.
+	 */
 	@Override
 	public void start() {
 	}
@@ -48,7 +51,10 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 		this.registration.put(named(service));
 	}
 
-	/** With {@code spring.cloud.zookeeper.prefix} the application's name is a path. */
+	/**
+	 * Returns the instance with its name converted from a path to a service name, if
+	 * necessary. The name is a path when {@code spring.cloud.zookeeper.prefix} is set.
+	 */
 	private static ServiceInstance<ZookeeperInstance> named(ServiceInstance<ZookeeperInstance> service) {
 		String name = ServiceNames.ofPath(service.getName());
 		return name.equals(service.getName()) ? service
@@ -85,6 +91,10 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 		return new DirectoryServiceCache.Builder(this.lookup);
 	}
 
+	/**
+	 * Rejects the call, because Roster does not support Curator's service providers.
+	 * @throws UnsupportedOperationException always
+	 */
 	@Override
 	public ServiceProviderBuilder<ZookeeperInstance> serviceProviderBuilder() {
 		throw new UnsupportedOperationException(
@@ -92,6 +102,9 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 						+ "or the bean io.roster.discovery.directory.Directory");
 	}
 
+	/**
+	 * Does nothing, because the underlying beans have their own lifecycle.
+	 */
 	@Override
 	public void close() {
 	}

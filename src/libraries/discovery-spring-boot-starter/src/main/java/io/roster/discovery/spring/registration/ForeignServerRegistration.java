@@ -14,9 +14,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /**
- * Registers an application whose server is not one of Spring Boot's web servers: a gRPC
- * server, or a servlet container outside that runs the application as a WAR. Spring Cloud
- * registers when Spring Boot's web server listens, and so never.
+ * Registers an application that has no embedded Spring Boot web server, such as a gRPC
+ * server or a WAR in an external servlet container. Spring Cloud would never register
+ * such an application, because it waits for the embedded web server to start.
  */
 final class ForeignServerRegistration {
 
@@ -40,7 +40,11 @@ final class ForeignServerRegistration {
 		this.properties = properties;
 	}
 
-	/** Before the application has started. A server in this process has no port. */
+	/**
+	 * Records the port of the gRPC server and passes it on to the registration. Called
+	 * before the application has started. An in-process server has no port and is
+	 * ignored.
+	 */
 	void grpcServerStarted(int port) {
 		if (port > 0) {
 			this.grpcPort = port;
@@ -49,7 +53,8 @@ final class ForeignServerRegistration {
 	}
 
 	/**
-	 * Before the application's runners: they may start a child context with a web server.
+	 * Attempts to register before the application's runners are called, because they may
+	 * start a child context with a web server.
 	 */
 	@EventListener
 	void applicationStarted(ApplicationStartedEvent event) {
@@ -57,14 +62,21 @@ final class ForeignServerRegistration {
 	}
 
 	/**
-	 * After the application's runners: they may have started the server, and set its
-	 * port.
+	 * Attempts to register again after the application's runners have been called,
+	 * because they may have started the server and set its port.
 	 */
 	@EventListener
 	void applicationReady(ApplicationReadyEvent event) {
 		register(event.getApplicationContext(), true);
 	}
 
+	/**
+	 * Starts Spring Cloud's auto-registration with the configured port or, failing that,
+	 * the gRPC port. Does nothing if the context is not the serving context, or if
+	 * auto-registration is disabled or already running.
+	 * @param ready whether this is the last attempt, in which case a missing port is
+	 * logged
+	 */
 	private void register(ConfigurableApplicationContext context, boolean ready) {
 		ZookeeperAutoServiceRegistration registration = this.registration.getIfAvailable();
 		if (!this.application.isServedBy(context) || registration == null || registration.isRunning()

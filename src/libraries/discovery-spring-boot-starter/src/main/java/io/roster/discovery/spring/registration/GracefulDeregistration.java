@@ -24,33 +24,35 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Deregisters the application before anything in it stops. When the context begins to
- * close, Spring Boot publishes {@code REFUSING_TRAFFIC}. {@link ApplicationRegistration}
- * does not write this status to the znode, because the deregistration follows at once.
- * Then Spring publishes the {@link ContextClosedEvent}. The stop has these steps:
- * <ol>
- * <li>The application deregisters at Roster, and at all other registries that Spring
- * Cloud knows. This takes three seconds at most. By itself, Spring Cloud deregisters only
- * after the stop of the web server. Eureka's client has deregistered before this
- * step.</li>
- * <li>The application still answers requests for the grace period
- * ({@code roster.discovery.drain-grace}, by default 1 s). So no consumer sends a request
- * to a server that has stopped. If no registry has confirmed the deregistration, there is
- * no grace period: no consumer would learn of the stop within it.</li>
- * <li>Spring stops the beans with a lifecycle, phase by phase. Beans of the default phase
- * stop before Spring Boot shuts down the web server gracefully.</li>
- * <li>The beans close. Spring Cloud's own deregistration finds nothing to do. The
- * registrar waits three seconds at most for instances that are still registered. The
- * directory waits two seconds at most for its snapshot file. Then the mirrors close, and
- * last Spring Cloud's {@code CuratorFramework}, whose session ends with it.</li>
- * </ol>
- * A context that stops without a close deregisters the application in the first phase.
- * For a WAR, {@link TomcatStop} begins the first two steps earlier.
+ * Deregisters the application before any of its components stop.
  * <p>
- * In a hierarchy of application contexts each has one, because each may have the web
- * server. Only the stop of the application has these steps.
+ * When the context begins to close, Spring Boot publishes {@code REFUSING_TRAFFIC}.
+ * {@link ApplicationRegistration} does not write this status to the znode, because
+ * deregistration follows immediately. Spring then publishes the
+ * {@link ContextClosedEvent}, and the shutdown proceeds as follows:
+ * <ol>
+ * <li>The application deregisters from Roster and from all other Spring Cloud registries,
+ * which takes at most three seconds. By itself, Spring Cloud would deregister only after
+ * the web server has stopped. The Eureka client has already deregistered before this
+ * step.</li>
+ * <li>The application keeps serving requests for the grace period
+ * ({@code roster.discovery.drain-grace}, 1 second by default), so that no consumer sends
+ * a request to a stopped server. The grace period is skipped if no registry has confirmed
+ * the deregistration, because no consumer would be notified within it.</li>
+ * <li>Spring stops the lifecycle beans, phase by phase. Beans in the default phase stop
+ * before Spring Boot shuts down the web server gracefully.</li>
+ * <li>The beans are closed. Spring Cloud's own deregistration has nothing left to do. The
+ * registrar waits up to three seconds for instances that are still registered, and the
+ * directory up to two seconds for its snapshot file. The mirrors are closed next, and
+ * finally Spring Cloud's {@code CuratorFramework}, which ends the session.</li>
+ * </ol>
+ * A context that is stopped without being closed deregisters the application in the first
+ * phase. For a WAR, {@link TomcatStop} triggers the first two steps earlier.
+ * <p>
+ * Every context in a hierarchy has a bean of this class, because any of them may own the
+ * web server. The steps are performed only when the application itself stops.
  */
-// Before Spring Cloud, which adds the instance at the same event.
+// Runs before Spring Cloud, which adds the instance on the same event.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class GracefulDeregistration implements SmartLifecycle, ApplicationListener<WebServerInitializedEvent> {
 
@@ -75,6 +77,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		this.gracePeriod = properties.drainGrace();
 	}
 
+	/**
+	 * Reports a started web server, other than the management server, to the
+	 * registration. Logs a message if another server has been registered instead.
+	 */
 	@Override
 	public void onApplicationEvent(WebServerInitializedEvent event) {
 		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), "management")) {
@@ -90,7 +96,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		}
 	}
 
-	/** Also after a stop: the application is registered again. */
+	/**
+	 * Marks this bean as running, and registers the application again if the serving
+	 * context is restarting after a stop.
+	 */
 	@Override
 	public void start() {
 		this.running = true;
@@ -100,9 +109,11 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Blocks, so that the application works until no consumer calls it: other listeners
-	 * to this event shut down thread pools and the management server. Eureka's client
-	 * deregisters at the same event, with the order 0.
+	 * Deregisters the application when this bean's context closes, and blocks until the
+	 * grace period has elapsed. Blocking keeps the application working while consumers
+	 * still call it, because other listeners for this event shut down thread pools and
+	 * the management server. The Eureka client deregisters on the same event, with order
+	 * 0.
 	 */
 	@EventListener
 	@Order(1)
@@ -113,9 +124,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Runs in the default phase, which stops before the web server. Does not block,
-	 * because others stop in the same phase.
-	 * {@code spring.lifecycle.timeout-per-shutdown-phase} (30 s) limits the phase.
+	 * Deregisters the application and runs the callback after the grace period. Called in
+	 * the default phase, which stops before the web server and is limited by
+	 * {@code spring.lifecycle.timeout-per-shutdown-phase} (30 seconds). Does not block,
+	 * because other beans stop in the same phase.
 	 */
 	@Override
 	public void stop(Runnable callback) {
@@ -124,8 +136,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Completes after the grace period. An application may publish its events on other
-	 * threads: then the stop waits for what the event has begun.
+	 * Starts deregistering from all registries if necessary, and returns a future that
+	 * completes after the grace period. Later calls return the same future, so that the
+	 * lifecycle stop waits for a deregistration in progress even if the application
+	 * publishes its events on other threads.
 	 */
 	synchronized CompletableFuture<Void> deregister() {
 		if (this.registration.needsDeregistration(this.context)) {
@@ -136,18 +150,25 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		return this.deregistered;
 	}
 
-	/** Completes with whether Roster has removed an instance. */
+	/**
+	 * Deregisters from Roster. The future completes with {@code true} if an instance was
+	 * removed, and with {@code false} if there was none or the attempt failed or timed
+	 * out.
+	 */
 	private CompletableFuture<Boolean> deregisterAtRoster() {
 		return this.registration.deregisterAll().exceptionally((failure) -> {
 			logger.warn("Stops while still registered: {}. The instance leaves the lists when its session ends",
 					NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 			return false;
 		})
-			// Roster's own bound comes first, unless its own thread closes the context.
+			// Roster's own timeout fires first, unless its thread is closing the context.
 			.completeOnTimeout(false, BOUND_SECONDS + 1, TimeUnit.SECONDS);
 	}
 
-	/** Completes with whether another registry has removed the application. */
+	/**
+	 * Deregisters from all other registries in parallel. The future completes with
+	 * {@code true} if at least one of them has removed the application.
+	 */
 	private CompletableFuture<Boolean> deregisterAtOthers() {
 		return this.context.getBeanProvider(AutoServiceRegistration.class)
 			.stream()
@@ -157,13 +178,19 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 					(one, other) -> one.thenCombine(other, Boolean::logicalOr));
 	}
 
+	/**
+	 * Stops another registry's auto-registration asynchronously. The future completes
+	 * with whether the application was removed; a failure or timeout is logged and yields
+	 * {@code false}. A registration that does not extend Spring Cloud's base class, such
+	 * as Eureka's, counts as already removed.
+	 */
 	private static CompletableFuture<Boolean> deregister(AutoServiceRegistration other) {
 		if (!(other instanceof AbstractAutoServiceRegistration<?> registration)) {
-			// Eureka's client has deregistered when the context began to close.
+			// The Eureka client deregistered when the context began to close.
 			return CompletableFuture.completedFuture(true);
 		}
 		boolean registered = registration.isRunning();
-		// On a thread of its own, because it blocks.
+		// Use a dedicated thread, because stop() blocks.
 		return CompletableFuture.runAsync(registration::stop, (task) -> new Thread(task, "roster-deregister").start())
 			.orTimeout(BOUND_SECONDS, TimeUnit.SECONDS)
 			.thenApply((done) -> registered)
@@ -185,7 +212,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		return this.running;
 	}
 
-	/** A paused context, of Spring's test context cache for example, still answers. */
+	/**
+	 * Returns {@code false}, because a paused context, such as one in Spring's test
+	 * context cache, still serves requests.
+	 */
 	@Override
 	public boolean isPauseable() {
 		return false;

@@ -16,16 +16,15 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Checks the health of the application at regular intervals. While the health is DOWN or
- * OUT_OF_SERVICE, the instances of the application have the status OUT_OF_SERVICE.
+ * Checks the health of the application at regular intervals, and sets the status of its
+ * instances to OUT_OF_SERVICE while the health is DOWN or OUT_OF_SERVICE.
  * <p>
- * The first check runs when the application is ready. The application registers after
- * this check.
+ * The first check runs when the application is ready, and registration waits for its
+ * result.
  * <p>
- * The checks run on a daemon thread of their own. A check that throws an exception counts
- * as DOWN. So does a check that has not answered for two intervals. The class counts
- * intervals and does not measure time, so a process that was suspended does not take
- * itself out of service when it continues.
+ * Checks run on a dedicated daemon thread. A check counts as DOWN if it throws an
+ * exception or does not complete within two intervals. Intervals are counted rather than
+ * timed, so a suspended process does not take itself out of service when it resumes.
  */
 public final class HealthFollower
 		implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -64,8 +63,9 @@ public final class HealthFollower
 	}
 
 	/**
-	 * What readiness says may stand in the health too, so ask at once. An application
-	 * that refuses traffic is out of service already, and needs no health for that.
+	 * Records a readiness change and checks the health as soon as possible, because the
+	 * health may include the readiness state. No checks run while the application refuses
+	 * traffic, since it is already out of service.
 	 */
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
@@ -77,6 +77,10 @@ public final class HealthFollower
 		check();
 	}
 
+	/**
+	 * Runs once per interval. Starts the next check, or reports the application as
+	 * unhealthy if the current check has been running for two intervals.
+	 */
 	private synchronized void tick() {
 		if (this.checking && this.accepting && ++this.missed == PATIENCE) {
 			report("the health check has not answered for " + this.interval.multipliedBy(PATIENCE).toMillis() + " ms",
@@ -85,6 +89,10 @@ public final class HealthFollower
 		check();
 	}
 
+	/**
+	 * Submits a health check, unless one is in progress, this bean is stopped, or the
+	 * application refuses traffic.
+	 */
 	private synchronized void check() {
 		if (this.checks != null && this.accepting && !this.checking) {
 			this.checks.execute(this::ask);
@@ -93,6 +101,10 @@ public final class HealthFollower
 		}
 	}
 
+	/**
+	 * Queries the health without holding the lock, and passes the result to
+	 * {@link #answered}.
+	 */
 	private void ask() {
 		try {
 			Status status = this.health.get();
@@ -103,6 +115,10 @@ public final class HealthFollower
 		}
 	}
 
+	/**
+	 * Reports the result of a check if this bean is still running and the application
+	 * accepts traffic. Starts another check if one was requested in the meantime.
+	 */
 	private synchronized void answered(@Nullable String illness, @Nullable Throwable failure) {
 		this.checking = false;
 		if (this.accepting && this.checks != null) {
@@ -114,6 +130,13 @@ public final class HealthFollower
 		}
 	}
 
+	/**
+	 * Passes the health to the registration, and logs transitions between healthy and
+	 * unhealthy.
+	 * @param illness the reason why the application is unhealthy, or {@code null} if it
+	 * is healthy
+	 * @param failure the exception that the check threw, if any
+	 */
 	private void report(@Nullable String illness, @Nullable Throwable failure) {
 		boolean now = illness == null;
 		if (this.healthy && !now) {
@@ -155,8 +178,8 @@ public final class HealthFollower
 	}
 
 	/**
-	 * Spring pauses the contexts of tests between test classes, and a paused context
-	 * still answers requests.
+	 * Returns {@code false}, because Spring pauses test contexts between test classes,
+	 * and a paused context still serves requests.
 	 */
 	@Override
 	public boolean isPauseable() {

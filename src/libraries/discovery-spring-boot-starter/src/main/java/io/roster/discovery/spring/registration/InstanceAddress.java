@@ -28,16 +28,17 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryPropertie
 import org.springframework.core.env.Environment;
 
 /**
- * Registers the application by its IP address. By default, Spring Cloud registers the
- * host name of the machine. Callers in containers, on Kubernetes and in networks without
- * DNS cannot resolve this name.
+ * Makes the application register with its IP address. By default, Spring Cloud registers
+ * the machine's host name, which callers in containers, on Kubernetes and in networks
+ * without DNS cannot resolve.
  * <p>
- * An application with TLS keeps the host name, because certificates contain host names.
- * So does an application that sets {@code spring.cloud.zookeeper.discovery.instance-host}
- * or {@code prefer-ip-address=false}. If only its gRPC server has TLS, the host name is
- * in the metadata.
+ * The host name is kept if the application uses TLS, because certificates contain host
+ * names, or if it sets {@code spring.cloud.zookeeper.discovery.instance-host} or
+ * {@code prefer-ip-address=false}. If only the gRPC server uses TLS, the host name is
+ * published in the metadata.
  * <p>
- * An address that nobody has set follows the networks of the machine. Thread-safe.
+ * An automatically detected address is updated when the machine's networks change.
+ * Thread-safe.
  */
 public final class InstanceAddress implements BeanPostProcessor, DisposableBean {
 
@@ -51,7 +52,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 
 	private final Networks networks;
 
-	/** What Spring Cloud has chosen at the start; empty if the address is fixed. */
+	/**
+	 * The address that Spring Cloud detected on startup, or an empty string if the
+	 * address is fixed.
+	 */
 	private volatile String detected = "";
 
 	/** The address in Spring Cloud's description of the instance. */
@@ -88,14 +92,21 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		return bean;
 	}
 
-	/** On a machine with several networks the server may listen in one of them. */
+	/**
+	 * Determines the address to register on startup. A specific, non-loopback
+	 * {@code server.address} takes precedence, because the server may listen on only one
+	 * of several networks. Otherwise, the address is chosen once and remembered, unless
+	 * the proposed address does not belong to this machine, in which case it is used as
+	 * is.
+	 * @param first the address that Spring Cloud proposes
+	 */
 	private String atStart(String first) {
 		InetAddress server = Binder.get(this.environment).bind("server.address", InetAddress.class).orElse(null);
 		if (server != null && !server.isAnyLocalAddress() && !server.isLoopbackAddress()) {
 			return server.getHostAddress();
 		}
-		// A refresh binds the properties again.
-		// A foreign address is the application's own choice.
+		// Choose only once, because a refresh binds the properties again. An address that
+		// does not belong to this machine was chosen by the application.
 		if (this.detected.isEmpty() && (first.startsWith("127.") || this.networks.addresses().containsKey(first))) {
 			this.detected = first;
 			this.described = Objects.requireNonNullElse(choose(), first);
@@ -104,12 +115,19 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		return this.detected.isEmpty() ? first : this.described;
 	}
 
-	/** Today's address of an instance that Spring Cloud has described at the start. */
+	/**
+	 * Returns the current address of the machine if the given address is the one that was
+	 * chosen on startup, and otherwise the given address.
+	 */
 	String now(String address) {
 		return this.described.equals(address) ? this.current : address;
 	}
 
-	/** Java has no event for a change of networks, so a thread looks for changes. */
+	/**
+	 * Starts polling for address changes, if the given address was chosen automatically
+	 * and polling has not started yet. Polling is needed because Java has no event for
+	 * network changes.
+	 */
 	synchronized void follow(String address, Runnable changed) {
 		if (this.thread == null && this.described.equals(address)) {
 			this.thread = new TaskThread("roster-address");
@@ -118,8 +136,9 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	}
 
 	/**
-	 * Without a network, the last address stays: loopback would send callers to their own
-	 * machine.
+	 * Chooses the address again, and runs the callback if it has changed. If there is no
+	 * reachable address, logs a warning once and keeps the last address, because a
+	 * loopback address would send callers to their own machine.
 	 */
 	void check(Runnable changed) {
 		String chosen = choose();
@@ -136,8 +155,14 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	}
 
 	/**
-	 * Spring Cloud's choice has priority, because ZooKeeper may be in a network that
-	 * callers do not use. But it knows neither IPv6 nor the VPN of a laptop.
+	 * Chooses an address that other machines can reach, or returns {@code null} if there
+	 * is none.
+	 * <p>
+	 * Spring Cloud's choice is preferred, because ZooKeeper may be in a network that
+	 * callers do not use. However, Spring Cloud considers neither IPv6 nor a laptop's
+	 * VPN. The local address of the route to ZooKeeper is therefore the fallback, and
+	 * takes precedence if an instance in a lane reaches ZooKeeper through a tunnel and
+	 * has no preferred networks.
 	 */
 	private @Nullable String choose() {
 		Map<String, Reach> addresses = this.networks.addresses();
@@ -169,14 +194,18 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		}
 	}
 
-	/** From where an address can be reached. */
+	/**
+	 * The scope from which an address can be reached.
+	 */
 	enum Reach {
 
 		MACHINE, NETWORK, TUNNEL
 
 	}
 
-	/** Asks the operating system, for one thread at a time. */
+	/**
+	 * Queries the operating system for network addresses and routes. Not thread-safe.
+	 */
 	static class Networks {
 
 		private static final Pattern WITHIN_THIS_MACHINE = Pattern.compile("docker|br-|podman|cni|virbr|veth|lxc|lxd");
@@ -185,7 +214,9 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 
 		private Map<String, Reach> read = Map.of();
 
-		/** The addresses among which Spring Cloud has chosen last. */
+		/**
+		 * The addresses that the machine had when Spring Cloud was last asked to choose.
+		 */
 		private Map<String, Reach> known = Map.of();
 
 		private String first = "";
@@ -194,6 +225,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			this.environment = environment;
 		}
 
+		/**
+		 * Returns the addresses of all network interfaces with their scope, or the
+		 * previous result if the interfaces cannot be read.
+		 */
 		Map<String, Reach> addresses() {
 			Map<String, Reach> addresses = new HashMap<>();
 			try {
@@ -216,7 +251,11 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			return Binder.get(this.environment).bindOrCreate(InetUtilsProperties.PREFIX, InetUtilsProperties.class);
 		}
 
-		/** Asks Spring Cloud only after a change, because each call may log a warning. */
+		/**
+		 * Returns the first non-loopback address according to Spring Cloud, or an empty
+		 * string if there is none. The result is cached until the given addresses change,
+		 * because each lookup may log a warning.
+		 */
 		String first(Map<String, Reach> addresses) {
 			if (!addresses.equals(this.known)) {
 				this.known = addresses;
@@ -228,7 +267,11 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			return this.first;
 		}
 
-		/** Asks the routing table: to connect a datagram socket sends nothing. */
+		/**
+		 * Returns the local address of the route to the ensemble, or {@code null} if
+		 * there is no route or it uses loopback. Consults the routing table by connecting
+		 * a datagram socket, which sends nothing.
+		 */
 		@Nullable String towardsEnsemble() {
 			String members = this.environment.getProperty("spring.cloud.zookeeper.connect-string", "localhost:2181");
 			for (InetSocketAddress member : new ConnectStringParser(members).getServerAddresses()) {

@@ -23,9 +23,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * What this application's instance says about itself. Spring Cloud ZooKeeper describes
- * the instance once, at the start, and knows neither the web server's TLS nor the port of
- * the Actuator; this class adds both, and reads the metadata anew each time.
+ * Builds the data that this application registers for an instance. Spring Cloud ZooKeeper
+ * describes the instance only once, on startup, and omits the web server's TLS setting
+ * and the Actuator port. This class adds both, and rereads the configured metadata each
+ * time.
  */
 final class OwnInstanceData {
 
@@ -33,7 +34,10 @@ final class OwnInstanceData {
 
 	private static final String WARM_UP = "roster.discovery.warm-up";
 
-	/** These keys are those that Spring Boot Admin reads. */
+	/**
+	 * The metadata key of the Actuator port. Spring Boot Admin reads this key and the
+	 * following ones.
+	 */
 	private static final String MANAGEMENT_PORT = "management.port";
 
 	private static final String MANAGEMENT_SCHEME = "management.scheme";
@@ -49,8 +53,8 @@ final class OwnInstanceData {
 	private final Duration warmUp;
 
 	/**
-	 * The keys that the configuration has changed since the start. The values of other
-	 * keys may come from the application's own code.
+	 * The metadata keys whose configured values have changed since startup. Other keys
+	 * are left alone, because their values may have been set by application code.
 	 */
 	private final Set<String> changed = new HashSet<>();
 
@@ -67,12 +71,12 @@ final class OwnInstanceData {
 	}
 
 	/**
-	 * The data of an instance by today's configuration.
+	 * Builds the data of an instance from the current configuration.
 	 * @param instance the instance as Spring Cloud ZooKeeper describes it
-	 * @param portThen the port on which the web server listened when the instance was
-	 * described, {@code null} where there is none
-	 * @param portNow the port on which it listens now
-	 * @return the data
+	 * @param portThen the port of the web server at the time the instance was described,
+	 * or {@code null} if there was no web server
+	 * @param portNow the current port of the web server
+	 * @return the data to register
 	 * @throws IllegalArgumentException if the instance has no valid endpoint
 	 */
 	InstanceData of(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer portThen,
@@ -82,7 +86,8 @@ final class OwnInstanceData {
 		boolean ofWebServer = port != null && port.equals(portThen);
 		boolean secure = sslPort != null || (ofWebServer && usesTls(this.environment, "server.ssl"));
 		Map<String, String> metadata = metadata(instance);
-		// A gRPC server alone has the port of the instance, which may be a published one.
+		// Without a web server, gRPC callers use the port of the instance, which may be a
+		// published port.
 		if (this.grpcPort != null && portNow != null) {
 			metadata.putIfAbsent(Instance.GRPC_PORT_KEY, String.valueOf(this.grpcPort));
 		}
@@ -99,6 +104,10 @@ final class OwnInstanceData {
 		return Ssl.isEnabled(Binder.get(environment).bind(prefix, Ssl.class).orElse(null));
 	}
 
+	/**
+	 * Returns a copy of the instance's metadata with the configuration changes since
+	 * startup applied, and with the Actuator and warm-up entries added.
+	 */
 	private Map<String, String> metadata(ServiceInstance<ZookeeperInstance> instance) {
 		ZookeeperInstance payload = instance.getPayload();
 		Map<String, String> metadata = new HashMap<>();
@@ -121,7 +130,10 @@ final class OwnInstanceData {
 		return Binder.get(this.environment).bind(METADATA, Bindable.mapOf(String.class, String.class)).orElse(Map.of());
 	}
 
-	/** Where the Actuator answers, as far as it is not at the usual place. */
+	/**
+	 * Adds the port, scheme and paths of the Actuator to the metadata where they differ
+	 * from the defaults. Existing entries are kept.
+	 */
 	private void addManagement(Map<String, String> metadata) {
 		String port = this.environment.getProperty("local.management.port");
 		if (port == null) {
@@ -143,12 +155,19 @@ final class OwnInstanceData {
 		}
 	}
 
-	/** A management server without TLS settings inherits those of the web server. */
+	/**
+	 * Returns whether the management server uses TLS. Without TLS settings of its own, it
+	 * inherits those of the web server.
+	 */
 	private boolean managementUsesTls() {
 		boolean ownSettings = Binder.get(this.environment).bind("management.server.ssl", Ssl.class).isBound();
 		return usesTls(this.environment, ownSettings ? "management.server.ssl" : "server.ssl");
 	}
 
+	/**
+	 * Returns the application's base path, made up of the context path, the servlet path
+	 * and the WebFlux base path.
+	 */
 	private String applicationPath() {
 		return join(property("server.servlet.context-path"), property("spring.mvc.servlet.path"),
 				property("spring.webflux.base-path"));

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * {@link AutoConfiguration Auto-configuration} that takes the application's instances out
- * of service while its health is bad. Needs Spring Boot's Actuator.
+ * of service while the application is unhealthy. Requires Spring Boot Actuator.
  */
 @AutoConfiguration(after = RosterRegistrationAutoConfiguration.class,
 		afterName = "org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration")
@@ -34,10 +34,15 @@ public final class RosterHealthFollowingAutoConfiguration {
 				properties.health().interval());
 	}
 
+	/**
+	 * Returns a supplier of the status of a health group. A missing readiness group is
+	 * always UP.
+	 * @throws IllegalStateException if any other group does not exist
+	 */
 	private static Supplier<Status> health(HealthEndpoint endpoint, HealthEndpointGroups groups, String group) {
 		if (!groups.getNames().contains(group)) {
 			if (group.equals(RosterDiscoveryProperties.Health.READINESS)) {
-				// switched off: the readiness state alone counts
+				// The readiness group is disabled, so only the readiness state applies.
 				return () -> Status.UP;
 			}
 			throw new IllegalStateException("roster.discovery.health.group names the health group '" + group

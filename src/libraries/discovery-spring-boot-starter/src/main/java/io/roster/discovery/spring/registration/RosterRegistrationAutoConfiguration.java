@@ -40,8 +40,8 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
 /**
  * {@link AutoConfiguration Auto-configuration} that registers the application in
- * ZooKeeper. It replaces Curator's {@link ServiceDiscovery} behind Spring Cloud
- * ZooKeeper. So the properties of Spring Cloud ZooKeeper still apply.
+ * ZooKeeper. Replaces only the Curator {@link ServiceDiscovery} that Spring Cloud
+ * ZooKeeper delegates to, so the properties of Spring Cloud ZooKeeper still apply.
  */
 @AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class,
 		before = { CuratorServiceDiscoveryAutoConfiguration.class, ZookeeperServiceRegistryAutoConfiguration.class,
@@ -64,6 +64,9 @@ public final class RosterRegistrationAutoConfiguration {
 				: Registrar.byService(curator);
 	}
 
+	/**
+	 * Opens a mirror of this session's own znodes below the given root.
+	 */
 	private static Mirror own(Coordination coordination, String root) {
 		return coordination.mirror(root, MirrorOptions.ownNodes());
 	}
@@ -76,8 +79,9 @@ public final class RosterRegistrationAutoConfiguration {
 	}
 
 	/**
-	 * A parent context may have Curator's own, to find the config server. Nothing is to
-	 * be registered there.
+	 * Creates Roster's {@link ServiceDiscovery}. A parent context may contain Curator's
+	 * implementation for locating the config server. That bean must not be used for
+	 * registration, so this bean is primary and ignores parent contexts.
 	 */
 	@Bean
 	@Primary

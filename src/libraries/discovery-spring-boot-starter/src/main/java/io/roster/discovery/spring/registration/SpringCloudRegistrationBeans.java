@@ -14,12 +14,12 @@ import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegis
 /**
  * Adapts the beans with which Spring Cloud ZooKeeper registers an application.
  * <ul>
- * <li>They become fallbacks, so that the application can register at another registry,
- * too. Spring Cloud asks for one {@link AutoServiceRegistration}, and would fail with
- * two.</li>
- * <li>A child context loses its auto-registration if the application has a server
- * already. It would register the same instance again, and deregister it when it
- * closes.</li>
+ * <li>The beans are marked as fallbacks, so that the application can also register with
+ * another registry. Spring Cloud injects a single {@link AutoServiceRegistration} and
+ * would fail if there were two candidates.</li>
+ * <li>The auto-registration bean of a child context is removed if the application already
+ * has a server. Otherwise, the child would register the same instance again, and
+ * deregister it on close.</li>
  * </ul>
  */
 final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {

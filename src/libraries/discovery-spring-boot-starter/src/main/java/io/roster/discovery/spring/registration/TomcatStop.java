@@ -14,13 +14,17 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 
 /**
- * Deregisters a WAR when its Tomcat begins to stop, and holds up the stop for the grace
- * period. Tomcat pauses its connectors before it stops the applications. So the close of
- * the application context comes too late: callers would still send requests, which fail.
+ * Deregisters a WAR when its Tomcat begins to stop, and delays the shutdown for the grace
+ * period. Tomcat pauses its connectors before it stops the applications, so deregistering
+ * when the application context closes would be too late: callers would still send
+ * requests, which would fail.
  */
 final class TomcatStop implements LifecycleListener, InitializingBean, DisposableBean {
 
-	/** Has the connectors. It is {@code null} in another servlet container. */
+	/**
+	 * The Tomcat service that owns the connectors, or {@code null} in another servlet
+	 * container.
+	 */
 	private final @Nullable Service service;
 
 	private final GracefulDeregistration deregistration;
@@ -45,7 +49,9 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 		}
 	}
 
-	/** Tomcat outlives an application that is undeployed. */
+	/**
+	 * Removes this listener from Tomcat, which outlives an undeployed application.
+	 */
 	@Override
 	public void destroy() {
 		if (this.service != null) {
