@@ -74,9 +74,12 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 		 * lookup function is registered.
 		 */
 		private static void promote(BootstrapContextClosedEvent event) {
-			CuratorFramework client = event.getBootstrapContext().getOrElse(CuratorFramework.class, null);
-			if (client != null && event.getBootstrapContext()
-				.get(ConfigServerInstanceProvider.Function.class) instanceof Lookup lookup) {
+			BootstrapContext bootstrap = event.getBootstrapContext();
+			CuratorFramework client = bootstrap.getOrElse(CuratorFramework.class, null);
+			if (client == null) {
+				return;
+			}
+			if (bootstrap.get(ConfigServerInstanceProvider.Function.class) instanceof Lookup lookup) {
 				lookup.application = event.getApplicationContext();
 				ConfigImportReader.promote(event.getApplicationContext(), client);
 			}
@@ -95,7 +98,10 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 			}
 			CuratorFramework client = this.bootstrap.get(CuratorFramework.class);
 			Binder binder = this.bootstrap.get(Binder.class);
-			return (client != null && binder != null) ? lookUp(service, client, binder) : List.of();
+			if (client == null || binder == null) {
+				return List.of();
+			}
+			return lookUp(service, client, binder);
 		}
 
 		/**
@@ -111,9 +117,8 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 					Mirror curator = coordination.mirror(DiscoveryRoot.ofCurator(curatorRoot),
 							Layout.CURATOR.onDemand());
 					Directory directory = Directory.over(mirror, DirectoryOptions.defaults().withCurator(curator))) {
-				return new ServiceLookup(directory, new ServiceNames(directory, new ZookeeperDependencies()), client,
-						properties.startupWait())
-					.routable(service);
+				ServiceNames names = new ServiceNames(directory, new ZookeeperDependencies());
+				return new ServiceLookup(directory, names, client, properties.startupWait()).routable(service);
 			}
 		}
 

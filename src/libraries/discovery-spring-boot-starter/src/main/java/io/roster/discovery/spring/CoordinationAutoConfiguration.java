@@ -78,12 +78,17 @@ public final class CoordinationAutoConfiguration {
 		CoordinationOptions options = CoordinationOptions.defaults()
 			.withAccess(access.getIfAvailable(ZnodeAccess::open))
 			.withTls(tls.getIfAvailable());
-		return imported.stream()
-			.map(ConfigMirrors::coordination)
-			.filter((early) -> early.client().equals(client) && early.access().equals(options.access())
-					&& Objects.equals(early.tls(), options.tls()))
-			.findAny()
-			.orElseGet(() -> Coordination.over(client, options));
+		for (ConfigMirrors mirrors : imported) {
+			Coordination existing = mirrors.coordination();
+			if (existing.client().equals(client) && hasSameSecurity(existing, options)) {
+				return existing;
+			}
+		}
+		return Coordination.over(client, options);
+	}
+
+	private static boolean hasSameSecurity(Coordination coordination, CoordinationOptions options) {
+		return coordination.access().equals(options.access()) && Objects.equals(coordination.tls(), options.tls());
 	}
 
 	/**

@@ -42,9 +42,13 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 	private DirectoryServiceCache(Builder builder) {
 		this.service = builder.name;
 		this.lookup = builder.lookup;
-		ExecutorService given = builder.executor;
-		this.executor = (given != null) ? given : Executors.newSingleThreadExecutor(builder.threads);
-		this.ownExecutor = given == null;
+		this.ownExecutor = builder.executor == null;
+		if (builder.executor != null) {
+			this.executor = builder.executor;
+		}
+		else {
+			this.executor = Executors.newSingleThreadExecutor(builder.threads);
+		}
 	}
 
 	@Override

@@ -32,9 +32,10 @@ public final class DiscoveryRoot {
 	 */
 	public static String ofCurator(String path) {
 		String absolute = path.startsWith("/") ? path : "/" + path;
-		boolean slashAtEnd = absolute.length() > 1 && absolute.endsWith("/");
-		return requireValid("spring.cloud.zookeeper.discovery.root",
-				slashAtEnd ? absolute.substring(0, absolute.length() - 1) : absolute);
+		if (absolute.length() > 1 && absolute.endsWith("/")) {
+			absolute = absolute.substring(0, absolute.length() - 1);
+		}
+		return requireValid("spring.cloud.zookeeper.discovery.root", absolute);
 	}
 
 	private static String requireValid(String property, String path) {

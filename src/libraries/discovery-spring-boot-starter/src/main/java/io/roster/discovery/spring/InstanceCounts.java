@@ -35,8 +35,12 @@ public final class InstanceCounts {
 	 */
 	public static Map<String, Integer> of(ServiceList list) {
 		Map<String, Integer> counts = new LinkedHashMap<>();
-		STATUSES.forEach((status) -> counts.put(status, 0));
-		list.instances().forEach((instance) -> counts.merge(statusOf(instance), 1, Integer::sum));
+		for (String status : STATUSES) {
+			counts.put(status, 0);
+		}
+		for (Instance instance : list.instances()) {
+			counts.merge(statusOf(instance), 1, Integer::sum);
+		}
 		return counts;
 	}
 

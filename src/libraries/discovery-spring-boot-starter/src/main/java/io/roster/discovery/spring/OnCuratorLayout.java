@@ -21,6 +21,7 @@ final class OnCuratorLayout implements Condition {
 		boolean read = Stream.of("roster.discovery.curator-layout", "roster.discovery.follow")
 			.map(environment::getProperty)
 			.noneMatch("false"::equalsIgnoreCase);
+		// Use the binder, because an enum value can be spelled in several ways.
 		InstanceLayout own = Binder.get(environment).bind("roster.discovery.layout", InstanceLayout.class).orElse(null);
 		return read || own == InstanceLayout.BY_SERVICE;
 	}

@@ -57,11 +57,16 @@ public final class ReserveLookup implements AutoCloseable {
 		String service = this.lookup.name(asked);
 		CompletableFuture<Void> read = this.firstReads.computeIfAbsent(service, (name) -> {
 			CompletableFuture<Void> begun = this.reserves.read(name);
-			// A name that Reserves does not follow is not kept here either.
-			return begun.isDone() ? null : begun.completeOnTimeout(null, FIRST_READ.toMillis(), TimeUnit.MILLISECONDS);
+			if (begun.isDone()) {
+				// Do not cache a name that Reserves does not watch.
+				return null;
+			}
+			return begun.completeOnTimeout(null, FIRST_READ.toMillis(), TimeUnit.MILLISECONDS);
 		});
-		return (read == null || this.directory.stale() || !this.directory.isLoaded(service)) ? Mono.empty()
-				: ServiceLookup.ready(read);
+		if (read == null || this.directory.stale() || !this.directory.isLoaded(service)) {
+			return Mono.empty();
+		}
+		return ServiceLookup.ready(read);
 	}
 
 	/**
@@ -72,8 +77,10 @@ public final class ReserveLookup implements AutoCloseable {
 	 */
 	public List<ServiceInstance> instances(String asked) {
 		List<Instance> reserve = this.reserves.instances(this.lookup.name(asked));
-		return (reserve == null || reserve.isEmpty()) ? List.of()
-				: RoutableList.update(this.routable, reserve.get(0).name(), reserve);
+		if (reserve == null || reserve.isEmpty()) {
+			return List.of();
+		}
+		return RoutableList.update(this.routable, reserve.get(0).name(), reserve);
 	}
 
 	/**
@@ -106,9 +113,13 @@ public final class ReserveLookup implements AutoCloseable {
 	 * @return the listed instance, or the given instance if there is none
 	 */
 	public ServiceInstance unwrap(ServiceInstance instance) {
-		RoutableList known = (instance instanceof RosterServiceInstance) ? null
-				: this.routable.get(instance.getServiceId());
-		return (known != null) ? known.find(instance) : this.lookup.unwrap(instance);
+		if (!(instance instanceof RosterServiceInstance)) {
+			RoutableList reserve = this.routable.get(instance.getServiceId());
+			if (reserve != null) {
+				return reserve.find(instance);
+			}
+		}
+		return this.lookup.unwrap(instance);
 	}
 
 	/**

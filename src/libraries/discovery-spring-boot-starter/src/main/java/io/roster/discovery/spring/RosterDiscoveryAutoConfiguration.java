@@ -35,6 +35,7 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClientCon
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependencies;
+import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependency;
 import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveDiscoveryClient;
 import org.springframework.cloud.zookeeper.discovery.reactive.ZookeeperReactiveDiscoveryClientConfiguration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistryAutoConfiguration;
@@ -93,11 +94,14 @@ public final class RosterDiscoveryAutoConfiguration {
 			Layout layout) {
 		if (!properties.follow()) {
 			Mirror own = coordination.mirror(root, MirrorOptions.ownNodes());
-			// From now on, the registrar announces them.
+			// From now on, the registrar announces the znodes that it creates.
 			own.announceOwnNodes();
 			return own;
 		}
-		return coordination.mirror(root, properties.readsAll() ? MirrorOptions.withData() : layout.onDemand());
+		if (properties.readsAll()) {
+			return coordination.mirror(root, MirrorOptions.withData());
+		}
+		return coordination.mirror(root, layout.onDemand());
 	}
 
 	@Bean(name = CURATOR_MIRROR, destroyMethod = "close", defaultCandidate = false)
@@ -107,7 +111,8 @@ public final class RosterDiscoveryAutoConfiguration {
 	Mirror curatorMirror(Coordination coordination, RosterDiscoveryProperties roster,
 			ZookeeperDiscoveryProperties properties) {
 		String root = DiscoveryRoot.ofCurator(properties.getRoot());
-		return open(coordination, root, roster, root.equals(roster.root()) ? Layout.SEQUENTIAL : Layout.CURATOR);
+		Layout layout = root.equals(roster.root()) ? Layout.SEQUENTIAL : Layout.CURATOR;
+		return open(coordination, root, roster, layout);
 	}
 
 	@Bean(destroyMethod = "close")
@@ -131,11 +136,12 @@ public final class RosterDiscoveryAutoConfiguration {
 	ServiceLookup rosterServiceLookup(Directory directory, CuratorFramework client,
 			RosterDiscoveryProperties properties, ZookeeperDependencies dependencies) {
 		List<String> called = new ArrayList<>(properties.services());
-		dependencies.getDependencyConfigurations()
-			.forEach((dependency) -> called.add(ServiceNames.ofPath(dependency.getPath())));
-		called.forEach((service) -> {
+		for (ZookeeperDependency dependency : dependencies.getDependencyConfigurations()) {
+			called.add(ServiceNames.ofPath(dependency.getPath()));
+		}
+		for (String service : called) {
 			CompletableFuture<Void> unused = directory.read(service);
-		});
+		}
 		return new ServiceLookup(directory, new ServiceNames(directory, dependencies), client,
 				properties.startupWait());
 	}

@@ -71,8 +71,10 @@ public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @
 		if (this.registerIn == RegisterIn.BOTH) {
 			return EnumSet.allOf(Layout.class);
 		}
-		boolean byService = this.registerIn == null && this.layout == InstanceLayout.BY_SERVICE;
-		return EnumSet.of(byService ? Layout.CURATOR : Layout.SEQUENTIAL);
+		if (this.registerIn == null && this.layout == InstanceLayout.BY_SERVICE) {
+			return EnumSet.of(Layout.CURATOR);
+		}
+		return EnumSet.of(Layout.SEQUENTIAL);
 	}
 
 	/**

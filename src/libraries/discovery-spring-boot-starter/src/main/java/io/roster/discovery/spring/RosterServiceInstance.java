@@ -54,11 +54,14 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	 * Parses a warm-up duration, returning zero if the text is missing or invalid.
 	 */
 	private static Duration warmUp(@Nullable String text) {
+		if (text == null) {
+			return Duration.ZERO;
+		}
 		try {
-			return (text != null) ? DurationStyle.detectAndParse(text.strip()) : Duration.ZERO;
+			return DurationStyle.detectAndParse(text.strip());
 		}
 		catch (IllegalArgumentException ex) {
-			// Any program may have written it.
+			// The metadata may have been written by any program.
 			return Duration.ZERO;
 		}
 	}
@@ -89,15 +92,17 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		ZookeeperInstance payload = new ZookeeperInstance(instance.id(), instance.name(), metadata);
 		Integer port = instance.port();
 		long registeredAt = Objects.requireNonNullElse(instance.registeredAt(), Instant.EPOCH).toEpochMilli();
-		return new ServiceInstance<>(instance.name(), instance.id(), inUri(instance.address()), port,
-				instance.secure() ? port : null, payload, registeredAt, ServiceType.DYNAMIC, URI_SPEC);
+		Integer sslPort = instance.secure() ? port : null;
+		return new ServiceInstance<>(instance.name(), instance.id(), inUri(instance.address()), port, sslPort, payload,
+				registeredAt, ServiceType.DYNAMIC, URI_SPEC);
 	}
 
 	/**
 	 * Formats an address as the host of a URI, enclosing an IPv6 address in brackets.
 	 */
 	private static @Nullable String inUri(@Nullable String address) {
-		return (address != null && address.indexOf(':') >= 0) ? '[' + address + ']' : address;
+		boolean isIpv6 = address != null && address.indexOf(':') >= 0;
+		return isIpv6 ? '[' + address + ']' : address;
 	}
 
 	/**

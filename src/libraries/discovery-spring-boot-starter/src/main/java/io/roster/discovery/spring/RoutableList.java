@@ -1,5 +1,6 @@
 package io.roster.discovery.spring;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -43,13 +44,16 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 	 */
 	private static RoutableList of(List<Instance> source, @Nullable RoutableList before) {
 		IdentityHashMap<Instance, ServiceInstance> converted = new IdentityHashMap<>();
-		List<ServiceInstance> instances = List.copyOf(source.stream()
-			.filter(Instance::routable)
-			.map((each) -> converted.computeIfAbsent(each, (instance) -> convert(instance, before)))
-			.toList());
+		List<ServiceInstance> instances = new ArrayList<>();
 		Map<String, ServiceInstance> byEndpoint = new HashMap<>();
-		instances.forEach((each) -> byEndpoint.put(endpoint(each), each));
-		return new RoutableList(source, instances, converted, byEndpoint);
+		for (Instance instance : source) {
+			if (instance.routable()) {
+				ServiceInstance serviceInstance = converted.computeIfAbsent(instance, (key) -> convert(key, before));
+				instances.add(serviceInstance);
+				byEndpoint.put(endpoint(serviceInstance), serviceInstance);
+			}
+		}
+		return new RoutableList(source, List.copyOf(instances), converted, byEndpoint);
 	}
 
 	/**
@@ -57,7 +61,10 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 	 */
 	private static ServiceInstance convert(Instance instance, @Nullable RoutableList before) {
 		ServiceInstance known = (before != null) ? before.converted.get(instance) : null;
-		return (known != null) ? known : new RosterServiceInstance(instance);
+		if (known != null) {
+			return known;
+		}
+		return new RosterServiceInstance(instance);
 	}
 
 	/**

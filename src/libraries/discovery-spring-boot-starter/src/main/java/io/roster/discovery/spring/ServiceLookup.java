@@ -85,10 +85,14 @@ public final class ServiceLookup {
 		this.directory = directory;
 		this.names = names;
 		this.readFromEnsemble = directory.readFromEnsemble();
-		this.firstNames = startupWait.isZero() ? CompletableFuture.completedFuture(null)
-				: this.readFromEnsemble.copy()
-					.orTimeout(startupWait.toMillis(), TimeUnit.MILLISECONDS)
-					.exceptionally((failure) -> goOn(failure, client));
+		if (startupWait.isZero()) {
+			this.firstNames = CompletableFuture.completedFuture(null);
+		}
+		else {
+			this.firstNames = this.readFromEnsemble.copy()
+				.orTimeout(startupWait.toMillis(), TimeUnit.MILLISECONDS)
+				.exceptionally((failure) -> goOn(failure, client));
+		}
 	}
 
 	/**
@@ -113,8 +117,10 @@ public final class ServiceLookup {
 			return refusal;
 		}
 		String address = client.getCurrentConnectionString();
-		return client.isConnected() ? "The instances are still being read from the ZooKeeper ensemble at " + address
-				: "No ZooKeeper ensemble answers at " + address + " (spring.cloud.zookeeper.connect-string)";
+		if (client.isConnected()) {
+			return "The instances are still being read from the ZooKeeper ensemble at " + address;
+		}
+		return "No ZooKeeper ensemble answers at " + address + " (spring.cloud.zookeeper.connect-string)";
 	}
 
 	/**
@@ -132,8 +138,10 @@ public final class ServiceLookup {
 	 * maximum wait has elapsed, and never fails
 	 */
 	public Mono<Void> ready(String asked) {
-		return ready(
-				this.firstNames.isDone() ? firstRead(asked) : this.firstNames.thenCompose((first) -> firstRead(asked)));
+		if (this.firstNames.isDone()) {
+			return ready(firstRead(asked));
+		}
+		return ready(this.firstNames.thenCompose((ignored) -> firstRead(asked)));
 	}
 
 	/**
@@ -142,7 +150,10 @@ public final class ServiceLookup {
 	 * ZooKeeper's event thread.
 	 */
 	static Mono<Void> ready(CompletableFuture<Void> wait) {
-		return wait.isDone() ? Mono.empty() : Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());
+		if (wait.isDone()) {
+			return Mono.empty();
+		}
+		return Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());
 	}
 
 	/**
@@ -158,7 +169,10 @@ public final class ServiceLookup {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> read = this.firstReads.computeIfAbsent(service, this::startReading);
-		return this.unanswered.isDone() ? read : CompletableFuture.completedFuture(null);
+		if (!this.unanswered.isDone()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return read;
 	}
 
 	/**
@@ -177,10 +191,13 @@ public final class ServiceLookup {
 	 * Blocks until the future completes, unless the current thread must not block.
 	 */
 	private static void await(CompletableFuture<Void> wait) {
-		if (!wait.isDone() && !Schedulers.isInNonBlockingThread()
-				&& !Thread.currentThread().getName().endsWith(EVENT_THREAD)) {
+		if (!wait.isDone() && mayBlockCurrentThread()) {
 			wait.join();
 		}
+	}
+
+	private static boolean mayBlockCurrentThread() {
+		return !Schedulers.isInNonBlockingThread() && !Thread.currentThread().getName().endsWith(EVENT_THREAD);
 	}
 
 	/**

@@ -74,12 +74,16 @@ public final class ServiceNames {
 	 */
 	String find(String asked) {
 		String path = this.dependencies.hasDependencies() ? this.dependencies.getPathForAlias(asked) : "";
-		String name = ofPath(path.isEmpty() ? asked : path);
+		String pathOrName = path.isEmpty() ? asked : path;
+		String name = ofPath(pathOrName);
 		if (this.known.contains(name)) {
 			return name;
 		}
 		String similar = this.known.ceiling(name.toUpperCase(Locale.ROOT));
-		return (similar != null && similar.equalsIgnoreCase(name)) ? similar : name;
+		if (similar != null && similar.equalsIgnoreCase(name)) {
+			return similar;
+		}
+		return name;
 	}
 
 	/**
@@ -88,6 +92,8 @@ public final class ServiceNames {
 	 */
 	List<String> lanes(String asked) {
 		String prefix = find(asked).toUpperCase(Locale.ROOT);
+
+		// 'A' is the character after '@', so the range covers every lane.
 		return this.known.subSet(prefix + '@', prefix + 'A')
 			.stream()
 			.filter((name) -> Lanes.laneOf(name) != null && Lanes.serviceOf(name).equalsIgnoreCase(prefix))
@@ -103,7 +109,10 @@ public final class ServiceNames {
 	 * @return the service name; a plain name is returned unchanged
 	 */
 	public static String ofPath(String path) {
-		return path.startsWith("/") ? path.substring(1).replace('/', '.') : path;
+		if (path.startsWith("/")) {
+			return path.substring(1).replace('/', '.');
+		}
+		return path;
 	}
 
 	/**
@@ -123,15 +132,13 @@ public final class ServiceNames {
 			counts.values().removeIf((count) -> count == 0);
 			return "No instance of '" + asked + "' takes requests: " + counts;
 		}
-		String similar = this.directory.services()
-			.services()
-			.stream()
-			.map(ServiceCatalog.Entry::name)
-			.filter((name) -> letters(name).equals(letters(list.name())))
-			.findFirst()
-			.map((name) -> ". A similar name: '" + name + "'")
-			.orElse("");
-		return "No service is called '" + list.name() + "'" + similar;
+		String message = "No service is called '" + list.name() + "'";
+		for (ServiceCatalog.Entry service : this.directory.services().services()) {
+			if (letters(service.name()).equals(letters(list.name()))) {
+				return message + ". A similar name: '" + service.name() + "'";
+			}
+		}
+		return message;
 	}
 
 	/**

@@ -17,8 +17,11 @@ final class ServiceWatchRemoval implements BeanDefinitionRegistryPostProcessor {
 
 	@Override
 	public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-		if (registry.containsBeanDefinition(BEAN) && ZookeeperDiscoveryAutoConfiguration.class.getName()
-			.equals(registry.getBeanDefinition(BEAN).getFactoryBeanName())) {
+		if (!registry.containsBeanDefinition(BEAN)) {
+			return;
+		}
+		String factoryBeanName = registry.getBeanDefinition(BEAN).getFactoryBeanName();
+		if (ZookeeperDiscoveryAutoConfiguration.class.getName().equals(factoryBeanName)) {
 			registry.removeBeanDefinition(BEAN);
 		}
 	}

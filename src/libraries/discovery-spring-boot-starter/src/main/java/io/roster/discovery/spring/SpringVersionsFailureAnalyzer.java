@@ -66,8 +66,10 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 	private String cloud() {
 		String dependencies = "org.springframework.cloud:spring-cloud-dependencies";
 		String release = CLOUDS.get(this.boot.replaceAll("^(\\d+\\.\\d+).*", "$1"));
-		return (release != null) ? dependencies + ":" + release
-				: "the " + dependencies + " that https://spring.io/projects/spring-cloud names for this Spring Boot";
+		if (release != null) {
+			return dependencies + ":" + release;
+		}
+		return "the " + dependencies + " that https://spring.io/projects/spring-cloud names for this Spring Boot";
 	}
 
 }

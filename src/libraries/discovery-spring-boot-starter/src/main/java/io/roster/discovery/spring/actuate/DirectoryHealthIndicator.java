@@ -1,6 +1,6 @@
 package io.roster.discovery.spring.actuate;
 
-import java.util.Optional;
+import java.time.Instant;
 
 import io.roster.discovery.directory.ServiceCatalog;
 
@@ -28,15 +28,25 @@ public final class DirectoryHealthIndicator extends AbstractHealthIndicator {
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		ServiceCatalog services = this.state.directory().services();
-		Health.Builder status = (services.loaded() && !services.stale()) ? builder.up() : builder.unknown();
-		status.withDetail("connected", this.state.coordination().status().connected())
+		if (services.loaded() && !services.stale()) {
+			builder.up();
+		}
+		else {
+			builder.unknown();
+		}
+		builder.withDetail("connected", this.state.coordination().status().connected())
 			.withDetail("loaded", services.loaded())
 			.withDetail("stale", services.stale())
 			.withDetail("ageMs", services.age().toMillis());
-		Optional.ofNullable(DiscoveryState.staleSince(services))
-			.ifPresent((time) -> status.withDetail("staleSince", time));
-		Optional.ofNullable(this.state.directory().refusal()).ifPresent((why) -> status.withDetail("refusal", why));
-		status.withDetail("services", services.services().size())
+		Instant staleSince = DiscoveryState.staleSince(services);
+		if (staleSince != null) {
+			builder.withDetail("staleSince", staleSince);
+		}
+		String refusal = this.state.directory().refusal();
+		if (refusal != null) {
+			builder.withDetail("refusal", refusal);
+		}
+		builder.withDetail("services", services.services().size())
 			.withDetail("revision", services.revision())
 			.withDetail("registrations", this.state.registrations());
 	}

@@ -68,8 +68,11 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 		Timer publication = Timer.builder("roster.discovery.publication")
 			.description("Time from the event of ZooKeeper until all listeners have the new list")
 			.register(registry);
-		this.mirrors.forEach((mirror) -> this.subscriptions
-			.add(mirror.observePublications((nanos) -> publication.record(nanos, TimeUnit.NANOSECONDS))));
+		for (Mirror mirror : this.mirrors) {
+			Subscription subscription = mirror
+				.observePublications((nanos) -> publication.record(nanos, TimeUnit.NANOSECONDS));
+			this.subscriptions.add(subscription);
+		}
 		ServiceMeters services = new ServiceMeters(directory, registry);
 		this.subscriptions.add(directory.subscribe(services));
 		this.subscriptions.add(services::close);

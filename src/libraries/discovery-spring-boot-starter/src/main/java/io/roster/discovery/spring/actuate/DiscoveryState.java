@@ -22,7 +22,10 @@ record DiscoveryState(Directory directory, Coordination coordination, ObjectProv
 	 * are current or have not been read.
 	 */
 	static @Nullable Instant staleSince(ServiceCatalog catalog) {
-		return (catalog.loaded() && catalog.stale()) ? Instant.now().minus(catalog.age()) : null;
+		if (catalog.loaded() && catalog.stale()) {
+			return Instant.now().minus(catalog.age());
+		}
+		return null;
 	}
 
 	List<OwnRegistration> registrations() {

@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.coordination.Subscription;
+import io.roster.discovery.Instance;
 import io.roster.discovery.balance.Ejection;
 import io.roster.discovery.balance.EjectionListener;
 import io.roster.discovery.directory.Directory;
@@ -91,13 +91,24 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 	private synchronized void removeUnlisted(String service) {
 		Set<String> unlisted = new HashSet<>(this.removals.getOrDefault(service, Map.of()).keySet());
 		if (!unlisted.isEmpty()) {
-			this.directory.instances(service).instances().forEach((instance) -> unlisted.remove(instance.id()));
-			unlisted.forEach((id) -> remove(service, id));
+			for (Instance instance : this.directory.instances(service).instances()) {
+				unlisted.remove(instance.id());
+			}
+			for (String id : unlisted) {
+				remove(service, id);
+			}
 		}
 	}
 
 	private void remove(String service, String id) {
-		Optional.ofNullable(this.removals.get(service)).map((byId) -> byId.remove(id)).ifPresent(Runnable::run);
+		Map<String, Runnable> removalsById = this.removals.get(service);
+		if (removalsById == null) {
+			return;
+		}
+		Runnable removal = removalsById.remove(id);
+		if (removal != null) {
+			removal.run();
+		}
 	}
 
 	@Override

@@ -38,8 +38,8 @@ public record OwnRegistration(String service, @Nullable String id, InstanceStatu
 	 */
 	private static OwnRegistration of(Registration registration, State standing) {
 		String id = registration.registeredAs().orElse(null);
-		return new OwnRegistration(registration.service(), id, registration.data().status(),
-				(id != null) ? standing : State.REGISTERING);
+		State state = (id != null) ? standing : State.REGISTERING;
+		return new OwnRegistration(registration.service(), id, registration.data().status(), state);
 	}
 
 	/**

@@ -45,7 +45,9 @@ final class RosterEndpoint {
 	Overview overview() {
 		ServiceCatalog catalog = this.state.directory().services();
 		Map<String, Map<String, Integer>> services = new TreeMap<>();
-		catalog.services().forEach((each) -> services.put(each.name(), counts(each)));
+		for (ServiceCatalog.Entry service : catalog.services()) {
+			services.put(service.name(), counts(service));
+		}
 		return new Overview(catalog.revision(), catalog.loaded(), catalog.stale(), catalog.age().toMillis(),
 				DiscoveryState.staleSince(catalog), ConnectionView.of(this.state.coordination().status()),
 				this.state.registrations(), services);
@@ -56,8 +58,10 @@ final class RosterEndpoint {
 	 * because this application does not call it.
 	 */
 	private Map<String, Integer> counts(ServiceCatalog.Entry service) {
-		return (service.instances() == ServiceCatalog.NOT_LOADED) ? Map.of()
-				: InstanceCounts.of(this.state.directory().instances(service.name()));
+		if (service.instances() == ServiceCatalog.NOT_LOADED) {
+			return Map.of();
+		}
+		return InstanceCounts.of(this.state.directory().instances(service.name()));
 	}
 
 	/**
@@ -72,11 +76,11 @@ final class RosterEndpoint {
 			return null;
 		}
 		Map<String, Ejection> ejected = (this.balancers != null) ? this.balancers.ejections(list) : Map.of();
-		return new ServiceDescription(list.name(), list.revision(), list.stale(), list.age().toMillis(),
-				list.instances()
-					.stream()
-					.map((each) -> InstanceDescription.of(each, ejected.get(each.path())))
-					.toList());
+		List<InstanceDescription> instances = list.instances()
+			.stream()
+			.map((instance) -> InstanceDescription.of(instance, ejected.get(instance.path())))
+			.toList();
+		return new ServiceDescription(list.name(), list.revision(), list.stale(), list.age().toMillis(), instances);
 	}
 
 	record Overview(String revision, boolean loaded, boolean stale, long ageMs, @Nullable Instant staleSince,
@@ -109,12 +113,15 @@ final class RosterEndpoint {
 			@Nullable String ejectedBecause) {
 
 		static InstanceDescription of(Instance instance, @Nullable Ejection ejection) {
-			Long passedOverForMs = (ejection != null && !ejection.remaining().isZero())
-					? Long.valueOf(Math.max(ejection.remaining().toMillis(), 1)) : null;
+			Long passedOverForMs = null;
+			if (ejection != null && !ejection.remaining().isZero()) {
+				passedOverForMs = Math.max(ejection.remaining().toMillis(), 1);
+			}
+			String ejectedBecause = (ejection != null) ? ejection.reason() : null;
 			return new InstanceDescription(instance.id(), instance.path(), instance.address(), instance.port(),
 					instance.secure(), instance.status().name(), instance.zone(), instance.weight(), instance.suspect(),
 					instance.routable(), Long.toString(instance.czxid()), instance.registeredAt(),
-					instance.layout().name(), passedOverForMs, (ejection != null) ? ejection.reason() : null);
+					instance.layout().name(), passedOverForMs, ejectedBecause);
 		}
 
 	}

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.actuate;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceEvent;
 import io.roster.discovery.directory.ServiceListener;
-import io.roster.discovery.spring.ServiceNames;
 import io.roster.discovery.spring.InstanceCounts;
+import io.roster.discovery.spring.ServiceNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,8 +68,11 @@ final class ServiceMeters implements ServiceListener {
 	 */
 	private void add(String service) {
 		if (this.meters.size() < MAX_SERVICES) {
-			this.meters.put(service,
-					InstanceCounts.STATUSES.stream().map((status) -> register(service, status)).toList());
+			List<Gauge> gauges = new ArrayList<>();
+			for (String status : InstanceCounts.STATUSES) {
+				gauges.add(register(service, status));
+			}
+			this.meters.put(service, gauges);
 		}
 		else if (!this.full) {
 			this.full = true;
@@ -94,7 +98,9 @@ final class ServiceMeters implements ServiceListener {
 	 */
 	synchronized void close() {
 		this.closed = true;
-		this.meters.values().forEach((gauges) -> gauges.forEach(this.registry::remove));
+		for (List<Gauge> gauges : this.meters.values()) {
+			gauges.forEach(this.registry::remove);
+		}
 		this.meters.clear();
 	}
 

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.ReportNode;
+import io.roster.discovery.balance.Symptom;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.calls.CalledServices.Called;
@@ -71,14 +72,22 @@ final class CallReport implements SmartInitializingSingleton, AutoCloseable {
 			return;
 		}
 		List<Edge> edges = new ArrayList<>();
-		this.services.current().forEach((name, called) -> {
-			Edge edge = edge(name, called);
-			if (edge.instances() > 0 || (this.services.isMissed(name) && this.lookup.all(name).loaded())) {
+		for (Map.Entry<String, Called> service : this.services.current().entrySet()) {
+			Edge edge = edge(service.getKey(), service.getValue());
+			if (edge.instances() > 0 || isConfirmedMissing(service.getKey())) {
 				edges.add(edge);
 			}
-		});
+		}
 		ReportContent content = new ReportContent(this.caller.get(), edges, this.services.isTruncated());
 		this.node.publish(content.news(), () -> content.toJson(System.nanoTime()), this.node.session());
+	}
+
+	/**
+	 * Returns whether a recent request found no instance of a service whose list is
+	 * loaded.
+	 */
+	private boolean isConfirmedMissing(String service) {
+		return this.services.isMissed(service) && this.lookup.all(service).loaded();
 	}
 
 	/**
@@ -94,12 +103,20 @@ final class CallReport implements SmartInitializingSingleton, AutoCloseable {
 		for (ServiceInstance instance : listed) {
 			String address = instance.getHost() + ':' + instance.getPort();
 			addresses.add(address);
-			called.balancers.forEach((balancer, grpc) -> balancer.symptom(instance)
-				.ifPresent((symptom) -> faults.merge(address, new Fault(address, symptom, grpc),
-						(one, other) -> one.symptom().ejected() ? one : other)));
+			called.balancers.forEach((balancer, grpc) -> {
+				Symptom symptom = balancer.symptom(instance).orElse(null);
+				if (symptom != null) {
+					faults.merge(address, new Fault(address, symptom, grpc), CallReport::preferEjected);
+				}
+			});
 		}
 		return Edge.of(this.lookup.name(name), called, addresses.size(), List.copyOf(faults.values()),
 				System.nanoTime());
+	}
+
+	/** Returns the first fault if it is an ejection, and otherwise the second. */
+	private static Fault preferEjected(Fault first, Fault second) {
+		return first.symptom().ejected() ? first : second;
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.List;
 import io.roster.coordination.Coordination;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.registration.Registrar;
+import io.roster.discovery.registration.Registration;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.calls.ReportContent.Caller;
@@ -40,12 +41,25 @@ public final class CallReportConfiguration {
 				lane.own());
 		List<Registrar> own = registrars.stream().toList();
 		return new CallReport(services, lookup, reserves, coordination,
-				() -> own.stream()
-					.flatMap((registrar) -> registrar.registrations().stream())
-					.map((first) -> new Caller(first.service(), address(first.data().address(), first.data().port())))
-					.findFirst()
-					.orElseGet(() -> new Caller(name, address(properties.getInstanceHost(),
-							environment.getProperty("local.server.port", Integer.class)))));
+				() -> identifyCaller(own, name, properties, environment));
+	}
+
+	/**
+	 * Identifies this application by its first registration or, if it has none, by the
+	 * given name and its own host and port.
+	 */
+	private static Caller identifyCaller(List<Registrar> registrars, String name,
+			ZookeeperDiscoveryProperties properties, Environment environment) {
+		Registration first = registrars.stream()
+			.flatMap((registrar) -> registrar.registrations().stream())
+			.findFirst()
+			.orElse(null);
+		if (first != null) {
+			return new Caller(first.service(), address(first.data().address(), first.data().port()));
+		}
+		String host = properties.getInstanceHost();
+		Integer port = environment.getProperty("local.server.port", Integer.class);
+		return new Caller(name, address(host, port));
 	}
 
 	/**
@@ -53,8 +67,12 @@ public final class CallReportConfiguration {
 	 * is enclosed in brackets.
 	 */
 	private static String address(@Nullable String host, @Nullable Integer port) {
-		return ((host != null && host.contains(":") && !host.startsWith("[")) ? '[' + host + ']' : host)
-				+ ((port != null) ? ":" + port : "/" + ProcessHandle.current().pid());
+		boolean needsBrackets = host != null && host.contains(":") && !host.startsWith("[");
+		String uriHost = needsBrackets ? '[' + host + ']' : host;
+		if (port != null) {
+			return uriHost + ":" + port;
+		}
+		return uriHost + "/" + ProcessHandle.current().pid();
 	}
 
 }

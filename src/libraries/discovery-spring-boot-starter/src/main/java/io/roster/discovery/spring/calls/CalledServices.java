@@ -77,7 +77,8 @@ public final class CalledServices {
 	public void finished(ServiceInstance lastInstance, boolean failed, int status) {
 		FailedShare share = serviceOf(lastInstance).share;
 		if (failed) {
-			share.failed((status > 0) ? String.valueOf(status) : "no answer", this.ticker.getAsLong());
+			String reason = (status > 0) ? String.valueOf(status) : "no answer";
+			share.failed(reason, this.ticker.getAsLong());
 		}
 		else {
 			share.succeeded(this.ticker.getAsLong());
@@ -88,9 +89,11 @@ public final class CalledServices {
 	 * Returns the statistics of the instance's service, creating them if necessary.
 	 */
 	private Called serviceOf(ServiceInstance instance) {
-		String name = instance.getServiceId();
-		String service = name.endsWith("@" + Lanes.RESERVE) ? name.substring(0, name.lastIndexOf('@')) : name;
-		return this.served.computeIfAbsent(service, (first) -> new Called());
+		String service = instance.getServiceId();
+		if (service.endsWith("@" + Lanes.RESERVE)) {
+			service = service.substring(0, service.lastIndexOf('@'));
+		}
+		return this.served.computeIfAbsent(service, (key) -> new Called());
 	}
 
 	/**
@@ -105,13 +108,18 @@ public final class CalledServices {
 			called.foreign = false;
 			called.share.failed("no instance", this.ticker.getAsLong());
 		}
-		if (called != null || this.missed.containsKey(service)
-				|| (this.missed.size() < MOST_UNKNOWN && service.length() <= LONGEST_NAME)) {
+		boolean isTracked = called != null || this.missed.containsKey(service);
+		if (isTracked || hasRoomFor(service)) {
 			this.missed.put(service, this.ticker.getAsLong());
 		}
 		else {
 			this.completeAt = this.ticker.getAsLong() + LAPSE;
 		}
+	}
+
+	/** Returns whether another unknown name fits the limits on number and length. */
+	private boolean hasRoomFor(String service) {
+		return this.missed.size() < MOST_UNKNOWN && service.length() <= LONGEST_NAME;
 	}
 
 	/**
@@ -121,7 +129,9 @@ public final class CalledServices {
 	Map<String, Called> current() {
 		this.missed.values().removeIf((at) -> this.ticker.getAsLong() - at >= LAPSE);
 		Map<String, Called> all = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
-		this.missed.keySet().forEach((name) -> all.put(name, new Called()));
+		for (String name : this.missed.keySet()) {
+			all.put(name, new Called());
+		}
 		all.putAll(this.served);
 		return all;
 	}
@@ -184,7 +194,8 @@ public final class CalledServices {
 				this.requests = 0;
 				this.windowStart = now;
 			}
-			if (++this.requests == BUSY) {
+			this.requests++;
+			if (this.requests == BUSY) {
 				this.requests = 0;
 				this.busyAt = now;
 			}

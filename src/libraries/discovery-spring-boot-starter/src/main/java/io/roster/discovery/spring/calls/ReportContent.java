@@ -74,7 +74,8 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 		static Edge of(String service, Called called, int listed, List<Fault> faults, long now) {
 			Figure failed = called.share.current(now);
 			boolean idle = faults.isEmpty() && failed.percent() == 0 && called.isIdle(now);
-			return new Edge(service, Math.max(listed, called.foreign ? 1 : 0), idle, failed, faults);
+			int minInstances = called.foreign ? 1 : 0;
+			return new Edge(service, Math.max(listed, minInstances), idle, failed, faults);
 		}
 
 		/**
@@ -91,10 +92,11 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 		 * reports.
 		 */
 		private Object news() {
-			return List.of(this.service, this.idle, this.failed.percent(), this.instances == this.faults.size(),
-					this.faults.stream()
-						.map((fault) -> List.of(fault.address(), fault.symptom().ejected(), fault.symptom().cause()))
-						.toList());
+			boolean allInstancesFaulty = this.instances == this.faults.size();
+			List<?> faultKeys = this.faults.stream()
+				.map((fault) -> List.of(fault.address(), fault.symptom().ejected(), fault.symptom().cause()))
+				.toList();
+			return List.of(this.service, this.idle, this.failed.percent(), allInstancesFaulty, faultKeys);
 		}
 
 		/**

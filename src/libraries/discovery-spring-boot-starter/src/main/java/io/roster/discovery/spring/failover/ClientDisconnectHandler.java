@@ -34,7 +34,10 @@ public final class ClientDisconnectHandler implements HttpHandlerDecoratorFactor
 	 */
 	public static BooleanSupplier disconnected(ContextView context) {
 		AtomicBoolean disconnected = context.getOrDefault(ClientDisconnectHandler.class, null);
-		return (disconnected != null) ? disconnected::get : () -> false;
+		if (disconnected == null) {
+			return () -> false;
+		}
+		return disconnected::get;
 	}
 
 }

@@ -57,8 +57,12 @@ public final class IgnoredRetryProperties {
 			if (key.startsWith(STATUS_CODES) || value.equalsIgnoreCase(MATCHING_VALUES.get(key))) {
 				continue;
 			}
-			Set<String> group = (key.equals("enabled") || key.equals(MAX_RETRIES)) ? onlyForStatuses : ignored;
-			group.add(name.toString());
+			if (key.equals("enabled") || key.equals(MAX_RETRIES)) {
+				onlyForStatuses.add(name.toString());
+			}
+			else {
+				ignored.add(name.toString());
+			}
 		}
 		if (!ignored.isEmpty()) {
 			logger.warn(

@@ -106,7 +106,8 @@ final class CallTracer extends ClientStreamTracer {
 		this.closed = true;
 		if (this.attempt != null && (this.endedByServer || !this.quiet)) {
 			if (status.getCode() == Status.Code.CANCELLED) {
-				this.attempt.end(this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED);
+				Outcome outcome = this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED;
+				this.attempt.end(outcome);
 			}
 			else {
 				answered(httpStatus(status));

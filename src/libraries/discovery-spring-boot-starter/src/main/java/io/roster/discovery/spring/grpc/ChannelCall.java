@@ -13,6 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.micrometer.observation.Observation;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Attempts.Place;
+import io.roster.discovery.balance.Call;
 import io.roster.discovery.balance.Outcome;
 import io.roster.discovery.balance.Routing;
 import io.roster.discovery.lane.Baggage;
@@ -87,8 +88,10 @@ final class ChannelCall {
 	 * @return the result, or {@code null} if the next place should be tried
 	 */
 	synchronized @Nullable PickResult pick(Group group, @Nullable Place place) {
-		ServiceInstance instance = (this.chosen != null && group.instances().contains(this.chosen)) ? this.chosen
-				: choose(group, group.instances(), place);
+		ServiceInstance instance = this.chosen;
+		if (instance == null || !group.instances().contains(instance)) {
+			instance = choose(group, group.instances(), place);
+		}
 		if (instance != null && !group.ready().containsKey(instance)) {
 			instance = Objects.requireNonNullElse(choose(group, group.readyLike(instance), place), instance);
 		}
@@ -97,8 +100,10 @@ final class ChannelCall {
 		}
 		this.chosen = instance;
 		Subchannel subchannel = group.ready().get(instance);
-		return (subchannel != null) ? PickResult.withSubchannel(subchannel, tracers(instance))
-				: PickResult.withNoResult();
+		if (subchannel == null) {
+			return PickResult.withNoResult();
+		}
+		return PickResult.withSubchannel(subchannel, tracers(instance));
 	}
 
 	/**
@@ -106,10 +111,12 @@ final class ChannelCall {
 	 * returning {@code null} if none is usable.
 	 */
 	private @Nullable ServiceInstance choose(Group group, List<ServiceInstance> preferred, @Nullable Place place) {
-		return preferred.isEmpty() ? null
-				: this.discovery.balancer(preferred.get(0))
-					.choose(group.instances(), preferred, this.attempts, place)
-					.orElse(null);
+		if (preferred.isEmpty()) {
+			return null;
+		}
+		return this.discovery.balancer(preferred.get(0))
+			.choose(group.instances(), preferred, this.attempts, place)
+			.orElse(null);
 	}
 
 	private ClientStreamTracer.Factory tracers(ServiceInstance instance) {
@@ -137,14 +144,24 @@ final class ChannelCall {
 			headers.discardAll(BAGGAGE);
 			headers.put(BAGGAGE, baggage);
 		}
-		return new CallTracer(this.method.getType() != MethodDescriptor.MethodType.UNARY,
-				() -> this.discovery.balancers().begin(instance, Routing.BALANCED, true), (count) -> Observation
-					.tryScoped(this.parent, () -> Attempt.begun(instance, count, this.discovery.observations())));
+		boolean streaming = this.method.getType() != MethodDescriptor.MethodType.UNARY;
+		return new CallTracer(streaming, () -> this.discovery.balancers().begin(instance, Routing.BALANCED, true),
+				(call) -> observeAttempt(instance, call));
+	}
+
+	/**
+	 * Starts an attempt as a child of the observation in which the gRPC call was created.
+	 */
+	private Attempt observeAttempt(ServiceInstance instance, Call call) {
+		return Observation.tryScoped(this.parent, () -> Attempt.begun(instance, call, this.discovery.observations()));
 	}
 
 	private static List<String> baggage(Metadata headers) {
 		List<String> lines = new ArrayList<>();
-		Objects.requireNonNullElse(headers.getAll(BAGGAGE), List.<String>of()).forEach(lines::add);
+		Iterable<String> values = headers.getAll(BAGGAGE);
+		if (values != null) {
+			values.forEach(lines::add);
+		}
 		return lines;
 	}
 

@@ -66,8 +66,9 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 	@Override
 	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
 		ChannelCall call = new ChannelCall(method, this.lane.get(), this.discovery);
-		return new ReportedCall<>(next.newCall(method, options.withOption(ChannelCall.KEY, call)),
-				method.getType() != MethodDescriptor.MethodType.UNARY, call.result);
+		ClientCall<Q, A> delegate = next.newCall(method, options.withOption(ChannelCall.KEY, call));
+		boolean streaming = method.getType() != MethodDescriptor.MethodType.UNARY;
+		return new ReportedCall<>(delegate, streaming, call.result);
 	}
 
 }

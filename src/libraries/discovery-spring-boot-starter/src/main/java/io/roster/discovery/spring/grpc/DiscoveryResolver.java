@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -125,13 +125,18 @@ final class DiscoveryResolver extends NameResolver {
 			if (this.outdated) {
 				refresh();
 			}
-			else if ((this.retry == null || !this.retry.isPending())
-					&& this.errors.values().stream().anyMatch(IOException.class::isInstance)) {
-				// gRPC asks again only if a connection fails.
+			else if (needsDnsRetry()) {
+				// gRPC itself requests a refresh only when a connection fails.
 				this.retry = this.channel.getSynchronizationContext()
 					.schedule(this::refresh, 1, TimeUnit.SECONDS, this.channel.getScheduledExecutorService());
 			}
 		}
+	}
+
+	/** Returns whether a DNS lookup has failed and no retry is scheduled yet. */
+	private boolean needsDnsRetry() {
+		boolean retryPending = this.retry != null && this.retry.isPending();
+		return !retryPending && this.errors.values().stream().anyMatch(IOException.class::isInstance);
 	}
 
 	/**
@@ -155,21 +160,22 @@ final class DiscoveryResolver extends NameResolver {
 		}
 		this.discovery.reserves().read(this.service).block();
 		groups.put(Lists.RESERVE, endpoints(this.discovery.reserves().instances(this.service)));
-		this.addresses.keySet()
-			.retainAll(groups.values()
-				.stream()
-				.flatMap(List::stream)
-				.map((each) -> each.instance().getHost())
-				.collect(Collectors.toSet()));
+		Set<String> listedHosts = groups.values()
+			.stream()
+			.flatMap(List::stream)
+			.map((endpoint) -> endpoint.instance().getHost())
+			.collect(Collectors.toSet());
+		this.addresses.keySet().retainAll(listedHosts);
 		this.errors.forEach((id, error) -> {
 			if (!logged.containsKey(id)) {
 				logger.warn("The host or the gRPC port of {} is unknown, and only an earlier address gets calls: {}",
 						id, error.toString());
 			}
 		});
-		Lists lists = new Lists(this.service, this.discovery, groups,
-				!this.discovery.reserves().areSuspects(home.stream().map(Endpoint::instance).toList()),
-				this.errors.values().stream().findAny().map(Exception::toString).orElse(""));
+		List<ServiceInstance> homeInstances = home.stream().map(Endpoint::instance).toList();
+		boolean registeredAtHome = !this.discovery.reserves().areSuspects(homeInstances);
+		String anyError = this.errors.values().stream().findAny().map(Exception::toString).orElse("");
+		Lists lists = new Lists(this.service, this.discovery, groups, registeredAtHome, anyError);
 		return ResolutionResult.newBuilder()
 			.setAddressesOrError(StatusOr.fromValue(home.stream().map(Endpoint::address).toList()))
 			.setAttributes(Attributes.newBuilder().set(Lists.KEY, lists).build())
@@ -187,12 +193,12 @@ final class DiscoveryResolver extends NameResolver {
 				Map<String, String> metadata = Objects.requireNonNull(instance.getMetadata());
 				String named = metadata.get(Instance.GRPC_PORT_KEY);
 				int port = (named != null) ? Integer.parseInt(named.strip()) : instance.getPort();
-				endpoints.add(new Endpoint(instance, new EquivalentAddressGroup(
-						new InetSocketAddress(address(instance), port),
-						Attributes.newBuilder()
-							.set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE,
-									metadata.getOrDefault(Instance.GRPC_AUTHORITY_KEY, instance.getHost()) + ':' + port)
-							.build())));
+				InetSocketAddress socketAddress = new InetSocketAddress(address(instance), port);
+				String authority = metadata.getOrDefault(Instance.GRPC_AUTHORITY_KEY, instance.getHost()) + ':' + port;
+				Attributes attributes = Attributes.newBuilder()
+					.set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, authority)
+					.build();
+				endpoints.add(new Endpoint(instance, new EquivalentAddressGroup(socketAddress, attributes)));
 			}
 			catch (IOException | IllegalArgumentException ex) {
 				this.errors.put(String.valueOf(instance.getInstanceId()), ex);
@@ -214,7 +220,11 @@ final class DiscoveryResolver extends NameResolver {
 		}
 		catch (IOException ex) {
 			this.errors.put(String.valueOf(instance.getInstanceId()), ex);
-			return Optional.ofNullable(this.addresses.get(instance.getHost())).orElseThrow(() -> ex);
+			InetAddress lastKnown = this.addresses.get(instance.getHost());
+			if (lastKnown == null) {
+				throw ex;
+			}
+			return lastKnown;
 		}
 	}
 

@@ -6,10 +6,8 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ConnectivityStateInfo;
@@ -102,18 +100,36 @@ final class InstanceConnections extends LoadBalancer {
 		Map<List<Object>, Link> before = new HashMap<>(this.links);
 		this.links = new HashMap<>();
 		Map<String, InstancePicker.Group> groups = new HashMap<>();
-		this.lists.groups().forEach((name, endpoints) -> {
-			if (!endpoints.isEmpty()) {
-				groups.put(name, this.needed.contains(name) ? connect(endpoints, before)
-						: new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, () -> need(name)));
+		for (Map.Entry<String, List<Endpoint>> group : this.lists.groups().entrySet()) {
+			String name = group.getKey();
+			List<Endpoint> endpoints = group.getValue();
+			if (endpoints.isEmpty()) {
+				continue;
 			}
-		});
+			if (this.needed.contains(name)) {
+				groups.put(name, connect(endpoints, before));
+			}
+			else {
+				groups.put(name, new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, () -> need(name)));
+			}
+		}
 		before.values().forEach(Link::close);
-		ConnectivityState state = Stream.of(ConnectivityState.READY, ConnectivityState.CONNECTING)
-			.filter((good) -> this.links.values().stream().anyMatch((link) -> link.state == good))
-			.findFirst()
-			.orElse(ConnectivityState.TRANSIENT_FAILURE);
-		this.helper.updateBalancingState(state, new InstancePicker(this.lists, groups, this.failure));
+		this.helper.updateBalancingState(aggregateState(), new InstancePicker(this.lists, groups, this.failure));
+	}
+
+	/** Returns the best state of any connection: ready, connecting, or else failed. */
+	private ConnectivityState aggregateState() {
+		if (hasConnectionIn(ConnectivityState.READY)) {
+			return ConnectivityState.READY;
+		}
+		if (hasConnectionIn(ConnectivityState.CONNECTING)) {
+			return ConnectivityState.CONNECTING;
+		}
+		return ConnectivityState.TRANSIENT_FAILURE;
+	}
+
+	private boolean hasConnectionIn(ConnectivityState state) {
+		return this.links.values().stream().anyMatch((link) -> link.state == state);
 	}
 
 	/**
@@ -127,15 +143,20 @@ final class InstanceConnections extends LoadBalancer {
 		IdentityHashMap<ServiceInstance, Subchannel> subchannels = new IdentityHashMap<>();
 		boolean connects = false;
 		for (Endpoint endpoint : endpoints) {
-			Link link = this.links.computeIfAbsent(
-					List.of(String.valueOf(endpoint.instance().getInstanceId()), endpoint.address()),
-					(key) -> Objects.requireNonNullElseGet(before.remove(key), () -> new Link(endpoint.address())));
+			List<Object> linkKey = List.of(String.valueOf(endpoint.instance().getInstanceId()), endpoint.address());
+			Link link = this.links.computeIfAbsent(linkKey, (key) -> {
+				Link existing = before.remove(key);
+				if (existing != null) {
+					return existing;
+				}
+				return new Link(endpoint.address());
+			});
 			if (link.state == ConnectivityState.READY) {
 				subchannels.put(endpoint.instance(), link.subchannel);
 			}
 			connects |= link.state == ConnectivityState.CONNECTING;
-			if (link.state == ConnectivityState.READY
-					|| (link.state == ConnectivityState.CONNECTING && link.timer.isPending())) {
+			boolean worthWaitingFor = link.state == ConnectivityState.CONNECTING && link.timer.isPending();
+			if (link.state == ConnectivityState.READY || worthWaitingFor) {
 				instances.add(endpoint.instance());
 			}
 		}

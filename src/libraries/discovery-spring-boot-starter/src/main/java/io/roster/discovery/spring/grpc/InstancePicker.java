@@ -50,8 +50,7 @@ final class InstancePicker extends SubchannelPicker {
 		String lane = call.lane(args.getHeaders());
 		List<Group> offered = new ArrayList<>();
 		for (Place place : call.places(lane != null, this.lists.registeredAtHome())) {
-			Group group = this.groups
-				.get((place == Place.LANE) ? lane : (place == Place.HOME) ? Lists.HOME : Lists.RESERVE);
+			Group group = findGroup(place, lane);
 			if (group == null) {
 				continue;
 			}
@@ -66,6 +65,16 @@ final class InstancePicker extends SubchannelPicker {
 			offered.add(group);
 		}
 		return lastResort(call, offered);
+	}
+
+	private @Nullable Group findGroup(Place place, @Nullable String lane) {
+		if (place == Place.LANE) {
+			return this.groups.get(lane);
+		}
+		if (place == Place.HOME) {
+			return this.groups.get(Lists.HOME);
+		}
+		return this.groups.get(Lists.RESERVE);
 	}
 
 	/**
@@ -86,12 +95,16 @@ final class InstancePicker extends SubchannelPicker {
 		}
 		String service = this.lists.service();
 		String reason = offered.isEmpty() ? this.lists.unresolved() : String.valueOf(this.failure.getDescription());
+		String description;
 		if (reason.isEmpty()) {
-			this.lists.discovery().balancers().missed(this.lists.discovery().lookup().name(service));
+			Discovery discovery = this.lists.discovery();
+			discovery.balancers().missed(discovery.lookup().name(service));
+			description = discovery.lookup().explainMissing(service);
 		}
-		return PickResult.withError(Status.UNAVAILABLE.withCause(this.failure.getCause())
-			.withDescription(reason.isEmpty() ? this.lists.discovery().lookup().explainMissing(service)
-					: "No instance of '" + service + "' accepts a connection: " + reason));
+		else {
+			description = "No instance of '" + service + "' accepts a connection: " + reason;
+		}
+		return PickResult.withError(Status.UNAVAILABLE.withCause(this.failure.getCause()).withDescription(description));
 	}
 
 	/**

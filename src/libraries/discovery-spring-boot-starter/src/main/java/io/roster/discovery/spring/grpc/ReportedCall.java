@@ -64,8 +64,14 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 		boolean isOpenStream = this.stream && this.hasHeaders;
 		int httpStatus = CallTracer.httpStatus(status);
 		switch (status.getCode()) {
-			case CANCELLED -> this.result.ended(this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED, 0);
-			case DEADLINE_EXCEEDED -> this.result.ended(isOpenStream ? Outcome.UNKNOWN : Outcome.FAILED, 0);
+			case CANCELLED -> {
+				Outcome outcome = this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED;
+				this.result.ended(outcome, 0);
+			}
+			case DEADLINE_EXCEEDED -> {
+				Outcome outcome = isOpenStream ? Outcome.UNKNOWN : Outcome.FAILED;
+				this.result.ended(outcome, 0);
+			}
 			default -> this.result.ended(Outcome.of(httpStatus), httpStatus);
 		}
 		this.result.report();

@@ -52,7 +52,8 @@ final class AsyncLanes implements BeanPostProcessor {
 	 * thread's previous lane.
 	 */
 	private static @Nullable Object enter(MethodInvocation call) throws Throwable {
-		String before = CurrentLane.enter((String) ((ProxyMethodInvocation) call).getUserAttribute(CurrentLane.KEY));
+		String callerLane = (String) ((ProxyMethodInvocation) call).getUserAttribute(CurrentLane.KEY);
+		String before = CurrentLane.enter(callerLane);
 		try {
 			return call.proceed();
 		}

@@ -31,8 +31,8 @@ final class BreakerLanes implements BeanPostProcessor {
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		if (!(bean instanceof CircuitBreakerFactory || bean instanceof ReactiveCircuitBreakerFactory)
-				|| !SubclassProxies.canExtend(bean.getClass())) {
+		boolean isFactory = bean instanceof CircuitBreakerFactory || bean instanceof ReactiveCircuitBreakerFactory;
+		if (!isFactory || !SubclassProxies.canExtend(bean.getClass())) {
 			return bean;
 		}
 		return SubclassProxies.create(bean, BreakerLanes::create);
@@ -48,8 +48,10 @@ final class BreakerLanes implements BeanPostProcessor {
 		if (type == ReactiveCircuitBreaker.class && result instanceof ReactiveCircuitBreaker breaker) {
 			return new InLaneOfChain(breaker);
 		}
-		return (type == CircuitBreaker.class && result instanceof CircuitBreaker breaker) ? new InLane(breaker)
-				: result;
+		if (type == CircuitBreaker.class && result instanceof CircuitBreaker breaker) {
+			return new InLane(breaker);
+		}
+		return result;
 	}
 
 	/**
@@ -60,7 +62,10 @@ final class BreakerLanes implements BeanPostProcessor {
 		@Override
 		public <T extends @Nullable Object> T run(Supplier<T> work, Function<@Nullable Throwable, T> fallback) {
 			String lane = CurrentLane.ofThread();
-			return this.breaker.run((lane == null) ? work : () -> CurrentLane.in(lane, work), fallback);
+			if (lane == null) {
+				return this.breaker.run(work, fallback);
+			}
+			return this.breaker.run(() -> CurrentLane.in(lane, work), fallback);
 		}
 
 	}

@@ -43,8 +43,10 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 	 */
 	private static Publisher<Object> ofThread(Publisher<Object> chain) {
 		String lane = CurrentLane.ofThread();
-		return (lane != null && (chain instanceof Mono || chain instanceof Flux))
-				? new ChainInLane((CorePublisher<Object>) chain, lane) : chain;
+		if (lane != null && (chain instanceof Mono || chain instanceof Flux)) {
+			return new ChainInLane((CorePublisher<Object>) chain, lane);
+		}
+		return chain;
 	}
 
 	/**
@@ -65,8 +67,12 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 	@Override
 	public void subscribe(CoreSubscriber<? super Object> subscriber) {
 		Context context = subscriber.currentContext();
-		this.chain.subscribe(context.hasKey(CurrentLane.KEY) ? subscriber
-				: new WithContext(subscriber, context.put(CurrentLane.KEY, this.lane)));
+		if (context.hasKey(CurrentLane.KEY)) {
+			this.chain.subscribe(subscriber);
+		}
+		else {
+			this.chain.subscribe(new WithContext(subscriber, context.put(CurrentLane.KEY, this.lane)));
+		}
 	}
 
 	/**

@@ -35,7 +35,10 @@ final class GatewayLanes implements GlobalFilter, Ordered, HttpClientCustomizer 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
 		String lane = Baggage.lane(exchange.getRequest().getHeaders().getOrEmpty(Baggage.HEADER));
-		return (lane == null) ? chain.filter(exchange) : chain.filter(exchange).contextWrite((context) -> {
+		if (lane == null) {
+			return chain.filter(exchange);
+		}
+		return chain.filter(exchange).contextWrite((context) -> {
 			if (!lane.equals(context.getOrDefault(CurrentLane.KEY, null))) {
 				// A filter has set this lane, so the key of the response cache lacks it.
 				exchange.getResponse().getHeaders().add(HttpHeaders.CACHE_CONTROL, "private");

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -65,7 +64,12 @@ final class LaneEntry implements AutoCloseable {
 		this.own = properties.ownLane();
 		this.properties = properties.lanes();
 		this.allowed = this.properties.allowedLanes();
-		this.mirror = isGateway ? follow(coordination.mirror(Shares.PATH, MirrorOptions.withData())) : null;
+		if (isGateway) {
+			this.mirror = follow(coordination.mirror(Shares.PATH, MirrorOptions.withData()));
+		}
+		else {
+			this.mirror = null;
+		}
 	}
 
 	/**
@@ -86,18 +90,35 @@ final class LaneEntry implements AutoCloseable {
 	Decision decide(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
 		List<String> baggage = headers.apply(Baggage.HEADER);
 		String asked = Baggage.lane(baggage);
-		String lane = (asked != null && isAllowed(asked)) ? asked
-				: (this.own != null) ? this.own : draw(headers, cookies);
+		String lane = chooseLane(asked, headers, cookies);
 		Map<String, List<String>> corrected = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-		// A later hop may read a lane that is not valid here.
-		if (!Objects.equals(lane, asked) || (this.mirror != null && !baggage.isEmpty())) {
+		// A gateway always rewrites baggage: a later hop may read a lane that is invalid
+		// here.
+		boolean hasBaggageAtGateway = this.mirror != null && !baggage.isEmpty();
+		if (!Objects.equals(lane, asked) || hasBaggageAtGateway) {
 			corrected.put(Baggage.HEADER, Baggage.withLane(baggage, lane));
 		}
 		List<String> field = new ArrayList<>(headers.apply(FIELD));
-		if (field.removeIf((value) -> !value.equals(lane) && this.becomesLane.test(value))) {
+		boolean removedOtherLane = field.removeIf((value) -> !value.equals(lane) && this.becomesLane.test(value));
+		if (removedOtherLane) {
 			corrected.put(FIELD, field);
 		}
 		return new Decision(lane, corrected);
+	}
+
+	/**
+	 * Returns the requested lane if it is allowed, otherwise the lane of this instance,
+	 * otherwise the lane that the traffic shares assign, if any.
+	 */
+	private @Nullable String chooseLane(@Nullable String asked, Function<String, List<String>> headers,
+			Function<String, @Nullable String> cookies) {
+		if (asked != null && isAllowed(asked)) {
+			return asked;
+		}
+		if (this.own != null) {
+			return this.own;
+		}
+		return draw(headers, cookies);
 	}
 
 	/**
@@ -117,15 +138,26 @@ final class LaneEntry implements AutoCloseable {
 		if (now.lanes().isEmpty()) {
 			return null;
 		}
-		Optional<String> user = find(this.properties.stickyHeader(),
-				(name) -> CollectionUtils.firstElement(headers.apply(name)))
-			.or(() -> find(this.properties.stickyCookie(), cookies));
-		return user.isPresent() ? now.ofUser(user.get()) : now.ofRequest(this.requests.incrementAndGet());
+		String user = find(this.properties.stickyHeader(), (name) -> CollectionUtils.firstElement(headers.apply(name)));
+		if (user == null) {
+			user = find(this.properties.stickyCookie(), cookies);
+		}
+		if (user != null) {
+			return now.ofUser(user);
+		}
+		return now.ofRequest(this.requests.incrementAndGet());
 	}
 
-	private static Optional<String> find(@Nullable String name, Function<String, @Nullable String> values) {
-		return Optional.ofNullable(StringUtils.hasText(name) ? values.apply(name.strip()) : null)
-			.filter(StringUtils::hasText);
+	/**
+	 * Returns the value for a name, or {@code null} if the name or the value is missing
+	 * or blank.
+	 */
+	private static @Nullable String find(@Nullable String name, Function<String, @Nullable String> values) {
+		if (!StringUtils.hasText(name)) {
+			return null;
+		}
+		String value = values.apply(name.strip());
+		return StringUtils.hasText(value) ? value : null;
 	}
 
 	@Override

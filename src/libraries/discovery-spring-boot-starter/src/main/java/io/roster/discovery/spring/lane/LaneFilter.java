@@ -52,12 +52,15 @@ final class LaneFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		LaneEntry.Decision decision = (request.getAttribute(DECISION) instanceof LaneEntry.Decision made) ? made
-				: decide(request);
+		LaneEntry.Decision decision = decide(request);
 		String before = CurrentLane.enter(decision.lane());
 		try {
-			chain.doFilter(decision.headers().isEmpty() ? request : new WithHeaders(request, decision.headers()),
-					response);
+			if (decision.headers().isEmpty()) {
+				chain.doFilter(request, response);
+			}
+			else {
+				chain.doFilter(new WithHeaders(request, decision.headers()), response);
+			}
 		}
 		finally {
 			CurrentLane.enter(before);
@@ -70,16 +73,21 @@ final class LaneFilter extends OncePerRequestFilter {
 	 * into asynchronous processing.
 	 */
 	private LaneEntry.Decision decide(HttpServletRequest request) {
+		if (request.getAttribute(DECISION) instanceof LaneEntry.Decision stored) {
+			return stored;
+		}
 		LaneEntry.Decision decision = this.entry.decide((name) -> Collections.list(request.getHeaders(name)),
-				(name) -> {
-					Cookie cookie = WebUtils.getCookie(request, name);
-					return (cookie != null) ? cookie.getValue() : null;
-				});
+				(name) -> cookieValue(request, name));
 		request.setAttribute(DECISION, decision);
 		if (decision.lane() != null) {
 			WebAsyncUtils.getAsyncManager(request).registerCallableInterceptor(DECISION, new InLane(decision.lane()));
 		}
 		return decision;
+	}
+
+	private static @Nullable String cookieValue(HttpServletRequest request, String name) {
+		Cookie cookie = WebUtils.getCookie(request, name);
+		return (cookie != null) ? cookie.getValue() : null;
 	}
 
 	/**
@@ -116,20 +124,30 @@ final class LaneFilter extends OncePerRequestFilter {
 		@Override
 		public @Nullable String getHeader(String name) {
 			List<String> lines = this.headers.get(name);
-			return (lines != null) ? lines.stream().findFirst().orElse(null) : super.getHeader(name);
+			if (lines == null) {
+				return super.getHeader(name);
+			}
+			return lines.isEmpty() ? null : lines.get(0);
 		}
 
 		@Override
 		public Enumeration<String> getHeaders(String name) {
 			List<String> lines = this.headers.get(name);
-			return (lines != null) ? Collections.enumeration(lines) : super.getHeaders(name);
+			if (lines == null) {
+				return super.getHeaders(name);
+			}
+			return Collections.enumeration(lines);
 		}
 
 		@Override
 		public Enumeration<String> getHeaderNames() {
 			List<String> names = Collections.list(super.getHeaderNames());
 			names.removeIf(this.headers::containsKey);
-			this.headers.keySet().stream().filter((name) -> getHeader(name) != null).forEach(names::add);
+			for (String name : this.headers.keySet()) {
+				if (getHeader(name) != null) {
+					names.add(name);
+				}
+			}
 			return Collections.enumeration(names);
 		}
 

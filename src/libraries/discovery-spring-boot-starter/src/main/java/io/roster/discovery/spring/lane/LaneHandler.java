@@ -26,7 +26,10 @@ record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 			});
 			Mono<Void> served = next.handle(withHeaders(request, decision.headers()), response);
 			String lane = decision.lane();
-			return (lane != null) ? served.contextWrite((context) -> context.put(CurrentLane.KEY, lane)) : served;
+			if (lane == null) {
+				return served;
+			}
+			return served.contextWrite((context) -> context.put(CurrentLane.KEY, lane));
 		};
 	}
 
@@ -35,10 +38,17 @@ record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 	 * removed.
 	 */
 	private static ServerHttpRequest withHeaders(ServerHttpRequest request, Map<String, List<String>> changed) {
-		return changed.isEmpty() ? request : request.mutate().headers((headers) -> changed.forEach((name, lines) -> {
-			headers.remove(name);
-			lines.forEach((line) -> headers.add(name, line));
-		})).build();
+		if (changed.isEmpty()) {
+			return request;
+		}
+		return request.mutate().headers((headers) -> {
+			for (Map.Entry<String, List<String>> header : changed.entrySet()) {
+				headers.remove(header.getKey());
+				for (String value : header.getValue()) {
+					headers.add(header.getKey(), value);
+				}
+			}
+		}).build();
 	}
 
 }

@@ -2,7 +2,6 @@ package io.roster.discovery.spring.lane;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 import io.grpc.ForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -20,18 +19,26 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
 			ServerCallHandler<Q, A> next) {
-		LaneEntry.Decision decision = this.entry.decide((name) -> {
-			List<String> lines = new ArrayList<>();
-			Objects.requireNonNullElse(headers.getAll(key(name)), List.<String>of()).forEach(lines::add);
-			return lines;
-		}, (name) -> null);
+		LaneEntry.Decision decision = this.entry.decide((name) -> headerValues(headers, name), (name) -> null);
 		decision.headers().forEach((name, lines) -> {
 			headers.discardAll(key(name));
 			lines.forEach((line) -> headers.put(key(name), line));
 		});
 		String lane = decision.lane();
-		return (lane == null) ? next.startCall(call, headers)
-				: new InLane<>(CurrentLane.in(lane, () -> next.startCall(call, headers)), lane);
+		if (lane == null) {
+			return next.startCall(call, headers);
+		}
+		ServerCall.Listener<Q> listener = CurrentLane.in(lane, () -> next.startCall(call, headers));
+		return new InLane<>(listener, lane);
+	}
+
+	private static List<String> headerValues(Metadata headers, String name) {
+		List<String> lines = new ArrayList<>();
+		Iterable<String> values = headers.getAll(key(name));
+		if (values != null) {
+			values.forEach(lines::add);
+		}
+		return lines;
 	}
 
 	private static Metadata.Key<String> key(String name) {

@@ -1,8 +1,8 @@
 package io.roster.discovery.spring.lane;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import io.roster.discovery.lane.Lanes;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,10 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 	 * Returns the validated lane of this instance, or {@code null} if none is set.
 	 */
 	@Nullable String ownLane() {
-		return (this.lane == null || this.lane.isBlank()) ? null : require("roster.lane", this.lane);
+		if (this.lane == null || this.lane.isBlank()) {
+			return null;
+		}
+		return require("roster.lane", this.lane);
 	}
 
 	/** Rejects the settings that it would be unsafe to ignore when lanes are off. */
@@ -85,9 +88,16 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 		 * wildcard.
 		 */
 		Set<String> allowedLanes() {
-			return this.allowed.stream()
-				.map((lane) -> lane.equals(ALL) ? lane : require("roster.lanes.allowed", lane))
-				.collect(Collectors.toUnmodifiableSet());
+			Set<String> lanes = new HashSet<>();
+			for (String lane : this.allowed) {
+				if (lane.equals(ALL)) {
+					lanes.add(ALL);
+				}
+				else {
+					lanes.add(require("roster.lanes.allowed", lane));
+				}
+			}
+			return Set.copyOf(lanes);
 		}
 
 	}

@@ -44,10 +44,10 @@ final class OtherLanes {
 		String revision = this.directory.revision();
 		Map.Entry<String, Set<String>> known = this.running;
 		if (!known.getKey().equals(revision)) {
-			known = Map.entry(revision,
-					names().map(Lanes::laneOf)
-						.filter((lane) -> lane != null && !lane.equals(this.own))
-						.collect(Collectors.toSet()));
+			Set<String> lanes = names().map(Lanes::laneOf)
+				.filter((lane) -> lane != null && !lane.equals(this.own))
+				.collect(Collectors.toSet());
+			known = Map.entry(revision, lanes);
 			this.running = known;
 		}
 		return known.getValue();
@@ -61,10 +61,12 @@ final class OtherLanes {
 	synchronized void logMissingRoutes() {
 		Set<String> names = names().collect(Collectors.toSet());
 		List<String> missing = names.stream().filter((name) -> !names.contains(Lanes.serviceOf(name))).toList();
-		missing.stream()
-			.filter((name) -> !this.withoutRoute.contains(name))
-			.forEach((name) -> logger.warn("The discovery locator makes no route to {}, which runs only in a lane. "
-					+ "It needs a route of its own, to lb://{}", name, Lanes.serviceOf(name)));
+		for (String name : missing) {
+			if (!this.withoutRoute.contains(name)) {
+				logger.warn("The discovery locator makes no route to {}, which runs only in a lane. "
+						+ "It needs a route of its own, to lb://{}", name, Lanes.serviceOf(name));
+			}
+		}
 		this.withoutRoute = missing;
 	}
 

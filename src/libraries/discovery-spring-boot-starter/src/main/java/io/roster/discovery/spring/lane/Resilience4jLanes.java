@@ -102,8 +102,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	private @Nullable Object lookUp(MethodInvocation call) throws Throwable {
 		Object normal = call.proceed();
 		String lane = CurrentLane.ofThread();
-		if (lane == null || normal == null || !LOOKUPS.contains(call.getMethod().getName()) || isSetByHand(normal)
-				|| !this.lanes.get().running().contains(lane)) {
+		if (lane == null || normal == null || !LOOKUPS.contains(call.getMethod().getName())) {
+			return normal;
+		}
+		if (isSetByHand(normal) || !this.lanes.get().running().contains(lane)) {
 			return normal;
 		}
 		Key key = new Key(normal, lane);
@@ -118,7 +120,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 * outcome of calls never changes.
 	 */
 	private static boolean isSetByHand(Object normal) {
-		return normal instanceof CircuitBreaker breaker && switch (breaker.getState()) {
+		if (!(normal instanceof CircuitBreaker breaker)) {
+			return false;
+		}
+		return switch (breaker.getState()) {
 			case FORCED_OPEN, DISABLED, METRICS_ONLY -> true;
 			default -> false;
 		};
@@ -130,8 +135,12 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 */
 	private void keepOnly(Set<String> running) throws Exception {
 		for (Key key : Set.copyOf(this.copies.keySet())) {
-			if (!running.contains(key.lane()) && this.copies.remove(key) instanceof AutoCloseable threads) {
-				threads.close();
+			if (running.contains(key.lane())) {
+				continue;
+			}
+			Object removed = this.copies.remove(key);
+			if (removed instanceof AutoCloseable closeable) {
+				closeable.close();
 			}
 		}
 	}

@@ -19,9 +19,11 @@ public final class SubclassProxies {
 
 	/** Returns whether a subclass of the type can be generated. */
 	public static boolean canExtend(Class<?> type) {
-		return !NativeDetector.inNativeImage() && !Modifier.isFinal(type.getModifiers()) && !type.isSealed()
-				&& Stream.of(type.getDeclaredConstructors())
-					.anyMatch((constructor) -> !Modifier.isPrivate(constructor.getModifiers()));
+		if (NativeDetector.inNativeImage() || Modifier.isFinal(type.getModifiers()) || type.isSealed()) {
+			return false;
+		}
+		return Stream.of(type.getDeclaredConstructors())
+			.anyMatch((constructor) -> !Modifier.isPrivate(constructor.getModifiers()));
 	}
 
 	/** Creates a proxy that extends the class of the bean, and applies the advice. */

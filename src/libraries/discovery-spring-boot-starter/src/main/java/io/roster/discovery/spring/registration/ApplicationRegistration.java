@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.registration;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.discovery.InstanceData;
@@ -118,7 +118,8 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 				new AddedInstance(instance, this.localPort));
 		this.registrar.requireValid(Lanes.registeredName(instance.getName(), this.lane),
 				this.ownData.of(instance, added.localPort, this.localPort), options(instance));
-		if (this.instances.put(instance.getId(), added) == null && !HOST_NAME.matcher(instance.getName()).matches()) {
+		AddedInstance previous = this.instances.put(instance.getId(), added);
+		if (previous == null && !HOST_NAME.matcher(instance.getName()).matches()) {
 			logger.warn(
 					"spring.application.name={} is no host name: clients that call http://{} fail with an invalid "
 							+ "host. Name the application {}",
@@ -154,7 +155,8 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 */
 	synchronized void serverStarted(ConfigurableApplicationContext context, @Nullable Integer port) {
 		if (context != this.servingContext) {
-			if (hasServer() && (this.localPort != null || !isRegisteredAt(port))) {
+			boolean takesOver = !hasServer() || (this.localPort == null && isRegisteredAt(port));
+			if (!takesOver) {
 				return;
 			}
 			this.servingContext = context;
@@ -214,8 +216,13 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 */
 	synchronized CompletableFuture<Boolean> deregisterAll() {
 		this.stopped = true;
-		List<CompletableFuture<Void>> gone = registrations().map(Registration::deregister).toList();
-		this.instances.values().forEach((added) -> added.registration = null);
+		List<CompletableFuture<Void>> gone = new ArrayList<>();
+		for (Registration registration : registrations().toList()) {
+			gone.add(registration.deregister());
+		}
+		for (AddedInstance added : this.instances.values()) {
+			added.registration = null;
+		}
 		return CompletableFuture.allOf(gone.toArray(CompletableFuture[]::new)).thenApply((done) -> !gone.isEmpty());
 	}
 
@@ -241,7 +248,11 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	@EventListener
 	synchronized void readinessChanged(AvailabilityChangeEvent<ReadinessState> event) {
 		boolean accepts = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
-		if (!follows(event) || (!accepts && isClosing() && deregisters(event.getSource()))) {
+		if (!follows(event)) {
+			return;
+		}
+		boolean aboutToDeregister = !accepts && isClosing() && deregisters(event.getSource());
+		if (aboutToDeregister) {
 			return;
 		}
 		this.refusing = !accepts;
@@ -315,10 +326,12 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 * is healthy
 	 */
 	synchronized void healthChanged(@Nullable String illness) {
-		boolean news = !this.healthKnown || (this.ill == null) != (illness == null);
+		boolean becameUnhealthy = this.ill == null && illness != null;
+		boolean recovered = this.ill != null && illness == null;
+		boolean needsUpdate = !this.healthKnown || becameUnhealthy || recovered;
 		this.ill = illness;
 		this.healthKnown = true;
-		if (news) {
+		if (needsUpdate) {
 			reconcileAll();
 		}
 	}
@@ -341,11 +354,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		if (!this.ready || !this.healthKnown || this.stopped) {
 			return;
 		}
-		InstanceData own = this.ownData.of(added.instance, added.localPort, this.localPort);
-		InstanceData data = own.withAddress(this.address.now(added.instance.getAddress()));
-		String reason = reasonForOutOfService();
-		InstanceData effective = (reason != null && data.status() == InstanceStatus.UP) ? outOfService(data, reason)
-				: data;
+		InstanceData effective = currentData(added);
 		if (added.registration == null) {
 			added.registration = this.registrar.register(Lanes.registeredName(added.instance.getName(), this.lane),
 					effective, options(added.instance));
@@ -354,6 +363,20 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 			// The registrar retries the write until it succeeds.
 			CompletableFuture<Void> unused = added.registration.update((before) -> effective);
 		}
+	}
+
+	/**
+	 * Returns the data to register for an instance, with its current address and
+	 * effective status.
+	 */
+	private InstanceData currentData(AddedInstance added) {
+		InstanceData configured = this.ownData.of(added.instance, added.localPort, this.localPort);
+		InstanceData data = configured.withAddress(this.address.now(added.instance.getAddress()));
+		String reason = reasonForOutOfService();
+		if (reason != null && data.status() == InstanceStatus.UP) {
+			return outOfService(data, reason);
+		}
+		return data;
 	}
 
 	/**
@@ -380,17 +403,26 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	private static RegistrationOptions options(ServiceInstance<ZookeeperInstance> instance) {
 		RegistrationOptions options = RegistrationOptions.defaults().withInstanceId(instance.getId());
 		UriSpec uriSpec = instance.getUriSpec();
-		return (uriSpec != null) ? options.withUriSpec(text(uriSpec)) : options;
+		if (uriSpec == null) {
+			return options;
+		}
+		return options.withUriSpec(text(uriSpec));
 	}
 
 	/**
 	 * Formats a URI specification as a template, with its variables in braces.
 	 */
 	private static String text(UriSpec uriSpec) {
-		return uriSpec.getParts()
-			.stream()
-			.map((part) -> part.isVariable() ? "{" + part.getValue() + "}" : part.getValue())
-			.collect(Collectors.joining());
+		StringBuilder template = new StringBuilder();
+		for (UriSpec.Part part : uriSpec.getParts()) {
+			if (part.isVariable()) {
+				template.append('{').append(part.getValue()).append('}');
+			}
+			else {
+				template.append(part.getValue());
+			}
+		}
+		return template.toString();
 	}
 
 	/** An instance that Spring Cloud has added. */

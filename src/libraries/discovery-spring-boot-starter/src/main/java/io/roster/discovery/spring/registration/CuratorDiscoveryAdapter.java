@@ -57,10 +57,12 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	 */
 	private static ServiceInstance<ZookeeperInstance> named(ServiceInstance<ZookeeperInstance> service) {
 		String name = ServiceNames.ofPath(service.getName());
-		return name.equals(service.getName()) ? service
-				: new ServiceInstance<>(name, service.getId(), service.getAddress(), service.getPort(),
-						service.getSslPort(), service.getPayload(), service.getRegistrationTimeUTC(),
-						service.getServiceType(), service.getUriSpec());
+		if (name.equals(service.getName())) {
+			return service;
+		}
+		return new ServiceInstance<>(name, service.getId(), service.getAddress(), service.getPort(),
+				service.getSslPort(), service.getPayload(), service.getRegistrationTimeUTC(), service.getServiceType(),
+				service.getUriSpec());
 	}
 
 	@Override

@@ -79,8 +79,10 @@ final class ForeignServerRegistration {
 	 */
 	private void register(ConfigurableApplicationContext context, boolean ready) {
 		ZookeeperAutoServiceRegistration registration = this.registration.getIfAvailable();
-		if (!this.application.isServedBy(context) || registration == null || registration.isRunning()
-				|| !this.properties.isRegister()) {
+		if (!this.application.isServedBy(context) || registration == null) {
+			return;
+		}
+		if (registration.isRunning() || !this.properties.isRegister()) {
 			return;
 		}
 		boolean hasPort = this.properties.getInstancePort() != null || this.properties.getInstanceSslPort() != null;

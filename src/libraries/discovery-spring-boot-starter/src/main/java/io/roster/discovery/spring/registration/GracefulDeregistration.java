@@ -144,10 +144,18 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	synchronized CompletableFuture<Void> deregister() {
 		if (this.registration.needsDeregistration(this.context)) {
 			this.deregistered = deregisterAtOthers().thenCombine(deregisterAtRoster(), Boolean::logicalOr)
-				.thenCompose((confirmed) -> new CompletableFuture<Void>().completeOnTimeout(null,
-						confirmed ? this.gracePeriod.toMillis() : 0, TimeUnit.MILLISECONDS));
+				.thenCompose(this::startGracePeriod);
 		}
 		return this.deregistered;
+	}
+
+	/**
+	 * Returns a future that completes after the grace period, or without delay if no
+	 * registry has confirmed the deregistration.
+	 */
+	private CompletableFuture<Void> startGracePeriod(boolean confirmed) {
+		long delayMillis = confirmed ? this.gracePeriod.toMillis() : 0;
+		return new CompletableFuture<Void>().completeOnTimeout(null, delayMillis, TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -170,12 +178,13 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 * {@code true} if at least one of them has removed the application.
 	 */
 	private CompletableFuture<Boolean> deregisterAtOthers() {
-		return this.context.getBeanProvider(AutoServiceRegistration.class)
-			.stream()
-			.filter((each) -> !(each instanceof ZookeeperAutoServiceRegistration))
-			.map(GracefulDeregistration::deregister)
-			.reduce(CompletableFuture.completedFuture(false),
-					(one, other) -> one.thenCombine(other, Boolean::logicalOr));
+		CompletableFuture<Boolean> anyConfirmed = CompletableFuture.completedFuture(false);
+		for (AutoServiceRegistration other : this.context.getBeanProvider(AutoServiceRegistration.class)) {
+			if (!(other instanceof ZookeeperAutoServiceRegistration)) {
+				anyConfirmed = anyConfirmed.thenCombine(deregister(other), Boolean::logicalOr);
+			}
+		}
+		return anyConfirmed;
 	}
 
 	/**

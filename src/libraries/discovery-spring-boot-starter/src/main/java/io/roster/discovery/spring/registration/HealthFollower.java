@@ -82,9 +82,12 @@ public final class HealthFollower
 	 * unhealthy if the current check has been running for two intervals.
 	 */
 	private synchronized void tick() {
-		if (this.checking && this.accepting && ++this.missed == PATIENCE) {
-			report("the health check has not answered for " + this.interval.multipliedBy(PATIENCE).toMillis() + " ms",
-					null);
+		if (this.checking && this.accepting) {
+			this.missed++;
+			if (this.missed == PATIENCE) {
+				long waitedMillis = this.interval.multipliedBy(PATIENCE).toMillis();
+				report("the health check has not answered for " + waitedMillis + " ms", null);
+			}
 		}
 		check();
 	}
@@ -108,7 +111,8 @@ public final class HealthFollower
 	private void ask() {
 		try {
 			Status status = this.health.get();
-			answered(BAD.contains(status) ? "the health is " + status : null, null);
+			String illness = BAD.contains(status) ? "the health is " + status : null;
+			answered(illness, null);
 		}
 		catch (RuntimeException | Error ex) {
 			answered("the health check failed", ex);

@@ -78,9 +78,7 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (bean instanceof ZookeeperDiscoveryProperties properties && !isSet("instance-host")
-				&& this.environment.getProperty(PREFIX + "prefer-ip-address", Boolean.class,
-						!OwnInstanceData.usesTls(this.environment, "server.ssl"))) {
+		if (bean instanceof ZookeeperDiscoveryProperties properties && shouldRegisterIpAddress()) {
 			if (!isSet("prefer-ip-address") && this.environment.containsProperty("spring.grpc.server.ssl.bundle")) {
 				properties.getMetadata().putIfAbsent(Instance.GRPC_AUTHORITY_KEY, properties.getInstanceHost());
 			}
@@ -90,6 +88,14 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			}
 		}
 		return bean;
+	}
+
+	private boolean shouldRegisterIpAddress() {
+		if (isSet("instance-host")) {
+			return false;
+		}
+		boolean usesTls = OwnInstanceData.usesTls(this.environment, "server.ssl");
+		return this.environment.getProperty(PREFIX + "prefer-ip-address", Boolean.class, !usesTls);
 	}
 
 	/**
@@ -166,21 +172,33 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	 */
 	private @Nullable String choose() {
 		Map<String, Reach> addresses = this.networks.addresses();
-		if (addresses.containsValue(Reach.TUNNEL) && !this.environment.getProperty("roster.lane", "").isBlank()
-				&& this.networks.preferences().getPreferredNetworks().isEmpty()) {
+		if (addresses.containsValue(Reach.TUNNEL) && prefersTunnel()) {
 			String routed = this.networks.towardsEnsemble();
 			if (routed != null && addresses.get(routed) == Reach.TUNNEL) {
 				return routed;
 			}
 		}
-		if (addresses.getOrDefault(this.detected, Reach.MACHINE) != Reach.MACHINE) {
+		if (isReachableByOthers(this.detected, addresses)) {
 			return this.detected;
 		}
 		String first = this.networks.first(addresses);
-		if (addresses.getOrDefault(first, Reach.MACHINE) != Reach.MACHINE) {
+		if (isReachableByOthers(first, addresses)) {
 			return first;
 		}
 		return this.networks.towardsEnsemble();
+	}
+
+	/**
+	 * Returns whether this instance is in a lane and has no preferred networks
+	 * configured.
+	 */
+	private boolean prefersTunnel() {
+		boolean inLane = !this.environment.getProperty("roster.lane", "").isBlank();
+		return inLane && this.networks.preferences().getPreferredNetworks().isEmpty();
+	}
+
+	private static boolean isReachableByOthers(String address, Map<String, Reach> addresses) {
+		return addresses.getOrDefault(address, Reach.MACHINE) != Reach.MACHINE;
 	}
 
 	private boolean isSet(String property) {
@@ -233,18 +251,31 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			Map<String, Reach> addresses = new HashMap<>();
 			try {
 				for (NetworkInterface network : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-					Reach reach = (WITHIN_THIS_MACHINE.matcher(network.getName()).lookingAt() || !network.isUp())
-							? Reach.MACHINE : (network.isPointToPoint() ? Reach.TUNNEL : Reach.NETWORK);
-					network.inetAddresses()
-						.forEach((each) -> addresses.put(each.getHostAddress().replaceFirst("%.*", ""),
-								(each.isLoopbackAddress() || each.isLinkLocalAddress()) ? Reach.MACHINE : reach));
+					Reach networkReach = reachOf(network);
+					for (InetAddress address : network.inetAddresses().toList()) {
+						boolean localOnly = address.isLoopbackAddress() || address.isLinkLocalAddress();
+						Reach reach = localOnly ? Reach.MACHINE : networkReach;
+						String withoutScopeId = address.getHostAddress().replaceFirst("%.*", "");
+						addresses.put(withoutScopeId, reach);
+					}
 				}
 				this.read = addresses;
 			}
 			catch (IOException ex) {
-				log.debug("A network has gone while it was read, so the last addresses count", ex);
+				log.debug("Failed to read the network interfaces; using the last known addresses", ex);
 			}
 			return this.read;
+		}
+
+		/**
+		 * Classifies an interface. Container and VM interfaces and those that are down
+		 * are local to the machine, and point-to-point interfaces are tunnels.
+		 */
+		private static Reach reachOf(NetworkInterface network) throws IOException {
+			if (WITHIN_THIS_MACHINE.matcher(network.getName()).lookingAt() || !network.isUp()) {
+				return Reach.MACHINE;
+			}
+			return network.isPointToPoint() ? Reach.TUNNEL : Reach.NETWORK;
 		}
 
 		InetUtilsProperties preferences() {
@@ -278,7 +309,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 				try (DatagramSocket socket = new DatagramSocket()) {
 					socket.connect(new InetSocketAddress(member.getHostString(), member.getPort()));
 					InetAddress own = socket.getLocalAddress();
-					return (own.isLoopbackAddress() || own.isAnyLocalAddress()) ? null : own.getHostAddress();
+					if (own.isLoopbackAddress() || own.isAnyLocalAddress()) {
+						return null;
+					}
+					return own.getHostAddress();
 				}
 				catch (IOException | RuntimeException ex) {
 					log.debug("No route to {}", member, ex);

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
@@ -92,8 +91,8 @@ final class OwnInstanceData {
 			metadata.putIfAbsent(Instance.GRPC_PORT_KEY, String.valueOf(this.grpcPort));
 		}
 		String status = metadata.getOrDefault(InstanceData.STATUS_KEY, "");
-		return new InstanceData(instance.getAddress(), ofWebServer ? portNow : port, secure,
-				InstanceStatus.read(status), metadata);
+		Integer registeredPort = ofWebServer ? portNow : port;
+		return new InstanceData(instance.getAddress(), registeredPort, secure, InstanceStatus.read(status), metadata);
 	}
 
 	void grpcServerStarted(int port) {
@@ -115,10 +114,22 @@ final class OwnInstanceData {
 			metadata.putAll(payload.getMetadata());
 		}
 		Map<String, String> configured = configured();
-		Stream.concat(this.configuredAtStart.keySet().stream(), configured.keySet().stream())
-			.filter((key) -> !Objects.equals(configured.get(key), this.configuredAtStart.get(key)))
-			.forEach(this.changed::add);
-		this.changed.forEach((key) -> metadata.compute(key, (same, before) -> configured.get(key)));
+		Set<String> keys = new HashSet<>(this.configuredAtStart.keySet());
+		keys.addAll(configured.keySet());
+		for (String key : keys) {
+			if (!Objects.equals(configured.get(key), this.configuredAtStart.get(key))) {
+				this.changed.add(key);
+			}
+		}
+		for (String key : this.changed) {
+			String value = configured.get(key);
+			if (value != null) {
+				metadata.put(key, value);
+			}
+			else {
+				metadata.remove(key);
+			}
+		}
 		addManagement(metadata);
 		if (!this.warmUp.isZero()) {
 			metadata.put(Instance.WARM_UP_KEY, this.warmUp.toString());
@@ -142,10 +153,11 @@ final class OwnInstanceData {
 		boolean apart = !port.equals(this.environment.getProperty("local.server.port"));
 		if (apart) {
 			metadata.putIfAbsent(MANAGEMENT_PORT, port);
-			metadata.putIfAbsent(MANAGEMENT_SCHEME, managementUsesTls() ? "https" : "http");
+			String scheme = managementUsesTls() ? "https" : "http";
+			metadata.putIfAbsent(MANAGEMENT_SCHEME, scheme);
 		}
-		String path = join(apart ? property("management.server.base-path") : applicationPath(),
-				this.environment.getProperty("management.endpoints.web.base-path", "/actuator"));
+		String serverPath = apart ? property("management.server.base-path") : applicationPath();
+		String path = join(serverPath, this.environment.getProperty("management.endpoints.web.base-path", "/actuator"));
 		if (!path.equals("/actuator")) {
 			metadata.putIfAbsent(MANAGEMENT_PATH, path);
 		}
@@ -161,7 +173,8 @@ final class OwnInstanceData {
 	 */
 	private boolean managementUsesTls() {
 		boolean ownSettings = Binder.get(this.environment).bind("management.server.ssl", Ssl.class).isBound();
-		return usesTls(this.environment, ownSettings ? "management.server.ssl" : "server.ssl");
+		String prefix = ownSettings ? "management.server.ssl" : "server.ssl";
+		return usesTls(this.environment, prefix);
 	}
 
 	/**

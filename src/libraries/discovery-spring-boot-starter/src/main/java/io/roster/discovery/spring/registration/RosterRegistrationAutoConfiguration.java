@@ -60,8 +60,10 @@ public final class RosterRegistrationAutoConfiguration {
 			return Registrar.over(own(coordination, roster.root()));
 		}
 		Mirror curator = own(coordination, DiscoveryRoot.ofCurator(properties.getRoot()));
-		return layouts.contains(Layout.SEQUENTIAL) ? Registrar.over(own(coordination, roster.root()), curator)
-				: Registrar.byService(curator);
+		if (layouts.contains(Layout.SEQUENTIAL)) {
+			return Registrar.over(own(coordination, roster.root()), curator);
+		}
+		return Registrar.byService(curator);
 	}
 
 	/**

@@ -1,7 +1,5 @@
 package io.roster.discovery.spring.registration;
 
-import java.util.stream.Stream;
-
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -26,18 +24,29 @@ final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		Stream.of(ZookeeperAutoServiceRegistration.class, ZookeeperServiceRegistry.class, ZookeeperRegistration.class)
-			.flatMap((type) -> Stream.of(beans.getBeanNamesForType(type, true, false)))
-			.filter(beans::containsBeanDefinition)
-			.forEach((name) -> beans.getBeanDefinition(name).setFallback(true));
+		markAsFallback(beans, ZookeeperAutoServiceRegistration.class);
+		markAsFallback(beans, ZookeeperServiceRegistry.class);
+		markAsFallback(beans, ZookeeperRegistration.class);
 		BeanFactory parent = beans.getParentBeanFactory();
-		if (parent != null && parent.getBeanProvider(ApplicationRegistration.class)
-			.stream()
-			.anyMatch(ApplicationRegistration::hasServer)) {
+		if (parent != null && hasServer(parent)) {
 			for (String name : beans.getBeanNamesForType(ZookeeperAutoServiceRegistration.class, true, false)) {
 				((BeanDefinitionRegistry) beans).removeBeanDefinition(name);
 			}
 		}
+	}
+
+	private static void markAsFallback(ConfigurableListableBeanFactory beans, Class<?> type) {
+		for (String name : beans.getBeanNamesForType(type, true, false)) {
+			if (beans.containsBeanDefinition(name)) {
+				beans.getBeanDefinition(name).setFallback(true);
+			}
+		}
+	}
+
+	private static boolean hasServer(BeanFactory beans) {
+		return beans.getBeanProvider(ApplicationRegistration.class)
+			.stream()
+			.anyMatch(ApplicationRegistration::hasServer);
 	}
 
 }

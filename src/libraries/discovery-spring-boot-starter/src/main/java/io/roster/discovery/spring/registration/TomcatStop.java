@@ -30,8 +30,12 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 	private final GracefulDeregistration deregistration;
 
 	TomcatStop(ServletContext servletContext, GracefulDeregistration deregistration) {
-		this.service = (servletContext.getAttribute(Globals.RESOURCES_ATTR) instanceof WebResourceRoot resources)
-				? Container.getService(resources.getContext()) : null;
+		if (servletContext.getAttribute(Globals.RESOURCES_ATTR) instanceof WebResourceRoot resources) {
+			this.service = Container.getService(resources.getContext());
+		}
+		else {
+			this.service = null;
+		}
 		this.deregistration = deregistration;
 	}
 
