@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parser of durations.
+ * Parses durations in the formats that Roster accepts as input.
  */
 public final class Durations {
 
@@ -24,11 +24,13 @@ public final class Durations {
 	}
 
 	/**
-	 * Reads {@code 500ms}, {@code 1h30m}, ISO-8601 such as {@code PT30S}, or {@code 0}.
-	 * The units are ns, us, ms, s, m, h and d, in either case. Any other number needs a
-	 * unit, because readers would assume different ones.
-	 * @param text any text
-	 * @return the duration, which may be negative; empty if the text is none
+	 * Parses a duration such as {@code 500ms}, {@code 1h30m}, {@code PT30S} (ISO-8601) or
+	 * {@code 0}. The units are ns, us, ms, s, m, h and d, in upper or lower case. Any
+	 * number other than zero requires a unit, because different readers would assume
+	 * different units.
+	 * @param text the text to parse
+	 * @return the duration, which may be negative, or empty if the text is not a valid
+	 * duration
 	 */
 	public static Optional<Duration> parse(String text) {
 		String lower = text.strip().toLowerCase(Locale.ROOT);
@@ -43,6 +45,11 @@ public final class Durations {
 		}
 	}
 
+	/**
+	 * Parses a sequence of amounts with units, such as {@code 1h30m}, and adds them up. A
+	 * leading sign applies to all amounts.
+	 * @return the sum, or empty if the text has a different format
+	 */
 	private static Optional<Duration> sumOfParts(String text) {
 		String sign = (text.startsWith("-") || text.startsWith("+")) ? text.substring(0, 1) : "";
 		Matcher part = PART.matcher(text);

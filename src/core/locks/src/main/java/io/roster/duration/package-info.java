@@ -1,6 +1,7 @@
 /**
- * Reads the durations that people write, for both HTTP APIs and the command. It is no
- * public package, and uses nothing but Java. Begin with {@code Durations}.
+ * Parsing of human-readable durations, for both HTTP APIs and the {@code roster} command.
+ * This package is not public API and depends only on the JDK. Begin with
+ * {@code Durations}.
  */
 @NullMarked
 package io.roster.duration;

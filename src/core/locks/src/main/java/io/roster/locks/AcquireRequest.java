@@ -8,42 +8,47 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for one lock, or for several locks at once. It gets all of them or none.
+ * A request to acquire one lock, or several locks at once. Either all of the locks are
+ * granted or none.
  *
- * @param locks the names of the locks, from 1 to {@value #MAX_LOCKS}, each once; kept as
- * they are {@linkplain LockNames#stored stored}
- * @param lease the id of the lease. The client makes a new id for each acquisition. If it
- * repeats a request with the same id, the lease keeps its place in the queue.
- * @param owner the name of the client, for people and for the search for deadlocks
- * @param mode whether others may hold the lock at the same time; several locks at once
- * are always {@link Mode#EXCLUSIVE exclusive}
- * @param ttl how long the lease lives after each renewal
- * @param maxWait how long to wait for the grant. With zero, the request is refused at
- * once if a lock is not free, and leaves no place in a queue.
- * @param metadata any texts, shown with the place in the queue
- * @param principal the authenticated caller: nobody else may use the lease. With
- * {@code null} or an empty text, everybody may.
- * @param onDeadlock what to do if this request would complete a deadlock; only requests
- * with an owner can be part of one
- * @param fencingToken {@code null} to acquire. A holder that wants another TTL gives its
- * fencing token, as a decimal number: such a request renews the lease, and never takes a
- * new place.
+ * @param locks the names of 1 to {@value #MAX_LOCKS} distinct locks, which are converted
+ * to their {@linkplain LockNames#stored stored form}
+ * @param lease the id of the lease. The client generates a new id for each acquisition.
+ * If a request is repeated with the same id, the lease keeps its place in the queue.
+ * @param owner the name of the client, used for display and for deadlock detection
+ * @param mode whether other leases may hold the lock at the same time; always
+ * {@link Mode#EXCLUSIVE EXCLUSIVE} in a request for several locks
+ * @param ttl how long the lease lasts after each renewal
+ * @param maxWait the maximum time to wait for the grant. If this is zero and a lock is
+ * not free, the request is refused immediately and leaves no place in any queue.
+ * @param metadata arbitrary key-value pairs that are displayed with the place in the
+ * queue
+ * @param principal the authenticated caller, who is the only one allowed to use the
+ * lease. If {@code null} or empty, any caller may use the lease.
+ * @param onDeadlock what to do if this request would cause a deadlock; only requests with
+ * an owner can be part of a deadlock
+ * @param fencingToken {@code null} for an ordinary acquisition. To change its TTL, a
+ * holder passes its fencing token as a decimal number. Such a request renews the lease
+ * and never creates a new place.
  * @param principalType the type of the principal's credentials: {@code key},
- * {@code token} or {@code person}. With {@code null}, the lease belongs to the principals
- * of all types that have this name.
+ * {@code token} or {@code person}. If {@code null}, the lease belongs to any principal
+ * with the given name, regardless of type.
  */
 public record AcquireRequest(List<String> locks, UUID lease, @Nullable String owner, Mode mode, Duration ttl,
 		Duration maxWait, Map<String, String> metadata, @Nullable String principal, OnDeadlock onDeadlock,
 		@Nullable String fencingToken, @Nullable String principalType) {
 
 	/**
-	 * The key of the metadata that marks a lease which is meant to wait, such as that of
-	 * a candidate for leadership. With the value {@code true}, its time in the queue does
-	 * not count as a long wait.
+	 * The metadata key that marks a lease which is expected to wait, such as the lease of
+	 * a leadership candidate. If the value is {@code true}, the time that the lease
+	 * spends in the queue does not count as a long wait.
 	 */
 	public static final String STANDBY = "roster.standby";
 
-	/** One transaction makes the places in all queues, and must fit into one request. */
+	/**
+	 * The maximum number of locks per request. The places in all queues are created in a
+	 * single transaction, which must fit into one ZooKeeper request.
+	 */
 	public static final int MAX_LOCKS = 16;
 
 	public AcquireRequest {
@@ -52,7 +57,10 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 		principal = Claim.normal(principal);
 	}
 
-	/** Requests locks for a principal without a type. */
+	/**
+	 * Creates a request without a principal type. All arguments have the same meaning as
+	 * the record components.
+	 */
 	public AcquireRequest(List<String> locks, UUID lease, @Nullable String owner, Mode mode, Duration ttl,
 			Duration maxWait, Map<String, String> metadata, @Nullable String principal, OnDeadlock onDeadlock,
 			@Nullable String fencingToken) {
@@ -60,15 +68,16 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * Requests one lock. The request waits even if it completes a deadlock.
+	 * Creates a request for a single lock. The request waits even if it causes a
+	 * deadlock.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
 	 * @param owner the name of the client
-	 * @param mode whether others may hold the lock at the same time
-	 * @param ttl how long the lease lives after each renewal
-	 * @param maxWait how long to wait for the grant
-	 * @param metadata shown in the queue
-	 * @param principal to whom the lease belongs
+	 * @param mode whether other leases may hold the lock at the same time
+	 * @param ttl how long the lease lasts after each renewal
+	 * @param maxWait the maximum time to wait for the grant
+	 * @param metadata the key-value pairs to display in the queue
+	 * @param principal the principal that the lease belongs to, if any
 	 */
 	public AcquireRequest(String lock, UUID lease, @Nullable String owner, Mode mode, Duration ttl, Duration maxWait,
 			Map<String, String> metadata, @Nullable String principal) {
@@ -76,12 +85,12 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * Requests one lock exclusively, without metadata and without a principal.
+	 * Creates an exclusive request for a single lock, without metadata or a principal.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
 	 * @param owner the name of the client
-	 * @param ttl how long the lease lives after each renewal
-	 * @param maxWait how long to wait for the grant
+	 * @param ttl how long the lease lasts after each renewal
+	 * @param maxWait the maximum time to wait for the grant
 	 * @return the request
 	 */
 	public static AcquireRequest exclusive(String lock, UUID lease, @Nullable String owner, Duration ttl,
@@ -90,12 +99,13 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * Requests several locks at once, without metadata and without a principal.
+	 * Creates an exclusive request for several locks at once, without metadata or a
+	 * principal.
 	 * @param locks the names of the locks
 	 * @param lease the id of the lease
 	 * @param owner the name of the client
-	 * @param ttl how long the lease lives after each renewal
-	 * @param maxWait how long to wait for the grant
+	 * @param ttl how long the lease lasts after each renewal
+	 * @param maxWait the maximum time to wait for the grant
 	 * @return the request
 	 */
 	public static AcquireRequest exclusive(List<String> locks, UUID lease, @Nullable String owner, Duration ttl,
@@ -105,9 +115,9 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * The same request of a principal.
-	 * @param principal the authenticated caller, to whom the lease will belong
-	 * @return the request
+	 * Returns a copy of this request with the given principal and no principal type.
+	 * @param principal the authenticated caller that the lease will belong to
+	 * @return the new request
 	 */
 	public AcquireRequest by(@Nullable String principal) {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, this.maxWait, this.metadata,
@@ -115,8 +125,8 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * The same request, which is refused if it would complete a deadlock.
-	 * @return the request
+	 * Returns a copy of this request that is refused if it would cause a deadlock.
+	 * @return the new request
 	 */
 	public AcquireRequest refusingDeadlocks() {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, this.maxWait, this.metadata,
@@ -124,8 +134,8 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * The same request, which does not wait.
-	 * @return the request
+	 * Returns a copy of this request with a maximum wait of zero.
+	 * @return the new request
 	 */
 	public AcquireRequest withoutWait() {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, Duration.ZERO, this.metadata,
@@ -133,9 +143,10 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * The same request of the holder, to change the TTL.
-	 * @param fencingToken the token that the holder was given
-	 * @return the request
+	 * Returns a copy of this request with the given fencing token. A holder sends such a
+	 * request to change its TTL.
+	 * @param fencingToken the token that was granted to the holder
+	 * @return the new request
 	 */
 	public AcquireRequest withFencingToken(@Nullable String fencingToken) {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, this.maxWait, this.metadata,
@@ -143,8 +154,9 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * The claim to the lease that this request makes.
-	 * @return the claim; one to a lease of several locks names the id alone
+	 * Returns a {@link Claim} that identifies the lease and the principal of this
+	 * request.
+	 * @return the claim, which has no lock name if this request is for several locks
 	 */
 	public Claim claim() {
 		return new Claim((this.locks.size() == 1) ? this.locks.get(0) : null, this.lease, this.principal,

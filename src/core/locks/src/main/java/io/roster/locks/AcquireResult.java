@@ -3,21 +3,23 @@ package io.roster.locks;
 import java.util.List;
 
 /**
- * How an acquire ended.
+ * The result of an {@link AcquireRequest}.
  */
 public sealed interface AcquireResult {
 
 	/**
-	 * The same in a word, for those who count.
+	 * Returns the category of this result, for use in events and metrics.
 	 * @return the outcome
 	 */
 	LockEvent.Outcome outcome();
 
 	/**
-	 * How a request ended that was a renewal, because it named the holder's token.
-	 * @param result how the renewal ended
-	 * @param asked how the request wanted its locks
-	 * @return the outcome of the request
+	 * Converts the result of a renewal. An acquire request is processed as a renewal if
+	 * it contains the holder's fencing token.
+	 * @param result the result of the renewal
+	 * @param asked the requested mode
+	 * @return the corresponding acquire result. A successful renewal yields {@link Held},
+	 * or {@link OtherMode} if the lease does not have the requested mode
 	 */
 	static AcquireResult of(RenewResult result, Mode asked) {
 		if (result instanceof RenewResult.Renewed renewed) {
@@ -31,9 +33,10 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The lease holds the lock. A write that was made for this call has committed before.
+	 * The lease holds the lock. A write made on behalf of this call has been committed
+	 * before this result is returned.
 	 *
-	 * @param lease the lease, with its fencing token
+	 * @param lease the lease, including its fencing token
 	 */
 	record Held(Lease lease) implements AcquireResult {
 
@@ -44,10 +47,10 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The time to wait has passed. The lease keeps its place for the TTL. Repeat the
-	 * request to wait on.
+	 * The maximum wait has elapsed. The lease keeps its place in the queue for its TTL.
+	 * Repeat the request to continue waiting.
 	 *
-	 * @param lease the lease, without a token
+	 * @param lease the lease, without a fencing token
 	 */
 	record Waiting(Lease lease) implements AcquireResult {
 
@@ -58,15 +61,19 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The lock is not free and the request did not want to wait. Nothing is left behind.
+	 * The lock is not free and the request did not allow waiting. No place is left in the
+	 * queue.
 	 *
-	 * @param holders who held the lock, or was about to, the first
-	 * {@value #MOST_HOLDERS}; may be empty when they have left since
-	 * @param holderCount how many these were
+	 * @param holders the first {@value #MOST_HOLDERS} places that held the lock or were
+	 * about to; may be empty if they have left the queue in the meantime
+	 * @param holderCount the total number of such places
 	 */
 	record Refused(List<Place> holders, int holderCount) implements AcquireResult {
 
-		/** A semaphore may have thousands, and each costs a read. */
+		/**
+		 * The maximum number of holders that are listed. A semaphore may have thousands
+		 * of holders, and each requires a read.
+		 */
 		public static final int MOST_HOLDERS = 100;
 
 		@Override
@@ -81,12 +88,12 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The request would complete a deadlock, and asked to be refused in that case. It
-	 * leaves no place in the queue. But if an earlier call of the same lease made a
-	 * place, the lease keeps it. Release the lease then, or it blocks the queue for its
-	 * TTL.
+	 * The request was refused because it would cause a deadlock and specified
+	 * {@link OnDeadlock#REFUSE}. The request leaves no place in the queue. However, the
+	 * lease keeps a place that an earlier call created. In that case, release the lease,
+	 * or it will block the queue for its TTL.
 	 *
-	 * @param cycle who waits for whom, from this owner on
+	 * @param cycle the cycle of waiting owners, starting with the owner of the request
 	 */
 	record Deadlocked(Deadlock cycle) implements AcquireResult {
 
@@ -97,9 +104,10 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The queue is of a kind that does not have this mode. Nothing is left behind.
+	 * The kind of the lock does not support the requested mode. No place is left in the
+	 * queue.
 	 *
-	 * @param kind what the lock is
+	 * @param kind the kind of the lock
 	 */
 	record WrongKind(LockKind kind) implements AcquireResult {
 
@@ -110,10 +118,10 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The lease stands in the queue with another mode than the one asked for. It stays
-	 * what it is.
+	 * The lease is already in the queue with a mode other than the requested one, and
+	 * keeps that mode.
 	 *
-	 * @param mode how it was asked for first
+	 * @param mode the mode with which the lease was first requested
 	 */
 	record OtherMode(Mode mode) implements AcquireResult {
 
@@ -126,7 +134,7 @@ public sealed interface AcquireResult {
 	/**
 	 * The queue of the lock is full. Nothing was changed.
 	 *
-	 * @param limit how many may wait
+	 * @param limit the maximum number of waiters
 	 */
 	record QueueFull(int limit) implements AcquireResult {
 
@@ -137,10 +145,10 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * There are as many locks as are allowed, and this one would be new. Nothing was
-	 * changed.
+	 * The request would create a new lock, but the maximum number of locks has been
+	 * reached. Nothing was changed.
 	 *
-	 * @param limit how many there may be; fewer if they have long names
+	 * @param limit the maximum number of locks; fewer are allowed if their names are long
 	 */
 	record TooManyLocks(int limit) implements AcquireResult {
 
@@ -151,10 +159,11 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The principal uses as many locks as one principal may, and this one would be new.
-	 * Nothing was changed.
+	 * The request would create a new lock, but the principal already uses the maximum
+	 * number of locks. Nothing was changed.
 	 *
-	 * @param limit how many it may use; fewer if they have long names
+	 * @param limit the maximum number of locks per principal; fewer are allowed if their
+	 * names are long
 	 */
 	record TooManyOwnLocks(int limit) implements AcquireResult {
 
@@ -165,10 +174,10 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * An operator has revoked the lease: its place goes when its TTL has passed. Its id
-	 * may not be used again.
+	 * An operator has revoked the lease. Its place is removed when the TTL has elapsed.
+	 * The lease id must not be reused.
 	 *
-	 * @param reason what the operator said
+	 * @param reason the reason given by the operator
 	 */
 	record Revoked(String reason) implements AcquireResult {
 
@@ -190,8 +199,8 @@ public sealed interface AcquireResult {
 	}
 
 	/**
-	 * The lease was released, or its place removed by somebody, while the call waited.
-	 * Its id may not be used again.
+	 * The lease was released, or its place was removed, while the call was waiting. The
+	 * lease id must not be reused.
 	 */
 	record Gone() implements AcquireResult {
 

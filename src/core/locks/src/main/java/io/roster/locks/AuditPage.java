@@ -3,12 +3,14 @@ package io.roster.locks;
 import java.util.List;
 
 /**
- * A part of the audit trail, the answer to {@code GET /audit}: what operators did, at any
- * replica, from records in the ensemble that outlive restarts; and the newest grants and
- * expiries of the replica that answers, from its memory (its log has all of them).
+ * A page of the audit trail, as returned by {@code GET /audit}.
+ * <p>
+ * The trail has two sources. The actions of operators at any replica are stored in
+ * ZooKeeper and survive restarts. The most recent grants and expirations of the
+ * responding replica come from its memory; its log contains all of them.
  *
- * @param records the records, the oldest first
- * @param more whether there are later ones, after the last one's revision
+ * @param records the records, oldest first
+ * @param more whether further records exist after the revision of the last record
  */
 public record AuditPage(List<AuditRecord> records, boolean more) {
 

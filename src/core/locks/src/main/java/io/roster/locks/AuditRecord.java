@@ -6,21 +6,21 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the audit trail.
+ * An entry of the audit trail.
  *
- * @param revision where the ensemble stood then, a zxid as a decimal string; entries are
- * ordered by it
- * @param at when it was, by the clock of the replica that did it
- * @param change what happened
+ * @param revision the ZooKeeper transaction id (zxid) at the time of the change, as a
+ * decimal string; entries are ordered by revision
+ * @param at the time of the change, according to the clock of the replica that made it
+ * @param change the type of change
  * @param lock the name of the lock
  * @param node the name of the place's znode; absent for a grant
- * @param lease the lease; absent where the place was none
- * @param owner the owner, if it is known
+ * @param lease the id of the lease; absent if the place was not a lease
+ * @param owner the owner, if known
  * @param fencingToken the token that was granted; absent for other changes
- * @param reason what the operator said; absent for grants and expiries
- * @param principal to whom the lease belonged; absent where it was anyone's
- * @param by the principal of the operator who did it; absent for grants and expiries, and
- * without credentials
+ * @param reason the reason given by the operator; absent for grants and expirations
+ * @param principal the principal that the lease belonged to, if any
+ * @param by the principal of the operator who made the change; absent for grants and
+ * expirations, and if no credentials were used
  * @param state whether an operator removed a holder or a waiter; absent for other changes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -29,28 +29,38 @@ public record AuditRecord(String revision, Instant at, Change change, String loc
 		@Nullable String principal, @Nullable String by, @Nullable LeaseState state) {
 
 	/**
-	 * The same at another revision.
-	 * @param zxid where the ensemble stood
-	 * @return the record
+	 * Returns a copy of this record with the given revision.
+	 * @param zxid the ZooKeeper transaction id to use as the revision
+	 * @return the new record
 	 */
 	public AuditRecord at(long zxid) {
 		return new AuditRecord(Long.toString(zxid), this.at, this.change, this.lock, this.node, this.lease, this.owner,
 				this.fencingToken, this.reason, this.principal, this.by, this.state);
 	}
 
-	/** What happened. */
+	/**
+	 * The types of change that are audited.
+	 */
 	public enum Change {
 
-		/** A lease holds its lock. */
+		/**
+		 * A lock was granted to a lease.
+		 */
 		GRANTED,
 
-		/** Nobody renewed a lease for its TTL. */
+		/**
+		 * A lease expired because it was not renewed within its TTL.
+		 */
 		EXPIRED,
 
-		/** An operator revoked a lease: it ends with its TTL. */
+		/**
+		 * An operator revoked a lease, which ends when its TTL has elapsed.
+		 */
 		REVOKED,
 
-		/** An operator removed a place at once. */
+		/**
+		 * An operator removed a place with immediate effect.
+		 */
 		FORCED
 
 	}

@@ -5,14 +5,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody's claim to a lease: which one, and in whose name. A lease belongs to the
- * principal that made it, and nobody else may renew it, look at it or give it back.
+ * Identifies a lease together with the principal that wants to access it. A lease belongs
+ * to the principal that created it, and no other principal may renew, read or release it.
  *
- * @param lock the name of the lock, where the lease is one of that lock alone;
- * {@code null} finds the lease by its id, whatever locks it has
+ * @param lock the name of the lock, for a lease of that single lock; {@code null} to look
+ * up the lease by its id, regardless of its locks
  * @param lease the id of the lease
- * @param principal who asks, as the caller has proved; {@code null} or empty for nobody
- * in particular, who may do so with leases that were made by nobody in particular
+ * @param principal the authenticated caller; {@code null} or empty for an anonymous
+ * caller, who may access only leases that were created without a principal
  * @param principalType the type of the credentials, as in {@link AcquireRequest}
  */
 public record Claim(@Nullable String lock, UUID lease, @Nullable String principal, @Nullable String principalType) {
@@ -23,39 +23,41 @@ public record Claim(@Nullable String lock, UUID lease, @Nullable String principa
 	}
 
 	/**
-	 * Claims a lease whose principal has no type.
+	 * Creates a claim without a principal type.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
-	 * @param principal who asks
+	 * @param principal the authenticated caller, if any
 	 */
 	public Claim(@Nullable String lock, UUID lease, @Nullable String principal) {
 		this(lock, lease, principal, null);
 	}
 
 	/**
-	 * Claims a lease by its id, whatever locks it has.
+	 * Creates a claim that identifies the lease by its id alone, regardless of its locks.
 	 * @param lease the id of the lease
-	 * @param principal who asks
+	 * @param principal the authenticated caller, if any
 	 */
 	public Claim(UUID lease, @Nullable String principal) {
 		this(null, lease, principal);
 	}
 
 	/**
-	 * Nobody has one form only.
-	 * @param principal a principal, {@code null} or empty for nobody
-	 * @return the principal, {@code null} for nobody
+	 * Normalizes a principal name, so that an anonymous caller is always represented by
+	 * {@code null}.
+	 * @param principal the name of the principal, which may be {@code null} or empty
+	 * @return the given name, or {@code null} if it is {@code null} or empty
 	 */
 	public static @Nullable String normal(@Nullable String principal) {
 		return (principal == null || principal.isEmpty()) ? null : principal;
 	}
 
 	/**
-	 * Whether what belongs to one principal is closed to another. What belongs to nobody
-	 * is anyone's: the leases of a service without credentials.
-	 * @param owner to whom it belongs
-	 * @param principal who asks
-	 * @return whether to refuse
+	 * Returns whether a caller must be denied access to a lease because it belongs to
+	 * another principal. A lease without a principal, as created by a service that
+	 * requires no credentials, is accessible to every caller.
+	 * @param owner the principal that the lease belongs to, if any
+	 * @param principal the principal of the caller, if any
+	 * @return {@code true} if access must be denied
 	 */
 	public static boolean isStranger(@Nullable String owner, @Nullable String principal) {
 		return owner != null && !owner.equals(principal);

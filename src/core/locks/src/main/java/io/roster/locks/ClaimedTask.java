@@ -25,8 +25,8 @@ public record ClaimedTask(String name, Instant due) {
 	private static final Pattern LOCK = Pattern.compile(PREFIX + "(.+):[0-9a-f]{8}");
 
 	/**
-	 * Excludes the signed years, which {@link Instant} accepts and not all readers can
-	 * show.
+	 * The pattern that a due time must start with. Excludes signed years, which
+	 * {@link Instant} accepts but not all clients can display.
 	 */
 	private static final Pattern FOUR_DIGIT_YEAR = Pattern.compile("\\d{4}-");
 
@@ -40,10 +40,10 @@ public record ClaimedTask(String name, Instant due) {
 	}
 
 	/**
-	 * Reads a lease as a claim.
+	 * Interprets a lease as the claim of a scheduled task.
 	 * @param lock the name of the lock
 	 * @param mode the mode of the lease
-	 * @param owner the owner of the lease, if it is known
+	 * @param owner the owner of the lease, if known
 	 * @return the task, or empty if the lease is not a claim
 	 */
 	public static Optional<ClaimedTask> of(String lock, Mode mode, @Nullable String owner) {

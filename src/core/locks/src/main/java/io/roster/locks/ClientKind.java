@@ -3,7 +3,7 @@ package io.roster.locks;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Whose place in a queue it is.
+ * The kind of client that created a place in a lock's queue.
  */
 public enum ClientKind {
 
@@ -11,11 +11,16 @@ public enum ClientKind {
 	@JsonProperty("rest")
 	REST,
 
-	/** A session's own node, named as Curator's recipes name theirs. */
+	/**
+	 * A znode that belongs to a client's own ZooKeeper session and follows the naming of
+	 * Curator's recipes.
+	 */
 	@JsonProperty("curator")
 	CURATOR,
 
-	/** Anything else. */
+	/**
+	 * A znode created by any other client.
+	 */
 	@JsonProperty("foreign")
 	FOREIGN
 

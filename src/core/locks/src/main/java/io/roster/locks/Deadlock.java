@@ -7,15 +7,19 @@ import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Owners who wait for each other, so that none of them goes on before one gives up.
+ * A group of owners that wait for each other, so that none of them can proceed until one
+ * gives up.
  *
- * @param owners who they are
- * @param locks the locks that they wait for
- * @param waits who waits for whom
+ * @param owners the names of the deadlocked owners
+ * @param locks the names of the locks that the owners are waiting for
+ * @param waits the wait-for relations between the owners
  */
 public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits) {
 
-	/** What a line of the log has room for. */
+	/**
+	 * The maximum number of items per list in a description, which has to fit into a log
+	 * line.
+	 */
 	private static final int DESCRIBED = 10;
 
 	private static final int NAME_CHARS = 100;
@@ -27,36 +31,47 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	}
 
 	/**
-	 * Says it in one line without control characters, shortened where it is long.
-	 * @return the line
+	 * Describes this deadlock in a single line without control characters. Long lists and
+	 * names are truncated.
+	 * @return the description
 	 */
 	public String describe() {
 		return abridged(this.waits, Deadlock::clause, ", ", ", and ");
 	}
 
+	/**
+	 * Formats a wait in the form "a waits for lock x behind b and c".
+	 */
 	private static String clause(Wait wait) {
 		return name(wait.owner()) + " waits for lock " + name(wait.lock()) + " behind "
 				+ abridged(wait.waitsFor(), Deadlock::name, " and ", " and ");
 	}
 
-	/** Lists the first items, and counts the rest. */
+	/**
+	 * Formats and joins the first ten items. If there are further items, appends their
+	 * number, as in "and 3 more".
+	 */
 	private static <T> String abridged(List<T> items, Function<T, String> form, String separator, String beforeRest) {
 		String text = items.stream().limit(DESCRIBED).map(form).collect(Collectors.joining(separator));
 		int more = items.size() - DESCRIBED;
 		return (more > 0) ? text + beforeRest + more + " more" : text;
 	}
 
+	/**
+	 * Replaces the control characters in a name with question marks, and truncates a long
+	 * name with an ellipsis.
+	 */
 	private static String name(String text) {
 		String line = text.replaceAll("\\p{Cntrl}", "?");
 		return (line.length() > NAME_CHARS) ? line.substring(0, NAME_CHARS) + "…" : line;
 	}
 
 	/**
-	 * One wait in it.
+	 * The wait of one deadlocked owner for one lock.
 	 *
-	 * @param owner who waits
-	 * @param lock for which lock
-	 * @param waitsFor the owners in front who are part of the deadlock
+	 * @param owner the waiting owner
+	 * @param lock the name of the lock
+	 * @param waitsFor the owners that are ahead in the queue and are part of the deadlock
 	 */
 	public record Wait(String owner, String lock, @JsonProperty("for") List<String> waitsFor) {
 

@@ -3,11 +3,11 @@ package io.roster.locks;
 import java.util.List;
 
 /**
- * The deadlocks that there are, the answer to {@code GET /deadlocks}.
+ * The current deadlocks, as returned by {@code GET /deadlocks}.
  *
- * @param revision names the state of all locks in which they were seen; compared for
- * equality only
- * @param deadlocks the deadlocks; no owner is in two of them
+ * @param revision identifies the state of all locks in which the deadlocks were detected;
+ * must only be compared for equality
+ * @param deadlocks the deadlocks; an owner is part of at most one deadlock
  */
 public record DeadlockList(String revision, List<Deadlock> deadlocks) {
 

@@ -1,24 +1,25 @@
 package io.roster.locks;
 
 /**
- * How a declaration ended.
+ * The result of declaring the kind of a lock.
  */
 public sealed interface DeclareResult {
 
 	/**
-	 * The lock is of this kind now, also when nobody uses it, or was before.
+	 * The lock now has the requested kind, or already had it. The lock keeps this kind
+	 * even while it is unused.
 	 *
-	 * @param kind what the lock is
-	 * @param permits how many may hold it at once
+	 * @param kind the kind of the lock
+	 * @param permits the number of permits
 	 */
 	record Declared(LockKind kind, int permits) implements DeclareResult {
 	}
 
 	/**
-	 * Somebody holds the lock or waits for it, and so it stays what it is.
+	 * The lock was left unchanged because it has holders or waiters.
 	 *
-	 * @param kind what the lock is
-	 * @param permits how many may hold it at once
+	 * @param kind the current kind of the lock
+	 * @param permits the current number of permits
 	 */
 	record InUse(LockKind kind, int permits) implements DeclareResult {
 	}

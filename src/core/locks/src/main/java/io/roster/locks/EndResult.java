@@ -1,14 +1,18 @@
 package io.roster.locks;
 
 /**
- * How an operator's revocation or forced release ended.
+ * The result of a revocation or a forced release by an operator.
  */
 public enum EndResult {
 
-	/** This call did it, and it is recorded. */
+	/**
+	 * This call performed the operation and recorded it in the audit trail.
+	 */
 	DONE,
 
-	/** There was nothing to end. */
+	/**
+	 * There was no lease or place to end.
+	 */
 	GONE
 
 }

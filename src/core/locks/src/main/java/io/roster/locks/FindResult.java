@@ -1,20 +1,20 @@
 package io.roster.locks;
 
 /**
- * How a look at a lease ended.
+ * The result of looking up a lease.
  */
 public sealed interface FindResult {
 
 	/**
-	 * It is there.
+	 * The lease exists.
 	 *
-	 * @param lease the lease, held or waiting
+	 * @param lease the lease, which is either held or waiting
 	 */
 	record Found(Lease lease) implements FindResult {
 	}
 
 	/**
-	 * The lease is surely gone, or never was.
+	 * The lease has definitely ended, or never existed.
 	 */
 	record Gone() implements FindResult {
 	}

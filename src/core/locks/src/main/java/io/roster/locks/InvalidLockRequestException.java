@@ -1,7 +1,8 @@
 package io.roster.locks;
 
 /**
- * A request that breaks a limit. Nothing was changed.
+ * Thrown if a request has an invalid value or exceeds a limit. The request has changed
+ * nothing.
  */
 public final class InvalidLockRequestException extends IllegalArgumentException {
 
@@ -10,9 +11,9 @@ public final class InvalidLockRequestException extends IllegalArgumentException 
 	private final String field;
 
 	/**
-	 * Refuses a request.
-	 * @param field the offending field, as the request names it
-	 * @param message the offending value and what is expected
+	 * Creates an exception for the given field.
+	 * @param field the name of the invalid field in the request
+	 * @param message a message that states the invalid value and what is expected
 	 */
 	public InvalidLockRequestException(String field, String message) {
 		super(message);
@@ -20,8 +21,8 @@ public final class InvalidLockRequestException extends IllegalArgumentException 
 	}
 
 	/**
-	 * Which field is wrong.
-	 * @return its name in the request: {@code lock}, {@code lease}, {@code ttl}, ...
+	 * Returns the name of the invalid field in the request.
+	 * @return the field name, such as {@code lock}, {@code lease} or {@code ttl}
 	 */
 	public String field() {
 		return this.field;

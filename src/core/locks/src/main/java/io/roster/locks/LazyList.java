@@ -7,12 +7,14 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 /**
- * A list whose elements are made each time they are read. A queue may have thousands of
- * places, and whoever sends them to a slow reader keeps no copy of them. To be read with
- * an iterator: {@link #get(int)} walks to the element.
+ * A read-only list that computes its elements from a source collection each time they are
+ * read. This allows a queue with thousands of places to be sent to a slow client without
+ * keeping a copy of the places.
+ * <p>
+ * Use an iterator to read the list, because {@link #get(int)} iterates from the start.
  *
- * @param <S> what the elements are made from
- * @param <T> the elements
+ * @param <S> the type of the source elements
+ * @param <T> the type of the list elements
  */
 public final class LazyList<S, T> extends AbstractList<T> {
 
@@ -21,9 +23,10 @@ public final class LazyList<S, T> extends AbstractList<T> {
 	private final BiFunction<S, Integer, T> form;
 
 	/**
-	 * A list.
-	 * @param source what the elements are made from; never changes
-	 * @param form makes an element, which has this index; called on any thread
+	 * Creates a list that is backed by the given collection.
+	 * @param source the source elements, which must never change
+	 * @param form the function that maps a source element and its index to a list
+	 * element; may be called on any thread
 	 */
 	public LazyList(Collection<S> source, BiFunction<S, Integer, T> form) {
 		this.source = source;

@@ -7,23 +7,25 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer about one lease, as the HTTP API returns it: see
- * {@code src/docs/reference/http-api.md}. One transaction makes the places of a lease in
- * all its locks, so that one token stands for all of them.
+ * The state of a lease, as returned by the HTTP API (see
+ * {@code src/docs/reference/http-api.md}). The places of a lease in all of its locks are
+ * created in a single transaction, so one fencing token is valid for all of them.
  *
- * @param lock the name of the lock; of several the first by name
- * @param lease the lease's id, a UUID
- * @param owner who asked for it, as the client said, if it did
- * @param mode how it wants its locks
- * @param state whether it holds all its locks or waits
- * @param position how many places stand in front of it in {@code lock}; 0 for a holder
- * @param fencingToken the decimal token of a holder; a waiting lease has none
- * @param ttl how long the lease lives after a write, such as {@code 30s}
- * @param expiresInMs HELD: the milliseconds left of the TTL, counted from the arrival of
- * the call that wrote to the lease for its client; 0 means that this replica can vouch
- * for nothing: renew before use. WAITING: how long the place is kept
- * @param locks the names of all its locks, as they were asked for first; not in the JSON
- * of a lease of one lock
+ * @param lock the name of the lock; for several locks, the name that sorts first
+ * @param lease the id of the lease, a UUID
+ * @param owner the owner specified by the client, if any
+ * @param mode the mode in which the locks were requested
+ * @param state whether the lease holds all of its locks or is still waiting
+ * @param position the number of places ahead of the lease in the queue of {@code lock}; 0
+ * for a holder
+ * @param fencingToken the holder's token as a decimal number; absent for a waiting lease
+ * @param ttl how long the lease lasts after each write, such as {@code 30s}
+ * @param expiresInMs for a held lease, the remaining TTL in milliseconds, counted from
+ * the arrival of the client's call that wrote to the lease. A value of 0 means that this
+ * replica cannot guarantee any remaining time, so the lease must be renewed before use.
+ * For a waiting lease, how long its place is kept
+ * @param locks the names of all locks of the lease, as originally requested; not part of
+ * the JSON of a single-lock lease
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Lease(String lock, String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
@@ -35,16 +37,16 @@ public record Lease(String lock, String lease, @Nullable String owner, Mode mode
 	}
 
 	/**
-	 * A lease of one lock.
+	 * Creates a lease of a single lock.
 	 * @param lock the name of the lock
-	 * @param lease the lease's id
-	 * @param owner who asked for it
-	 * @param mode how it wants its lock
-	 * @param state whether it holds or waits
-	 * @param position how many places stand in front of it
-	 * @param fencingToken the token of a holder
-	 * @param ttl how long the lease lives after a write
-	 * @param expiresInMs how long it lives from now
+	 * @param lease the id of the lease
+	 * @param owner the owner specified by the client, if any
+	 * @param mode the mode in which the lock was requested
+	 * @param state whether the lease is held or waiting
+	 * @param position the number of places ahead of the lease
+	 * @param fencingToken the holder's token, or {@code null} for a waiting lease
+	 * @param ttl how long the lease lasts after each write
+	 * @param expiresInMs the remaining lifetime in milliseconds
 	 */
 	public Lease(String lock, String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
 			@Nullable String fencingToken, String ttl, long expiresInMs) {

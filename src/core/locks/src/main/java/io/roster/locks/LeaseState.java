@@ -1,14 +1,18 @@
 package io.roster.locks;
 
 /**
- * Where a lease stands.
+ * The state of a lease.
  */
 public enum LeaseState {
 
-	/** It holds its lock. */
+	/**
+	 * The lease holds its lock.
+	 */
 	HELD,
 
-	/** It stands in the queue. */
+	/**
+	 * The lease is waiting in the queue.
+	 */
 	WAITING
 
 }

@@ -1,21 +1,22 @@
 package io.roster.locks;
 
 /**
- * What a replica sees of all locks: every replica sees the same.
+ * Totals across all locks. The counts cover the whole service, so every replica reports
+ * the same values.
  *
- * @param locks how many locks have a znode
- * @param held how many places hold
- * @param waiting how many places wait
- * @param tasks how many scheduled tasks have a claim. Their places count neither as held
- * nor as waiting
+ * @param locks the number of locks that have a znode
+ * @param held the number of holders
+ * @param waiting the number of waiters
+ * @param tasks the number of scheduled tasks that have a claim. Their places count
+ * neither as holders nor as waiters
  */
 public record LockCounts(int locks, int held, int waiting, int tasks) {
 
 	/**
 	 * Creates counts without scheduled tasks.
-	 * @param locks how many locks have a znode
-	 * @param held how many places hold
-	 * @param waiting how many places wait
+	 * @param locks the number of locks that have a znode
+	 * @param held the number of holders
+	 * @param waiting the number of waiters
 	 */
 	public LockCounts(int locks, int held, int waiting) {
 		this(locks, held, waiting, 0);

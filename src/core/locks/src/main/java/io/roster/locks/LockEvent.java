@@ -5,9 +5,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica did for a lease. Each event is told by one replica, the one that did it.
- * An expiry, and what an operator does, is told before the next grant that this replica
- * makes. A release may be told after it, because the lock is handed over at once.
+ * An event that describes an action of a replica on a lease. Each event is published only
+ * by the replica that performed the action.
+ * <p>
+ * Expirations and operator actions are published before the next grant by the same
+ * replica. A release may be published after that grant, because the lock is handed over
+ * immediately.
  * <p>
  * Adding, reading and ending the {@linkplain ClaimedTask claims of a scheduled task}
  * causes no events, unless a call fails or an operator ends the claim.
@@ -15,33 +18,33 @@ import org.jspecify.annotations.Nullable;
 public sealed interface LockEvent {
 
 	/**
-	 * A lease holds one of its locks, told once.
+	 * A lease was granted one of its locks. Published once per grant.
 	 *
-	 * @param lease the lease, with its token
-	 * @param principal to whom the lease belongs; absent where it is anyone's
-	 * @param queued whether it stood behind somebody before
-	 * @param waited how long the lease waited, over all its calls. For a
+	 * @param lease the lease, including its fencing token
+	 * @param principal the principal that the lease belongs to, if any
+	 * @param queued whether the lease had to wait behind another place
+	 * @param waited the total wait across all calls of the lease. For a
 	 * {@linkplain AcquireRequest#STANDBY standby}, only the last call counts
-	 * @param revision where the ensemble stood then
+	 * @param revision the ZooKeeper transaction id (zxid) at the time of the event
 	 */
 	record Granted(Lease lease, @Nullable String principal, boolean queued, Duration waited,
 			long revision) implements LockEvent {
 	}
 
 	/**
-	 * A place is gone, by this replica's doing.
+	 * This replica removed a place from a queue.
 	 *
 	 * @param lock the name of the lock
 	 * @param node the name of the place's znode
-	 * @param lease the lease; absent where the place was none
-	 * @param owner the owner, if it is known
-	 * @param principal to whom the lease belonged; absent where it was anyone's
-	 * @param cause why
-	 * @param held how long it held the lock, as far as this replica has seen it; absent
-	 * where it did not, or that is not known
-	 * @param reason what the operator said; absent for other causes
-	 * @param by the principal of the operator; absent if it is not known
-	 * @param revision where the ensemble stood then
+	 * @param lease the id of the lease; absent if the place was not a lease
+	 * @param owner the owner, if known
+	 * @param principal the principal that the lease belonged to, if any
+	 * @param cause the cause of the removal
+	 * @param held how long the place held the lock, as observed by this replica; absent
+	 * if the place did not hold the lock or the duration is unknown
+	 * @param reason the reason given by the operator; absent for other causes
+	 * @param by the principal of the operator, if known
+	 * @param revision the ZooKeeper transaction id (zxid) at the time of the event
 	 */
 	record Ended(String lock, String node, @Nullable String lease, @Nullable String owner, @Nullable String principal,
 			Cause cause, @Nullable Duration held, @Nullable String reason, @Nullable String by,
@@ -49,84 +52,112 @@ public sealed interface LockEvent {
 	}
 
 	/**
-	 * A lease was revoked: its renewals are refused from now on.
+	 * A lease was revoked, so its renewals are refused from now on.
 	 *
 	 * @param lock the name of the lock
 	 * @param node the name of the place's znode
-	 * @param lease the lease
-	 * @param owner the owner, if there is one
-	 * @param principal to whom the lease belongs; absent where it is anyone's
-	 * @param reason what the operator said
-	 * @param by the principal of the operator; absent if it is not known
+	 * @param lease the id of the lease
+	 * @param owner the owner, if any
+	 * @param principal the principal that the lease belongs to, if any
+	 * @param reason the reason given by the operator
+	 * @param by the principal of the operator, if known
 	 */
 	record Revoked(String lock, String node, String lease, @Nullable String owner, @Nullable String principal,
 			String reason, @Nullable String by) implements LockEvent {
 	}
 
 	/**
-	 * An acquire was answered.
+	 * An acquire call has completed.
 	 *
 	 * @param lock the name of the lock
-	 * @param outcome how
-	 * @param waited how long it took
+	 * @param outcome the outcome of the call
+	 * @param waited the duration of the call
 	 */
 	record Answered(String lock, Outcome outcome, Duration waited) implements LockEvent {
 	}
 
 	/**
-	 * A renewal was refused, because its lease is gone, revoked or another principal's.
+	 * A renewal was refused because the lease no longer exists, was revoked or belongs to
+	 * another principal.
 	 *
 	 * @param lock the name of the lock
-	 * @param lease the lease
+	 * @param lease the id of the lease
 	 */
 	record RenewalRefused(String lock, String lease) implements LockEvent {
 	}
 
-	/** Why a place is gone. */
+	/**
+	 * The reason why a place was removed.
+	 */
 	enum Cause {
 
-		/** Its client gave it back or up. */
+		/**
+		 * The client released the lock or stopped waiting.
+		 */
 		RELEASED,
 
-		/** Nobody wrote to it for its TTL. */
+		/**
+		 * The lease was not written to within its TTL.
+		 */
 		EXPIRED,
 
-		/** An operator removed it. */
+		/**
+		 * An operator removed the place.
+		 */
 		FORCED
 
 	}
 
-	/** How an acquire ended. */
+	/**
+	 * The outcome of an acquire call.
+	 */
 	enum Outcome {
 
-		/** It holds. */
+		/**
+		 * The lock was granted.
+		 */
 		HELD,
 
-		/** The wait has passed; the place is kept. */
+		/**
+		 * The maximum wait has elapsed, and the lease keeps its place.
+		 */
 		WAITING,
 
 		/** The lock was not free and the call did not wait. */
 		REFUSED,
 
-		/** The lock or the lease does not have the mode. */
+		/**
+		 * The requested mode does not match the kind of the lock or the mode of the
+		 * existing lease.
+		 */
 		WRONG_MODE,
 
-		/** A limit is reached. */
+		/**
+		 * A limit was reached.
+		 */
 		LIMITED,
 
-		/** It would have waited for itself over others. */
+		/**
+		 * Waiting would have caused a deadlock.
+		 */
 		DEADLOCK,
 
 		/** The lease belongs to another principal. */
 		NOT_YOURS,
 
-		/** Released, removed or revoked while it waited. */
+		/**
+		 * The lease was released, removed or revoked while the call was waiting.
+		 */
 		GONE,
 
-		/** The client has gone, or stopped waiting. */
+		/**
+		 * The client disconnected or stopped waiting.
+		 */
 		ABANDONED,
 
-		/** The ensemble did not answer. */
+		/**
+		 * ZooKeeper did not respond.
+		 */
 		UNAVAILABLE
 
 	}

@@ -1,37 +1,49 @@
 package io.roster.locks;
 
 /**
- * What a lock is. A queue has one kind: Curator's mutex, read and write locks do not see
- * each other's places.
+ * The kind of a lock. All places in a queue must be of the same kind, because Curator's
+ * mutex and its read and write locks do not recognize each other's places.
  */
 public enum LockKind {
 
-	/** One holder. */
+	/**
+	 * A lock with at most one holder.
+	 */
 	MUTEX,
 
-	/** One writer or many readers. */
+	/**
+	 * A lock that is held by either one writer or any number of readers.
+	 */
 	READ_WRITE,
 
-	/** As many holders as it has permits, the first so many of its queue. */
+	/**
+	 * A lock with <i>n</i> permits, which is held by the first <i>n</i> places in its
+	 * queue.
+	 */
 	SEMAPHORE;
 
-	/** The names of so many places fit into one answer of the ensemble. */
+	/**
+	 * The maximum number of permits. The names of this many places fit into one ZooKeeper
+	 * response.
+	 */
 	private static final int MAX_PERMITS = 10_000;
 
 	/**
-	 * What an undeclared lock becomes by its first use.
-	 * @param mode how it is taken
-	 * @return the kind
+	 * Returns the kind that an undeclared lock takes on when it is first acquired.
+	 * @param mode the mode of the first request
+	 * @return {@link #READ_WRITE} for a shared request, otherwise {@link #MUTEX}
 	 */
 	public static LockKind of(Mode mode) {
 		return (mode == Mode.SHARED) ? READ_WRITE : MUTEX;
 	}
 
 	/**
-	 * Checks a declaration.
-	 * @param kind what a lock is to be
-	 * @param permits how many may hold it at once
-	 * @throws InvalidLockRequestException if there cannot be such a lock
+	 * Validates the declaration of a lock. A semaphore must have 1 to 10,000 permits, and
+	 * any other kind exactly one.
+	 * @param kind the declared kind
+	 * @param permits the declared number of permits
+	 * @throws InvalidLockRequestException if the number of permits is invalid for the
+	 * kind
 	 */
 	public static void checkDeclared(LockKind kind, int permits) {
 		if (kind != SEMAPHORE && permits != 1) {
@@ -45,18 +57,19 @@ public enum LockKind {
 	}
 
 	/**
-	 * The kind after whose places those of this kind are named: each place of a semaphore
-	 * is one permit, whatever the mode.
-	 * @return a kind that a name can tell
+	 * Returns the kind that determines how the znodes in a queue of this kind are named.
+	 * A semaphore uses the names of a mutex, because each of its places takes one permit
+	 * regardless of the mode.
+	 * @return {@link #MUTEX} for a semaphore, otherwise this kind
 	 */
 	public LockKind named() {
 		return (this == SEMAPHORE) ? MUTEX : this;
 	}
 
 	/**
-	 * Whether a lock of this kind can be taken so.
-	 * @param mode a mode
-	 * @return whether this kind has it
+	 * Returns whether a lock of this kind can be acquired in the given mode.
+	 * @param mode the mode to check
+	 * @return {@code false} only for a mutex in shared mode
 	 */
 	public boolean has(Mode mode) {
 		return this != MUTEX || mode == Mode.EXCLUSIVE;

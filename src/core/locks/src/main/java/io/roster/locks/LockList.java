@@ -7,12 +7,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All locks that have a znode, the answer to {@code GET /locks}.
+ * The locks that have a znode, as returned by {@code GET /locks}.
  *
- * @param revision names this state of all locks; compared for equality only
+ * @param revision identifies this state of all locks; must only be compared for equality
  * @param locks the locks, ordered by name; may be a {@link LazyList}
- * @param all counts the locks in use where the list has only some of them, those with the
- * longest waits first; absent where it has all
+ * @param all the totals for all locks in use if the list is partial, in which case the
+ * locks with the longest waits come first; absent if the list is complete
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockList(String revision, List<LockSummary> locks, @Nullable LockCounts all) {
@@ -22,8 +22,8 @@ public record LockList(String revision, List<LockSummary> locks, @Nullable LockC
 	}
 
 	/**
-	 * A list of all locks that were asked for.
-	 * @param revision names this state of all locks
+	 * Creates a complete list of the requested locks.
+	 * @param revision identifies this state of all locks
 	 * @param locks the locks, ordered by name
 	 */
 	public LockList(String revision, List<LockSummary> locks) {

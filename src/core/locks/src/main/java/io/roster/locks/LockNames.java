@@ -6,15 +6,19 @@ import java.util.UUID;
 import io.roster.coordination.ReadableNames;
 
 /**
- * Which names a lock and a lease may have. Only {@link #checkReadable} needs
- * {@code roster-coordination}, which {@code roster-lock-client} does not bring.
+ * Validates and converts lock names and lease ids. Only {@link #checkReadable} requires
+ * {@code roster-coordination}, which is not a dependency of {@code roster-lock-client}.
  */
 public final class LockNames {
 
-	/** How long the name of a lock may be, in characters. */
+	/**
+	 * The maximum length of a lock name, in characters.
+	 */
 	public static final int MAX_LENGTH = 200;
 
-	/** A UUID in all its 36 characters. */
+	/**
+	 * A template that gives the length of a lease id and the positions of its hyphens.
+	 */
 	private static final String LEASE = "00000000-0000-0000-0000-000000000000";
 
 	/** The start of Unicode's block "Specials". */
@@ -24,10 +28,12 @@ public final class LockNames {
 	}
 
 	/**
-	 * The name of a lock as it is stored and shown. In ZooKeeper a slash ends the name of
-	 * a znode, and many proxies take an encoded slash for a plain one. So each slash is
-	 * stored as {@code %2F}. All other names are stored as they are.
-	 * @param lock the name that a program uses, or a stored one
+	 * Returns the form in which a lock name is stored and displayed: each slash is
+	 * replaced with {@code %2F}, and all other characters are unchanged. In ZooKeeper a
+	 * slash ends the name of a znode, and many proxies treat an encoded slash as a plain
+	 * one.
+	 * @param lock the name used by the application, or a name that is already in stored
+	 * form
 	 * @return the stored name
 	 */
 	public static String stored(String lock) {
@@ -35,11 +41,11 @@ public final class LockNames {
 	}
 
 	/**
-	 * Checks the {@linkplain #stored stored} name of a lock: ZooKeeper takes it for a
-	 * znode, and it has at most {@value #MAX_LENGTH} characters.
-	 * @param lock the name
-	 * @return the name
-	 * @throws InvalidLockRequestException if it is none
+	 * Checks that the {@linkplain #stored stored} name of a lock is a valid znode name of
+	 * 1 to {@value #MAX_LENGTH} characters.
+	 * @param lock the stored name
+	 * @return the given name
+	 * @throws InvalidLockRequestException if the name is invalid
 	 */
 	public static String checkLock(String lock) {
 		if (lock.isEmpty() || lock.length() > MAX_LENGTH) {
@@ -55,8 +61,9 @@ public final class LockNames {
 	}
 
 	/**
-	 * Applies ZooKeeper's rules for paths without its jar, which the lock client does not
-	 * have. {@code LockNamesTests} compares the results with ZooKeeper's.
+	 * Rejects a name that violates ZooKeeper's rules for paths. The rules are
+	 * reimplemented here because the lock client does not depend on ZooKeeper.
+	 * {@code LockNamesTests} compares the results with ZooKeeper's.
 	 */
 	private static void checkZnodeName(String lock) {
 		if (lock.equals(".") || lock.equals("..")) {
@@ -86,10 +93,11 @@ public final class LockNames {
 	}
 
 	/**
-	 * Checks the name of a lock that a call may make: people must be able to tell it from
-	 * others. What other clients have made can be looked at and ended under any name.
-	 * @param lock the name
-	 * @throws InvalidLockRequestException if it looks like another one
+	 * Checks that people can visually distinguish a lock name from other names. This
+	 * check applies to calls that may create a lock. Locks created by other clients can
+	 * be read and ended regardless of their names.
+	 * @param lock the name of the lock
+	 * @throws InvalidLockRequestException if the name could be mistaken for another name
 	 */
 	public static void checkReadable(String lock) {
 		try {
@@ -101,10 +109,10 @@ public final class LockNames {
 	}
 
 	/**
-	 * Reads the id of a lease.
-	 * @param lease a UUID of 36 characters
+	 * Parses the id of a lease.
+	 * @param lease a UUID in its 36-character form
 	 * @return the id
-	 * @throws InvalidLockRequestException if it is none
+	 * @throws InvalidLockRequestException if the text is not such a UUID
 	 */
 	public static UUID parseLease(String lease) {
 		if (!isLease(lease)) {
@@ -116,9 +124,10 @@ public final class LockNames {
 	}
 
 	/**
-	 * Whether a text is the id of a lease. {@link UUID#fromString} takes more.
-	 * @param text a text
-	 * @return whether it is a UUID of 36 characters
+	 * Returns whether the given text is a valid lease id. This check is stricter than
+	 * {@link UUID#fromString}.
+	 * @param text the text to check
+	 * @return {@code true} if the text is a UUID in its 36-character form
 	 */
 	public static boolean isLease(String text) {
 		if (text.length() != LEASE.length()) {

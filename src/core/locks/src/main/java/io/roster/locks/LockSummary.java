@@ -4,17 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One lock in the list of all.
+ * The summary of a lock in a {@link LockList}.
  *
  * @param name the name of the lock
- * @param kind what it is
- * @param holders how many hold it
- * @param waiters how many wait for it
- * @param holder the owner or the principal of the first holder; absent where none is
- * known
- * @param heldMs how long the first holder has held it; absent where nobody does
- * @param waitingMs how long the first waiter has waited; absent where nobody does
- * @param match where the owner stands that was searched for; absent without a search
+ * @param kind the kind of the lock
+ * @param holders the number of holders
+ * @param waiters the number of waiters
+ * @param holder the owner or the principal of the first holder, if known
+ * @param heldMs how long the first holder has held the lock; absent if there is no holder
+ * @param waitingMs how long the first waiter has waited; absent if there is no waiter
+ * @param match the place of the owner that was searched for; absent without a search
  * @param task the scheduled task whose claims the lock stores, with its last due time;
  * absent for an ordinary lock
  */
@@ -39,11 +38,11 @@ public record LockSummary(String name, LockKind kind, int holders, int waiters, 
 	}
 
 	/**
-	 * A place in the queue. If the places of several owners match, this is the one with
-	 * the closest name.
+	 * The place in the queue that matches a search for an owner. If several owners match,
+	 * the owner with the closest name is chosen.
 	 *
 	 * @param owner the owner or the principal
-	 * @param position how many places are in front of it; 0 for a holder
+	 * @param position the number of places ahead in the queue; 0 for a holder
 	 */
 	public record Match(String owner, int position) {
 	}

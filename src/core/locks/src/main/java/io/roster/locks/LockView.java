@@ -8,15 +8,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One lock's queue, the answer to {@code GET /locks/{lock}}. A lock that nobody uses has
- * an empty queue; it is not an error.
+ * The queue of a lock, as returned by {@code GET /locks/{lock}}. Reading an unused lock
+ * is not an error and yields an empty queue.
  *
  * @param name the name of the lock
- * @param kind what it is
- * @param permits how many may hold it at once
- * @param revision names this state of all locks; compared for equality only
- * @param holders who holds it; may be a {@link LazyList}
- * @param waiters who waits, in order; likewise
+ * @param kind the kind of the lock
+ * @param permits the number of permits
+ * @param revision identifies this state of all locks; must only be compared for equality
+ * @param holders the holders; may be a {@link LazyList}
+ * @param waiters the waiters, in queue order; may be a {@link LazyList}
  * @param task the scheduled task whose claims the lock stores, with its last due time;
  * absent for an ordinary lock
  */
@@ -33,10 +33,10 @@ public record LockView(String name, LockKind kind, int permits, String revision,
 	 * Creates the view of an ordinary lock.
 	 * @param name the name of the lock
 	 * @param kind the kind of the lock
-	 * @param permits how many may hold the lock at once
-	 * @param revision names this state of all locks
+	 * @param permits the number of permits
+	 * @param revision identifies this state of all locks
 	 * @param holders the holders
-	 * @param waiters the waiters, in order
+	 * @param waiters the waiters, in queue order
 	 */
 	public LockView(String name, LockKind kind, int permits, String revision, List<Place> holders,
 			List<Place> waiters) {
@@ -44,9 +44,10 @@ public record LockView(String name, LockKind kind, int permits, String revision,
 	}
 
 	/**
-	 * The same queue as somebody may see it.
-	 * @param form shows one place
-	 * @return the queue, whose places are made when they are read
+	 * Returns a view of this queue with the given function applied to each holder and
+	 * waiter, for example to hide details that a caller may not see.
+	 * @param form the function to apply each time a place is read
+	 * @return the new view
 	 */
 	public LockView seen(UnaryOperator<Place> form) {
 		return new LockView(this.name, this.kind, this.permits, this.revision,

@@ -6,37 +6,37 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks with leases. {@code io.roster.locks.replica.ZooKeeperLocks} keeps them on
- * ZooKeeper.
+ * Asynchronous operations on lease-based locks.
+ * {@code io.roster.locks.replica.ZooKeeperLocks} implements this interface on ZooKeeper.
  * <p>
- * No method blocks. Each returns a future, and no thread waits for it. The callbacks of a
- * future must not block, because they run on a thread that all calls share. Cancelling
- * the future of {@link #acquire} ends the call. The place in the queue is kept until its
- * TTL has passed, unless the same request comes again.
+ * No method blocks. Each operation returns a future and occupies no thread while it
+ * waits. Callbacks on these futures must not block, because they run on a thread that is
+ * shared by all calls. Cancelling the future of {@link #acquire} ends the call. The place
+ * in the queue is then kept until its TTL has elapsed, unless the request is repeated.
  * <p>
- * A lease belongs to the principal that acquired it. The calls of other principals for
- * this lease change nothing, and their result says that the lease is not theirs.
- * Everybody may use a lease that was acquired without a principal.
+ * A lease belongs to the principal that acquired it. Calls by other principals change
+ * nothing, and their result indicates that the lease is not theirs. Any caller may use a
+ * lease that was acquired without a principal.
  * <p>
- * A request that breaks a limit throws {@link InvalidLockRequestException} at once, and
- * changes nothing.
+ * A request that exceeds a limit immediately throws an
+ * {@link InvalidLockRequestException} and changes nothing.
  */
 public interface Locks extends AutoCloseable {
 
 	/**
-	 * Acquires a lock, or several at once. The lease gets a place in the queue of the
-	 * lock. If the lease has a place already, because the same request came before, it
-	 * keeps that place. The places of a queue are granted in order:
+	 * Acquires a lock, or several locks at once. The lease is given a place in the queue
+	 * of the lock. If the request is a repetition and the lease already has a place, it
+	 * keeps that place. The places in a queue are granted in order:
 	 * <ul>
-	 * <li>an exclusive place, when no place is in front of it</li>
-	 * <li>a shared place, when no exclusive place is in front of it</li>
-	 * <li>a place of a semaphore, when fewer places than permits are in front of it</li>
+	 * <li>an exclusive place, when no place is ahead of it</li>
+	 * <li>a shared place, when no exclusive place is ahead of it</li>
+	 * <li>a place of a semaphore, when fewer places than permits are ahead of it</li>
 	 * </ul>
-	 * A request for several locks gets its places in all queues in one transaction, and
-	 * waits until all are granted. Two such requests cannot block each other, because
-	 * they stand in all queues in the same order. A lock that is granted early is held
-	 * while the lease waits for the others.
-	 * @param request the locks, the lease, and how long to wait
+	 * A request for several locks creates its places in all queues in one transaction,
+	 * and waits until all of them are granted. Two such requests cannot deadlock, because
+	 * they have the same order in every queue. A lock that is granted early is held while
+	 * the lease waits for the other locks.
+	 * @param request the locks, the lease and the maximum wait
 	 * @return the result of the request
 	 */
 	CompletableFuture<AcquireResult> acquire(AcquireRequest request);
@@ -63,8 +63,8 @@ public interface Locks extends AutoCloseable {
 	}
 
 	/**
-	 * Releases a lock, or leaves its queue. If an acquire of this lease still waits at
-	 * this replica, it ends with {@link AcquireResult.Gone}.
+	 * Releases a lock, or leaves its queue. If an acquire call for the lease is still
+	 * waiting at this replica, that call completes with {@link AcquireResult.Gone}.
 	 * @param claim the lease, and the principal that releases it
 	 * @return whether this call released the lease
 	 */
@@ -81,26 +81,28 @@ public interface Locks extends AutoCloseable {
 	}
 
 	/**
-	 * Declares the kind of a lock. The kind stays, also while nobody uses the lock.
-	 * Without a declaration, the first request decides the kind, until the queue is empty
-	 * again. Declare each lock that Curator's read-write lock uses, too: its clients do
-	 * not see the places of a mutex.
+	 * Declares the kind of a lock. A declared kind is retained even while the lock is
+	 * unused. Without a declaration, the first request determines the kind until the
+	 * queue is empty again. Declare every lock that is also used through Curator's
+	 * read-write lock, because such clients do not recognize the places of a mutex.
 	 * <p>
-	 * A semaphore has as many holders as permits. Their fencing tokens are unique, but
-	 * protect nothing, because several hold at the same time. Permits can be added at any
-	 * time. Fewer permits, or another kind, are possible only while nobody uses the lock.
+	 * A semaphore has up to as many holders as permits. Their fencing tokens are unique
+	 * but cannot protect a resource, because there are several holders at the same time.
+	 * Permits can be added at any time. Reducing the permits or changing the kind is
+	 * possible only while the lock is unused.
 	 * @param lock the name of the lock
-	 * @param kind the kind
-	 * @param permits how many may hold a semaphore at once, from 1 to 10,000; 1 for other
-	 * kinds
+	 * @param kind the kind to declare
+	 * @param permits the maximum number of holders of a semaphore, from 1 to 10,000; 1
+	 * for other kinds
 	 * @return the kind and the permits that the lock has now
 	 */
 	CompletableFuture<DeclareResult> declare(String lock, LockKind kind, int permits);
 
 	/**
-	 * Declares the kind of a lock that is no semaphore.
+	 * Declares the kind of a lock with a single permit. Intended for locks other than
+	 * semaphores.
 	 * @param lock the name of the lock
-	 * @param kind the kind
+	 * @param kind the kind to declare
 	 * @return the kind that the lock has now
 	 */
 	default CompletableFuture<DeclareResult> declare(String lock, LockKind kind) {
@@ -108,34 +110,36 @@ public interface Locks extends AutoCloseable {
 	}
 
 	/**
-	 * Revokes a lease, for operators. The next renewal fails with the reason. The lease
-	 * ends when its holder releases it, or when the TTL since its last renewal has
-	 * passed. This works for the leases of all principals.
+	 * Revokes a lease on an operator's request, regardless of its principal. The next
+	 * renewal fails with the given reason. The lease ends when its holder releases it, or
+	 * when the TTL has elapsed since its last renewal.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
-	 * @param reason the reason, for the holder and for the audit trail
-	 * @return whether there was such a lease
+	 * @param reason the reason to report to the holder and to record in the audit trail
+	 * @return whether the lease existed
 	 */
 	CompletableFuture<EndResult> revoke(String lock, UUID lease, String reason);
 
 	/**
-	 * Removes a lease from all its locks at once, for operators. Its holder may learn of
-	 * this only after a TTL. Until then, two clients may work at the same time, and only
-	 * the check of the fencing token protects the data. This works for the leases of all
-	 * principals.
+	 * Immediately removes a lease from all of its locks on an operator's request,
+	 * regardless of its principal. The holder may take up to a TTL to notice. Until then,
+	 * two clients may work at the same time, and only the check of the fencing token
+	 * protects the data.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
-	 * @param reason the reason, for the audit trail
-	 * @return whether there was such a lease
+	 * @param reason the reason to record in the audit trail
+	 * @return whether the lease existed
 	 */
 	CompletableFuture<EndResult> force(String lock, UUID lease, String reason);
 
 	/**
-	 * Reads a lease. This renews nothing. For a holder, {@code expiresInMs} is the rest
-	 * of the time that its last answered call got, or 0 if this replica does not know it.
-	 * For a waiter, it is the time for which this replica keeps the place without a
-	 * renewal. Another replica may delete the place earlier.
-	 * @param claim the lease, and the principal that asks
+	 * Reads a lease without renewing it.
+	 * <p>
+	 * For a holder, {@code expiresInMs} is the remainder of the time granted to its last
+	 * answered call, or 0 if this replica does not know that time. For a waiter, it is
+	 * the time for which this replica keeps the place without a renewal. Another replica
+	 * may delete the place earlier.
+	 * @param claim the lease, and the principal that reads it
 	 * @return the lease, or the reason why there is none
 	 */
 	CompletableFuture<FindResult> find(Claim claim);
@@ -171,8 +175,8 @@ public interface Locks extends AutoCloseable {
 	CompletableFuture<DeadlockList> deadlocks();
 
 	/**
-	 * Stops. Calls that still wait fail with a {@link LocksUnavailableException}. Closing
-	 * twice does nothing.
+	 * Stops serving calls. Pending calls fail with a {@link LocksUnavailableException}.
+	 * Closing twice has no effect.
 	 */
 	@Override
 	void close();

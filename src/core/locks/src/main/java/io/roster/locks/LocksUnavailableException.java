@@ -3,9 +3,9 @@ package io.roster.locks;
 import java.time.Duration;
 
 /**
- * The ensemble cannot be reached, or did not answer in time. The outcome of a write is
- * unknown; every call may be repeated, at any replica, but a lease whose release was sent
- * may only be released again.
+ * Thrown if ZooKeeper cannot be reached or did not respond in time. The outcome of a
+ * write is unknown in that case. Any call may be retried at any replica, but once a
+ * release has been sent, the only call allowed for that lease is another release.
  */
 public final class LocksUnavailableException extends RuntimeException {
 
@@ -14,9 +14,9 @@ public final class LocksUnavailableException extends RuntimeException {
 	private final Duration retryAfter;
 
 	/**
-	 * Refuses a call for now.
-	 * @param message why, and what to do
-	 * @param retryAfter when to ask again, at least a second
+	 * Creates an exception with the given retry delay.
+	 * @param message a message that states the cause and what to do
+	 * @param retryAfter the time to wait before a retry, at least one second
 	 */
 	public LocksUnavailableException(String message, Duration retryAfter) {
 		super(message);
@@ -24,17 +24,17 @@ public final class LocksUnavailableException extends RuntimeException {
 	}
 
 	/**
-	 * Refuses a call for a second.
-	 * @param why why
-	 * @return the exception, whose message says when to ask again
+	 * Creates an exception with a retry delay of one second.
+	 * @param why the cause of the failure
+	 * @return the exception, whose message consists of the cause and the retry delay
 	 */
 	public static LocksUnavailableException because(String why) {
 		return new LocksUnavailableException(why + "; ask again after 1s", Duration.ofSeconds(1));
 	}
 
 	/**
-	 * When to ask again.
-	 * @return a time to wait, at least a second
+	 * Returns how long the caller should wait before retrying.
+	 * @return the delay, at least one second
 	 */
 	public Duration retryAfter() {
 		return this.retryAfter;

@@ -6,16 +6,16 @@ package io.roster.locks;
 public enum Mode {
 
 	/**
-	 * One holder. Each holder gets a greater fencing token than the holder before, so the
-	 * token protects a resource. Of a semaphore, the lease takes one permit, and the
-	 * token protects nothing.
+	 * The lease is the only holder. Each holder receives a greater fencing token than the
+	 * previous holder, so the token can protect a resource. With a semaphore, the lease
+	 * takes one permit and the token offers no protection.
 	 */
 	EXCLUSIVE,
 
 	/**
-	 * Together with other {@code SHARED} leases, and never with an exclusive one. A mutex
-	 * rejects this mode. Of a semaphore, the lease takes one permit. The fencing token is
-	 * unique, but does not protect a resource.
+	 * The lease may hold the lock together with other {@code SHARED} leases, but never
+	 * with an exclusive lease. A mutex rejects this mode. With a semaphore, the lease
+	 * takes one permit. The fencing token is unique but does not protect a resource.
 	 */
 	SHARED
 

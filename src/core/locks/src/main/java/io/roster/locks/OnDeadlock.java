@@ -1,14 +1,14 @@
 package io.roster.locks;
 
 /**
- * What the lock service does if a request would close a deadlock: a cycle of owners who
+ * The policy for a request that would cause a deadlock, that is, a cycle of owners that
  * wait for each other.
  */
 public enum OnDeadlock {
 
 	/**
-	 * The request waits. The lock service reports the deadlock within a second, and does
-	 * not end it.
+	 * The request waits. The lock service reports the deadlock within a second but does
+	 * not resolve it.
 	 */
 	WAIT,
 

@@ -4,29 +4,35 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One place in a lock's queue as an onlooker sees it: a {@link Lease} with the node it
- * stands in. The HTTP API returns places in queues and refusals: see
- * {@code src/docs/reference/http-api.md}. It is a view and no promise: nobody may act on
- * its {@code state} or {@code expiresInMs} as a holder.
+ * An entry in the queue of a lock, consisting of the details of a {@link Lease} and its
+ * znode. The HTTP API returns places in queues and refusals (see
+ * {@code src/docs/reference/http-api.md}).
+ * <p>
+ * A place is for information only. A client must not rely on its {@code state} or
+ * {@code expiresInMs} to act as the holder.
  *
  * @param lock the name of the lock
- * @param lease the lease's id; absent where the place is not a lease of the lock service,
- * and for onlookers who may not act with it
- * @param owner who asked for it; absent if unknown
- * @param mode how it wants the lock
- * @param state whether it holds or waits
- * @param position how many places stand in front of it
- * @param fencingToken the decimal token of a holder; absent for such onlookers
- * @param ttl how long the lease lives after a write; absent where it is not a lease
- * @param expiresInMs when this replica would take the place away, if nobody writes to it;
- * absent where it is not a lease
- * @param node the name of the znode; absent for such onlookers
- * @param client whose place it is
- * @param sinceMs how long the place holds, or waits, as this replica has seen it
- * @param revoked why an operator has revoked the lease; absent where none has
- * @param principal to whom the lease belongs; absent where it is anyone's
+ * @param lease the id of the lease; absent if the place is not a lease of the lock
+ * service, or is {@linkplain #concealed() concealed}
+ * @param owner the owner, if known
+ * @param mode the mode in which the lock was requested
+ * @param state whether the place holds the lock or is waiting
+ * @param position the number of places ahead in the queue
+ * @param fencingToken the holder's token as a decimal number; absent if the place is
+ * concealed
+ * @param ttl how long the lease lasts after each write; absent if the place is not a
+ * lease
+ * @param expiresInMs the time after which this replica removes the place unless it is
+ * written to; absent if the place is not a lease
+ * @param node the name of the znode; absent if the place is concealed
+ * @param client the kind of client that created the place
+ * @param sinceMs how long the place has been holding or waiting, as observed by this
+ * replica
+ * @param revoked the operator's reason for revoking the lease; absent if the lease is not
+ * revoked
+ * @param principal the principal that the lease belongs to, if any
  * @param principalType the type of the principal's credentials: key, token or person;
- * absent where the lease does not say it
+ * absent if the lease does not record the type
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Place(String lock, @Nullable String lease, @Nullable String owner, Mode mode, LeaseState state,
@@ -34,7 +40,10 @@ public record Place(String lock, @Nullable String lease, @Nullable String owner,
 		@Nullable String node, ClientKind client, long sinceMs, @Nullable String revoked, @Nullable String principal,
 		@Nullable String principalType) {
 
-	/** A place whose principal has no type. */
+	/**
+	 * Creates a place without a principal type. All arguments have the same meaning as
+	 * the record components.
+	 */
 	public Place(String lock, @Nullable String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
 			@Nullable String fencingToken, @Nullable String ttl, @Nullable Long expiresInMs, @Nullable String node,
 			ClientKind client, long sinceMs, @Nullable String revoked, @Nullable String principal) {
@@ -43,9 +52,10 @@ public record Place(String lock, @Nullable String lease, @Nullable String owner,
 	}
 
 	/**
-	 * What an onlooker may see who may not act: neither the lease's id, nor its token,
-	 * nor the name of its node, which has the id in it.
-	 * @return the place without them
+	 * Returns a copy of this place for callers that are not allowed to use the lease. The
+	 * copy omits the lease id, the fencing token and the znode name, which contains the
+	 * lease id.
+	 * @return the concealed place
 	 */
 	public Place concealed() {
 		return new Place(this.lock, null, this.owner, this.mode, this.state, this.position, null, this.ttl,

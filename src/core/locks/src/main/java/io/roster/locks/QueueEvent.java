@@ -1,20 +1,22 @@
 package io.roster.locks;
 
 /**
- * What a replica tells those who watch a queue, or all queues. Every event names the
- * state of all locks that it leads to, as {@link LockView#revision()} does.
+ * An event that a replica sends to the watchers of one queue or of all queues. Every
+ * event carries the {@linkplain LockView#revision() revision} of the resulting state of
+ * all locks.
  */
 public sealed interface QueueEvent {
 
 	/**
-	 * Names the state of all locks after it; compared for equality only.
-	 * @return the revision
+	 * Returns the revision that identifies the state of all locks after this event.
+	 * @return the revision, which must only be compared for equality
 	 */
 	String revision();
 
 	/**
-	 * The whole queue, told first, and again where it is not known what has happened in
-	 * between: after the connection was lost, or when more happened than could be told.
+	 * A snapshot of a whole queue. Sent as the first event, and again whenever changes
+	 * may have been missed: after a connection loss, or when there were more changes than
+	 * could be delivered.
 	 *
 	 * @param view the queue
 	 */
@@ -28,7 +30,8 @@ public sealed interface QueueEvent {
 	}
 
 	/**
-	 * The same to those who watch all queues.
+	 * A snapshot of all locks, which the watchers of all queues receive instead of a
+	 * {@link Snapshot}.
 	 *
 	 * @param locks all locks
 	 */
@@ -42,29 +45,29 @@ public sealed interface QueueEvent {
 	}
 
 	/**
-	 * A place is new.
+	 * A place was added to a queue.
 	 *
-	 * @param revision the state after it
-	 * @param place the place
+	 * @param revision the revision after the change
+	 * @param place the new place
 	 */
 	record Added(String revision, Place place) implements QueueEvent {
 	}
 
 	/**
-	 * A place that waited holds its lock, or another owner, TTL or revocation stands in
-	 * it. A renewal alone is not told.
+	 * A waiting place was granted its lock, or the owner, TTL or revocation of a place
+	 * has changed. A plain renewal causes no event.
 	 *
-	 * @param revision the state after it
-	 * @param place the place as it is now
+	 * @param revision the revision after the change
+	 * @param place the updated place
 	 */
 	record Updated(String revision, Place place) implements QueueEvent {
 	}
 
 	/**
-	 * A place is gone.
+	 * A place was removed from a queue.
 	 *
-	 * @param revision the state after it
-	 * @param place the place as it was known last
+	 * @param revision the revision after the change
+	 * @param place the last known state of the place
 	 */
 	record Removed(String revision, Place place) implements QueueEvent {
 	}

@@ -1,14 +1,18 @@
 package io.roster.locks;
 
 /**
- * How a release ended.
+ * The result of releasing a lease.
  */
 public enum ReleaseResult {
 
-	/** This call gave it back: it is gone. */
+	/**
+	 * This call released the lease, which no longer exists.
+	 */
 	RELEASED,
 
-	/** It had expired, or had been released or revoked, before. */
+	/**
+	 * The lease had already expired, or had already been released or revoked.
+	 */
 	GONE,
 
 	/** The lease belongs to another principal. Nothing was changed. */

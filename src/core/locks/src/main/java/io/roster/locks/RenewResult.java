@@ -1,28 +1,29 @@
 package io.roster.locks;
 
 /**
- * How a renewal ended.
+ * The result of renewing a lease.
  */
 public sealed interface RenewResult {
 
 	/**
-	 * The lease lives for another TTL, counted from the call.
+	 * The lease was renewed for another TTL, counted from the call.
 	 *
-	 * @param lease the lease, held or waiting
+	 * @param lease the lease, which is either held or waiting
 	 */
 	record Renewed(Lease lease) implements RenewResult {
 	}
 
 	/**
-	 * An operator has revoked the lease: its holder stops. It is not renewed any more.
+	 * An operator has revoked the lease. The lease can no longer be renewed, and its
+	 * holder must stop working.
 	 *
-	 * @param reason what the operator said
+	 * @param reason the reason given by the operator
 	 */
 	record Revoked(String reason) implements RenewResult {
 	}
 
 	/**
-	 * The lease is surely gone: released, expired or removed.
+	 * The lease has definitely ended: it was released, has expired or was removed.
 	 */
 	record Gone() implements RenewResult {
 	}

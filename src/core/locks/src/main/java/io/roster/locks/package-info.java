@@ -1,12 +1,13 @@
 /**
- * The requests, results and views of the locks: what the lock service and its clients say
- * to each other. {@link io.roster.locks.Locks} is the door. Nothing in here knows the
- * packages below, ZooKeeper, HTTP or Spring.
+ * The requests, results and views that the lock service and its clients exchange. The
+ * entry point is {@link io.roster.locks.Locks}. This package must not depend on its
+ * subpackages, ZooKeeper, HTTP or Spring.
  * <p>
- * Who holds a lock and who waits for it are the sequential children of one znode, named
- * as Curator's recipes name them, so that one queue serves REST clients, Curator's
- * {@code InterProcessMutex} and others. {@code io.roster.locks.replica} serves them. Such
- * a child is a place to users of the HTTP API, and a node in the packages below.
+ * The holders and waiters of a lock are stored as the sequential children of one znode.
+ * The children follow the naming of Curator's recipes, so that REST clients, Curator's
+ * {@code InterProcessMutex} and other clients can share one queue.
+ * {@code io.roster.locks.replica} serves these queues. Such a child is called a
+ * <i>place</i> in the HTTP API and a <i>node</i> in the subpackages.
  */
 @NullMarked
 package io.roster.locks;

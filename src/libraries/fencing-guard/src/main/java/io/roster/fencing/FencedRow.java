@@ -97,7 +97,11 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		return exists;
 	}
 
-	/** The row is locked, so nobody has seen the old token that JPA may have written. */
+	/**
+	 * Writes the token again after JPA's last flush, provided that the connection is
+	 * still open and in a transaction. The row is locked, so no other transaction has
+	 * seen the old token that JPA may have written back.
+	 */
 	private void raiseAgain(Connection connection, Object key, long token) {
 		try {
 			if (!connection.isClosed() && !connection.getAutoCommit()) {
@@ -109,6 +113,13 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		}
 	}
 
+	/**
+	 * Checks and raises the token like {@link #check(Connection, Object, long)}, but does
+	 * not raise it again after JPA's last flush.
+	 * @param shownAs the name of the resource in exception messages
+	 * @return {@code true} if the token was accepted, {@code false} if the row does not
+	 * exist
+	 */
 	boolean check(Connection connection, Object key, long token, String shownAs) throws SQLException {
 		FencingTokens.check(token);
 		requireTransaction(connection);
@@ -128,7 +139,8 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 				// MySQL's driver can be set to count only the rows that have changed.
 				return true;
 			}
-			// Inserted, or rolled back to a smaller token, between the two statements.
+			// Between the two statements, the row was inserted or rolled back to a lower
+			// token. Try again.
 		}
 		throw new SQLTransactionRollbackException("the token of " + shownAs + " keeps changing: repeat the transaction",
 				SERIALIZATION_FAILURE);
@@ -145,6 +157,11 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		return lastToken(connection, key, "");
 	}
 
+	/**
+	 * Reads the token of a row, optionally locking the row.
+	 * @param lock the SQL locking clause to append to the query, or an empty string
+	 * @return the token, or empty if the row does not exist
+	 */
 	OptionalLong lastToken(Connection connection, Object key, String lock) throws SQLException {
 		try (PreparedStatement select = connection.prepareStatement(
 				"select " + this.tokenColumn + " from " + this.table + " where " + this.keyColumn + " = ?" + lock)) {
@@ -155,6 +172,10 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		}
 	}
 
+	/**
+	 * Stores the given token in the row, unless the row has a greater token.
+	 * @return whether the database reported an updated row
+	 */
 	private boolean raise(Connection connection, Object key, long token) throws SQLException {
 		try (PreparedStatement update = connection.prepareStatement("update " + this.table + " set " + this.tokenColumn
 				+ " = ? where " + this.keyColumn + " = ? and " + this.tokenColumn + " <= ?")) {
@@ -165,6 +186,9 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		}
 	}
 
+	/**
+	 * Throws an {@link IllegalStateException} if the connection is in auto-commit mode.
+	 */
 	static void requireTransaction(Connection connection) throws SQLException {
 		if (connection.getAutoCommit()) {
 			throw new IllegalStateException("the connection is in auto-commit mode, but the token must be checked "

@@ -41,12 +41,18 @@ public final class FencingGuard {
 
 	private static final String TABLE = "roster_fencing_token";
 
-	/** SQLSTATE 23: an integrity constraint. Here: somebody else has inserted the row. */
+	/**
+	 * The SQLSTATE class of integrity constraint violations, which here means that
+	 * another transaction has inserted the row.
+	 */
 	private static final String CONSTRAINT = "23";
 
 	private static final int ATTEMPTS = 5;
 
-	/** The row that has the lowest token with which a row may be made. */
+	/**
+	 * The key of the row that stores the floor, which is the lowest token with which a
+	 * new row may be created.
+	 */
 	private static final String FLOOR = "";
 
 	private static final String SHARE_LOCK = " lock in share mode";
@@ -80,21 +86,28 @@ public final class FencingGuard {
 	}
 
 	/**
-	 * Returns the statement that creates the table in a database. That for MySQL and
-	 * MariaDB is on the class path as {@code io/roster/fencing/schema-mysql.sql}.
+	 * Returns the statement that creates the table, in the dialect of the given database.
+	 * The statement for MySQL and MariaDB is also on the class path, as
+	 * {@code io/roster/fencing/schema-mysql.sql}.
 	 * @param connection any connection to the database
-	 * @return SQL
+	 * @return the SQL statement
 	 * @throws SQLException if the database reports an error
 	 */
 	public static String ddl(Connection connection) throws SQLException {
 		return isMySql(connection) ? script("schema-mysql.sql") : ddl();
 	}
 
+	/**
+	 * Returns whether the database is MySQL or MariaDB.
+	 */
 	private static boolean isMySql(Connection connection) throws SQLException {
 		String product = connection.getMetaData().getDatabaseProductName();
 		return product.equals("MySQL") || product.equals("MariaDB");
 	}
 
+	/**
+	 * Reads an SQL script from this package on the class path.
+	 */
 	private static String script(String name) {
 		try (InputStream script = Objects.requireNonNull(FencingGuard.class.getResourceAsStream(name))) {
 			return new String(script.readAllBytes(), StandardCharsets.UTF_8);
@@ -145,8 +158,11 @@ public final class FencingGuard {
 	}
 
 	/**
-	 * An update of a row that is missing locks its gap, and two first writes in one gap
-	 * are then a deadlock. An insert locks only its row.
+	 * Inserts the row of a resource or raises its token, in a single MySQL upsert that
+	 * locks the row. A greater stored token is kept, and causes no exception.
+	 * <p>
+	 * A plain update of a missing row would take a gap lock, so two first writes in the
+	 * same gap would deadlock. An insert locks only its own row.
 	 */
 	private void raiseInMySql(Connection connection, String resource, long token) throws SQLException {
 		FencingTokens.check(token);
@@ -161,14 +177,16 @@ public final class FencingGuard {
 	}
 
 	/**
-	 * Checks that a transaction sees what the last writer of a resource has committed.
-	 * Call it before {@link #check}, if the transaction began before its lock. It blocks
-	 * as {@code check} does. Only MySQL and MariaDB need it: in PostgreSQL, {@code check}
-	 * fails on an old snapshot.
+	 * Checks that the current transaction sees the changes committed by the last writer
+	 * of a resource. Call this method before {@link #check} if the transaction began
+	 * before the lock was acquired. Blocks in the same way as {@code check}.
+	 * <p>
+	 * This method has an effect only on MySQL and MariaDB. On PostgreSQL, {@code check}
+	 * itself fails if the snapshot is outdated.
 	 * @param connection a connection with an open transaction
 	 * @param resource the name of the protected resource
-	 * @throws SQLException if the database reports an error, or if the snapshot is old
-	 * (SQLSTATE 40001): repeat the transaction
+	 * @throws SQLException if the database reports an error, or if the snapshot is
+	 * outdated (SQLSTATE 40001): repeat the transaction
 	 */
 	public void requireCurrentSnapshot(Connection connection, String resource) throws SQLException {
 		if (isMySql(connection)) {
@@ -180,9 +198,14 @@ public final class FencingGuard {
 		}
 	}
 
-	/** Compares a token with the row of the resource, and with the floor. */
+	/**
+	 * Throws a {@link StaleTokenException} if the given token is lower than the stored
+	 * token of the resource or lower than the floor.
+	 * @param lock the SQL locking clause to append to the queries, or an empty string
+	 */
 	private void requireGreatest(Connection connection, String resource, long token, String lock) throws SQLException {
-		// MySQL would read a small table whole for a list of both, and lock all rows.
+		// With a single query for both keys, MySQL would scan a small table and lock all
+		// of its rows.
 		for (String key : List.of(resource, FLOOR)) {
 			long last = this.row.lastToken(connection, key, lock).orElse(0);
 			if (last > token) {
@@ -229,6 +252,11 @@ public final class FencingGuard {
 		return this.row.lastToken(connection, resource);
 	}
 
+	/**
+	 * Inserts the row of a resource. A failed insert is rolled back to a savepoint, so
+	 * that the caller's transaction remains usable.
+	 * @return {@code false} if another transaction has already inserted the row
+	 */
 	private boolean insert(Connection connection, String resource, long token) throws SQLException {
 		// The insert may fail, and PostgreSQL would then end the whole transaction.
 		Savepoint before = connection.setSavepoint();

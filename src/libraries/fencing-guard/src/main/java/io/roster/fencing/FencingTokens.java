@@ -28,6 +28,10 @@ public final class FencingTokens {
 		throw new IllegalArgumentException("a fencing token has decimal digits only, not '" + token + "'");
 	}
 
+	/**
+	 * Returns the given token, or throws an {@link IllegalArgumentException} if it is
+	 * negative.
+	 */
 	static long check(long token) {
 		if (token < 0) {
 			throw new IllegalArgumentException("a fencing token is not negative, but this one is " + token);

@@ -43,16 +43,26 @@ public final class InMemoryFencingGuard {
 		return (known != null) ? known.lastToken() : OptionalLong.empty();
 	}
 
+	/**
+	 * The state of one protected resource. Its monitor serializes the writes.
+	 */
 	private static final class Resource {
 
 		private final String name;
 
+		/**
+		 * The greatest accepted token, or -1 before the first successful write.
+		 */
 		private long lastToken = -1;
 
 		Resource(String name) {
 			this.name = name;
 		}
 
+		/**
+		 * Rejects a stale token. Otherwise runs the write, and records the token if the
+		 * write succeeds.
+		 */
 		synchronized <T extends @Nullable Object> T write(long token, Supplier<T> write) {
 			if (token < this.lastToken) {
 				throw new StaleTokenException(this.name, token, this.lastToken);

@@ -30,8 +30,9 @@ public final class JpaDetector {
 	}
 
 	/**
-	 * Uses class literals, because a native image has no class files, and needs hints to
-	 * find a class by its name.
+	 * Loads the required JPA and Spring types, and fails with a
+	 * {@link NoClassDefFoundError} if one is missing. Uses class literals, because a
+	 * native image has no class files and needs hints to find a class by name.
 	 */
 	private static List<Class<?>> requiredTypes() {
 		return List.of(EntityManager.class, EntityManagerHolder.class);

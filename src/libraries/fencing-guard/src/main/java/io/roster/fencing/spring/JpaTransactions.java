@@ -10,16 +10,19 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Lets a statement be the last write of a JPA transaction that Spring manages. */
+/**
+ * Support for running a statement as the last write of a Spring-managed JPA transaction.
+ */
 public final class JpaTransactions {
 
 	private JpaTransactions() {
 	}
 
 	/**
-	 * Runs an action before the commit, when JPA has written its entities. Does nothing
-	 * outside of such a transaction. Needs {@code spring-orm} on the class path.
-	 * @param action prevents the commit if it fails
+	 * Registers an action to run just before the current transaction commits, after JPA
+	 * has flushed its entities. The action runs only in a Spring-managed JPA transaction
+	 * that is not read-only. Requires {@code spring-orm} on the class path.
+	 * @param action the action to run; an exception from the action prevents the commit
 	 */
 	public static void afterLastFlush(Runnable action) {
 		if (!TransactionSynchronizationManager.isActualTransactionActive()
@@ -38,6 +41,10 @@ public final class JpaTransactions {
 		});
 	}
 
+	/**
+	 * Flushes every entity manager that has joined the current transaction.
+	 * @return whether there was at least one such entity manager
+	 */
 	private static boolean flushAll() {
 		boolean flushed = false;
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().values())) {
@@ -49,7 +56,10 @@ public final class JpaTransactions {
 		return flushed;
 	}
 
-	/** Fails with the exceptions with which the commit would fail. */
+	/**
+	 * Flushes an entity manager. Translates a failure into the exception that the commit
+	 * would have thrown.
+	 */
 	private static void flush(EntityManager entities) {
 		try {
 			entities.flush();

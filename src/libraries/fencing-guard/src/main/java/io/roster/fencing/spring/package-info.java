@@ -1,6 +1,6 @@
 /**
- * What the check of a token needs of Spring's JPA transactions. Not for applications.
- * Begin with {@code JpaTransactions}.
+ * Integration of the fencing token check with Spring's JPA transactions. This package is
+ * not public API. Begin with {@code JpaTransactions}.
  */
 @NullMarked
 package io.roster.fencing.spring;

@@ -8,28 +8,30 @@ import io.roster.locks.OnDeadlock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client acquires and keeps a lock. Begin with {@link #defaults()}, and change
- * single options by the {@code with} methods. Immutable.
+ * Immutable options that control how a client acquires and keeps a lock. Start from
+ * {@link #defaults()} and use the {@code with} methods to change individual options.
  *
  * @param ttl the time to live: how long the lease lasts without a renewal. If a holder
- * dies, others wait for this time plus two seconds at most. By default, the lock service
- * accepts 1 s to 24 h
- * @param maxWait the maximum time in the queue. It may be longer than the limit of the
- * lock service for one call: the client repeats the call and keeps its place
- * @param mode exclusive, or shared with other holders
+ * dies, other clients wait at most this long plus two seconds. By default, the lock
+ * service accepts 1 s to 24 h
+ * @param maxWait the maximum time in the queue. May exceed the lock service's limit for a
+ * single call, because the client repeats the call and keeps its place
+ * @param mode whether the lock is exclusive or shared with other holders
  * @param renewed whether the client renews the lease in the background while the lock is
  * held. If not, the lease ends after its TTL, unless the holder calls
  * {@link HeldLock#renew()}
- * @param owner the name that the lock service shows as the holder; {@code null} for the
- * owner of the client
+ * @param owner the name that the lock service shows as the holder, or {@code null} to use
+ * the owner of the client
  * @param metadata further details that the lock service shows in the queue
- * @param onDeadlock what happens if the wait would close a cycle of owners who wait for
+ * @param onDeadlock what happens if waiting would create a cycle of owners that wait for
  * each other
  */
 public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean renewed, @Nullable String owner,
 		Map<String, String> metadata, OnDeadlock onDeadlock) {
 
-	/** The longest wait, 10,000 days: practically without a limit. */
+	/**
+	 * The longest possible wait, 10,000 days, which is effectively unlimited.
+	 */
 	public static final Duration FOREVER = Duration.ofDays(10_000);
 
 	private static final AcquireOptions DEFAULTS = new AcquireOptions(Duration.ofSeconds(30), Duration.ofSeconds(10),
@@ -62,7 +64,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options with another TTL.
+	 * Returns a copy of these options with the given TTL.
 	 * @param newTtl how long the lease lasts without a renewal
 	 * @return the new options
 	 */
@@ -72,9 +74,9 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options with another wait.
-	 * @param newMaxWait the maximum time in the queue. With zero, the lock is acquired
-	 * only if it is free now
+	 * Returns a copy of these options with the given maximum wait.
+	 * @param newMaxWait the maximum time in the queue. If zero, the lock is acquired only
+	 * if it is free now
 	 * @return the new options
 	 */
 	public AcquireOptions withMaxWait(Duration newMaxWait) {
@@ -83,7 +85,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options with another mode.
+	 * Returns a copy of these options with the given mode.
 	 * @param newMode exclusive or shared
 	 * @return the new options
 	 */
@@ -93,8 +95,8 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options without renewal in the background. The lock is lost at the
-	 * end of its TTL, unless the holder calls {@link HeldLock#renew()}.
+	 * Returns a copy of these options with background renewal disabled. The lock is lost
+	 * at the end of its TTL, unless the holder calls {@link HeldLock#renew()}.
 	 * {@link LockClient#close()} does not release such a lock.
 	 * @return the new options
 	 */
@@ -103,7 +105,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options with another owner.
+	 * Returns a copy of these options with the given owner.
 	 * @param newOwner the name that the lock service shows as the holder, instead of the
 	 * owner of the client
 	 * @return the new options
@@ -114,7 +116,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options with other metadata.
+	 * Returns a copy of these options with the metadata replaced.
 	 * @param newMetadata details that the lock service shows in the queue
 	 * @return the new options
 	 */
@@ -124,12 +126,12 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	}
 
 	/**
-	 * Returns the same options with another reaction to a deadlock.
+	 * Returns a copy of these options with the given deadlock policy.
 	 * <p>
-	 * With {@link OnDeadlock#REFUSE}, give each thread that takes locks an
-	 * {@linkplain #withOwner(String) owner} of its own. Otherwise, a thread that waits
-	 * for another thread of the same owner gets a {@link DeadlockException} too.
-	 * @param newOnDeadlock whether to wait in spite of the deadlock, or to throw a
+	 * With {@link OnDeadlock#REFUSE}, give each thread that acquires locks its own
+	 * {@linkplain #withOwner(String) owner}. Otherwise, a thread that waits for another
+	 * thread of the same owner also gets a {@link DeadlockException}.
+	 * @param newOnDeadlock whether to wait despite a deadlock, or to throw a
 	 * {@link DeadlockException}
 	 * @return the new options
 	 */

@@ -9,14 +9,14 @@ import java.util.concurrent.CompletionException;
 import io.roster.locks.LeaseState;
 
 /**
- * What a replica answered.
+ * A response from a replica of the lock service.
  *
  * @param status the HTTP status
- * @param body the body; a missing value where there was none
- * @param sentAt the ticker when the answered request was sent, from which every deadline
- * counts
- * @param retryAfter after how many seconds the service wants to be asked again; 0 if it
- * does not say
+ * @param body the body, or {@link Json#MISSING} if there was none
+ * @param sentAt the ticker value at which the request was sent, from which all deadlines
+ * are counted
+ * @param retryAfter the retry delay requested by the service, in seconds; 0 if
+ * unspecified
  */
 record Answer(int status, Json body, long sentAt, int retryAfter) {
 
@@ -44,14 +44,17 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 
 	private static final String DEADLOCK = "deadlock";
 
-	/** Of the answers 429, those that another replica gives as well, and for long. */
+	/**
+	 * The problem types of 429 responses that are not worth retrying, because every
+	 * replica would return them for a long time.
+	 */
 	private static final Set<String> FULL = Set.of("too-many-locks", "too-many-own-locks", "quota-exceeded");
 
 	/**
-	 * Reads a response. Who asks for credentials, or has an error, is believed also
-	 * without JSON: it may be what stands in front of the service.
-	 * @throws CompletionException if the body is not JSON, so that something else than a
-	 * lock service has answered
+	 * Parses an HTTP response. An authentication or authorization failure, a 429 response
+	 * or a server error need not have a JSON body, because it may come from a proxy.
+	 * @throws CompletionException if any other response has a body that is not JSON,
+	 * which means that it does not come from a lock service
 	 */
 	static Answer of(ResponseInfo response, byte[] content, long sentAt) {
 		int status = response.statusCode();
@@ -69,32 +72,49 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 		return new Answer(status, body, sentAt, retryAfter.matches("\\d{1,4}") ? Integer.parseInt(retryAfter) : 0);
 	}
 
-	/** A replica that stops can end a call so. It has granted and renewed nothing. */
+	/**
+	 * Returns whether this is a 200 or 202 response without a body. A replica that is
+	 * shutting down can end a call this way without having granted or renewed anything.
+	 */
 	boolean isEmpty() {
 		return this.body.isMissing() && (this.status == OK || this.status == WAITING);
 	}
 
-	/** Whether the service cannot answer at the moment. */
+	/**
+	 * Returns whether the status is a server error, which means that the service is
+	 * currently unavailable.
+	 */
 	boolean isOutage() {
 		return this.status >= SERVER_ERROR;
 	}
 
-	/** Whether the same call may be answered otherwise soon, or by another replica. */
+	/**
+	 * Returns whether the request may succeed if it is retried soon or at another
+	 * replica. This applies to server errors and to 429 responses, except for those that
+	 * report a lock limit or an exceeded quota.
+	 */
 	boolean isLater() {
 		return isLater(this.status) && FULL.stream().noneMatch(this::problem);
 	}
 
+	/**
+	 * Returns whether the status is a server error or 429.
+	 */
 	private static boolean isLater(int status) {
 		return status >= SERVER_ERROR || status == TOO_MANY_REQUESTS;
 	}
 
+	/**
+	 * Returns whether the status is 401 or 403.
+	 */
 	private static boolean isDenied(int status) {
 		return status == UNAUTHORIZED || status == FORBIDDEN;
 	}
 
 	/**
-	 * The token of an answer 200 to an acquire.
-	 * @throws LockUnavailableException if the answer does not come from a lock service
+	 * Returns the fencing token from the 200 response to an acquire request.
+	 * @throws LockUnavailableException if the body does not describe a held lease with a
+	 * token, and therefore does not come from a lock service
 	 */
 	long fencingToken() {
 		try {
@@ -106,29 +126,39 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 	}
 
 	/**
-	 * Whether the replica can vouch for the lease that it called held.
+	 * Returns whether the replica guarantees that the granted lease is still valid, which
+	 * it indicates with a positive {@code expiresInMs}.
 	 */
 	boolean vouched() {
 		return this.body.field("expiresInMs").number() > 0;
 	}
 
 	/**
-	 * Why, in words for people: an operator's reason where one was given.
+	 * Returns a human-readable explanation: the operator's reason if there is one, and
+	 * otherwise the problem detail.
 	 */
 	String explanation() {
 		return text("reason").isEmpty() ? text("detail") : text("reason");
 	}
 
+	/**
+	 * Returns a field of the body as text, or an empty string if the field is missing.
+	 */
 	String text(String field) {
 		return this.body.field(field).text();
 	}
 
+	/**
+	 * Returns whether the body is a problem detail whose type has the given name.
+	 */
 	boolean problem(String name) {
 		return text("type").endsWith(":" + name);
 	}
 
 	/**
-	 * The error that a refusal means to the caller.
+	 * Creates the exception for a refused request: a {@link DeadlockException} for a
+	 * deadlock, a {@link LockAccessDeniedException} for 401 or 403, and a
+	 * {@link LockRefusedException} otherwise.
 	 */
 	LockException refused() {
 		String title = (this.status + " " + text("title")).strip();

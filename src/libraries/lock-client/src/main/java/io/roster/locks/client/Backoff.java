@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How long to wait before the replicas are asked once more: from 50 ms, doubled up to a
- * second and spread by half, or what the service asks for up to five seconds.
+ * Computes the delay before another round of attempts across the replicas. The delay
+ * starts at 50 ms, doubles with each round up to one second, and is randomly reduced by
+ * up to half. A delay requested by the service is added, up to five seconds.
  */
 final class Backoff {
 
@@ -21,9 +22,9 @@ final class Backoff {
 	}
 
 	/**
-	 * How long to wait.
-	 * @param round how often all replicas were asked before
-	 * @param askedSeconds for how long the service asks; 0 if it does not
+	 * Returns the delay after a round in which all replicas have failed.
+	 * @param round the zero-based number of the failed round
+	 * @param askedSeconds the retry delay requested by the service, or 0 if there is none
 	 */
 	static Duration afterRound(int round, int askedSeconds) {
 		long ms = Math.min(LONGEST_MS, FIRST_MS << Math.min(round, DOUBLINGS));

@@ -6,12 +6,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this client shows to be known by, asked for before each request so that it may
- * change.
+ * The credentials of a client. The token is obtained from a supplier before each request,
+ * so that it can be rotated.
  */
 final class BearerToken {
 
-	/** RFC 6750, section 2.1. */
+	/**
+	 * The token syntax of RFC 6750, section 2.1.
+	 */
 	private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
 
 	private final Supplier<? extends @Nullable String> supplier;
@@ -21,11 +23,12 @@ final class BearerToken {
 	}
 
 	/**
-	 * The header Authorization.
-	 * @return its value; empty if nothing is to be shown
-	 * @throws IllegalStateException if what was supplied is no token; it does not say
-	 * what that was, because messages are logged
-	 * @throws LockUnavailableException if the supplier failed, which may be over soon
+	 * Returns the value of the {@code Authorization} header for the current token, which
+	 * is stripped of surrounding whitespace.
+	 * @return the header value, or an empty string if there is no token
+	 * @throws IllegalStateException if the token is malformed. The message omits the
+	 * token, because messages are logged
+	 * @throws LockUnavailableException if the supplier failed, which may be temporary
 	 */
 	String header() {
 		String supplied = supplied();
@@ -42,6 +45,9 @@ final class BearerToken {
 		return "Bearer " + token;
 	}
 
+	/**
+	 * Calls the supplier, and wraps any failure in a {@link LockUnavailableException}.
+	 */
 	private @Nullable String supplied() {
 		try {
 			return this.supplier.get();

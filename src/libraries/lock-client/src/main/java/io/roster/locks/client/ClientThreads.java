@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two threads of a client, however many locks it holds: one for renewals and
- * deadlines, on which nothing blocks, and one for listeners, on which they may. Both are
- * daemons and end by themselves while there is nothing to do. Calls run on the
- * {@link #workers() workers}.
+ * The threads of a lock client. Regardless of the number of held locks, there is one
+ * timer thread for renewals and deadlines, which must not block, and one thread for
+ * listeners, which may block. Both are daemon threads and terminate when idle. Calls to
+ * the lock service run on the {@link #workers() workers}.
  */
 final class ClientThreads implements Timer, Executor {
 
@@ -29,12 +29,16 @@ final class ClientThreads implements Timer, Executor {
 
 	private static final long RETRY_MS = 500;
 
-	/** Shorter than the time until the first renewal of a lease of one second. */
+	/**
+	 * The delay of a tick, which is shorter than the time until the first renewal of a
+	 * one-second lease.
+	 */
 	private static final long TICK_MS = 200;
 
 	/**
-	 * Whether the timer has a tick to wait for. A new task wakes the timer's thread only
-	 * if no task is due earlier. Without the tick, each short hold would wake the thread.
+	 * Whether a tick is scheduled. A tick is a placeholder task that avoids wake-ups: a
+	 * new task wakes the timer thread only if no other task is due earlier. Without the
+	 * tick, every briefly held lock would wake the thread.
 	 */
 	private final AtomicBoolean ticking = new AtomicBoolean();
 
@@ -49,8 +53,8 @@ final class ClientThreads implements Timer, Executor {
 	}
 
 	/**
-	 * The same with other threads.
-	 * @param factories makes a factory of threads with a name
+	 * Creates the executors with custom thread factories.
+	 * @param factories returns the thread factory for a given thread name
 	 */
 	ClientThreads(Function<String, ThreadFactory> factories) {
 		this.timer = new ScheduledThreadPoolExecutor(1, factories.apply("roster-locks-timer"),
@@ -69,8 +73,8 @@ final class ClientThreads implements Timer, Executor {
 	}
 
 	/**
-	 * Threads for the HTTP client, as many as it needs. They outlive the client, for
-	 * releases in the background.
+	 * Returns the unbounded thread pool for the HTTP client. The pool remains usable
+	 * after the lock client is closed, so that releases can finish in the background.
 	 */
 	Executor workers() {
 		return this.workers;
@@ -85,10 +89,11 @@ final class ClientThreads implements Timer, Executor {
 	}
 
 	/**
-	 * Does what may need a new thread, later if the process may not have another one now.
-	 * Otherwise, a call would never end, or a lock would not be renewed. The threads
-	 * cannot do so themselves: in Java 25, an executor does not call their
-	 * {@link Thread#start()}.
+	 * Runs an action that may start a thread, and retries it after a delay for as long as
+	 * the process cannot create threads ({@link OutOfMemoryError}). Otherwise, a call
+	 * would never complete or a lock would not be renewed. The retry cannot be
+	 * implemented in {@link Thread#start()}, because executors do not call that method in
+	 * Java 25.
 	 */
 	private static void nowOrLater(Runnable action) {
 		try {
@@ -110,24 +115,33 @@ final class ClientThreads implements Timer, Executor {
 			return () -> scheduled.cancel(false);
 		}
 		catch (OutOfMemoryError ex) {
-			// The timer has the task, and no thread yet. A task whose lock is closed does
-			// nothing.
+			// The task is queued, but the timer thread could not be started. The task
+			// need not be cancellable, because it does nothing once its lock is closed.
 			nowOrLater(this.timer::prestartCoreThread);
 			return () -> {
 			};
 		}
 	}
 
+	/**
+	 * Runs a task on the listener thread. The task is discarded after {@link #close()}.
+	 */
 	@Override
 	public void execute(Runnable listener) {
 		nowOrLater(() -> this.listeners.execute(listener));
 	}
 
+	/**
+	 * Returns whether a listener is currently running.
+	 */
 	boolean areListening() {
 		return this.listeners.getActiveCount() > 0;
 	}
 
-	/** Runs no further timer; listeners that are due are still called. */
+	/**
+	 * Shuts down the timer and listener threads. Delayed tasks are discarded, but
+	 * listeners that are already queued are still called.
+	 */
 	void close() {
 		this.timer.shutdown();
 		this.listeners.shutdown();

@@ -25,31 +25,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A WebSocket to a replica, on which the calls of all threads travel. Calls that come
- * while a message is being sent share the next one.
+ * A WebSocket connection to a replica that multiplexes the calls of all threads. Calls
+ * that arrive while a message is being sent are batched into the next message.
  */
 final class Connection implements WebSocket.Listener {
 
 	private static final Logger log = LoggerFactory.getLogger(Connection.class);
 
-	/** A replica takes messages of twice this length. */
+	/**
+	 * The maximum length of an outgoing message. A replica accepts twice this length.
+	 */
 	private static final int MAX_CHARS = 32_768;
 
-	/** Further ones go by HTTP. */
+	/**
+	 * The maximum number of pending calls. Further calls are sent over HTTP.
+	 */
 	private static final int MAX_CALLS = 10_000;
 
-	/** The id of a ping, which is a call too. No other call is sent before its answer. */
+	/**
+	 * The id under which a ping is tracked as a pending call. No other call is accepted
+	 * until the ping is answered.
+	 */
 	private static final long PING = 0;
 
-	/** How long that may take. A replica answers without ZooKeeper. */
+	/**
+	 * The timeout of a ping, which a replica answers without involving ZooKeeper.
+	 */
 	private static final Duration LONGEST_PING = Duration.ofSeconds(2);
 
 	/**
-	 * After so long without a message, waiting calls need to know whether it is alive.
+	 * The time without incoming messages after which a connection with pending calls is
+	 * checked with a ping.
 	 */
 	private static final Duration SILENCE = Duration.ofSeconds(3);
 
-	/** How often timeouts are looked after: a timer for each call would cost more. */
+	/**
+	 * The interval between timeout checks. A timer for each call would be more expensive.
+	 */
 	private static final Duration LOOK = Duration.ofMillis(100);
 
 	private final LongSupplier ticker;
@@ -60,20 +72,40 @@ final class Connection implements WebSocket.Listener {
 
 	private final AtomicLong ids = new AtomicLong();
 
+	/**
+	 * The calls that are waiting for a response, by id.
+	 */
 	private final Map<Long, Sent> calls = new ConcurrentHashMap<>();
 
+	/**
+	 * Whether a timeout check is scheduled.
+	 */
 	private final AtomicBoolean watched = new AtomicBoolean();
 
+	/**
+	 * The number of messages received so far, including pongs.
+	 */
 	private final AtomicLong received = new AtomicLong();
 
-	/** How many messages had come at the last look, and when that was seen first. */
+	/**
+	 * The number of received messages at the last timeout check.
+	 */
 	private volatile long known;
 
+	/**
+	 * The {@link System#nanoTime()} at which a timeout check last found new messages.
+	 */
 	private volatile long knownSince = System.nanoTime();
 
+	/**
+	 * The fragments of the message that is being received.
+	 */
 	private final StringBuilder incoming = new StringBuilder();
 
-	/** Guarded by itself, as is the field below. */
+	/**
+	 * The serialized calls that are waiting to be sent. The queue's monitor guards both
+	 * the queue and {@link #sending}.
+	 */
 	private final Queue<String> outgoing = new ArrayDeque<>();
 
 	private boolean sending;
@@ -85,12 +117,13 @@ final class Connection implements WebSocket.Listener {
 	private volatile boolean proven;
 
 	/**
-	 * A connection that is not open yet.
-	 * @param ticker the time
-	 * @param threads send what a caller's thread does not
-	 * @param leaseEnds takes the ids of leases of which the replica says, without being
-	 * asked, that they have ended or were revoked. Called on the thread that reads all
-	 * answers
+	 * Creates a connection that is not open yet.
+	 * @param ticker the source of monotonic time, in nanoseconds
+	 * @param threads the executor for timeout checks and for messages that are not sent
+	 * on a caller's thread
+	 * @param leaseEnds the callback that receives the lease id when the replica pushes a
+	 * notification that a lease has ended or was revoked. Called on the thread that reads
+	 * all responses
 	 */
 	Connection(LongSupplier ticker, Executor threads, Consumer<String> leaseEnds) {
 		this.ticker = ticker;
@@ -99,21 +132,29 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	/**
-	 * Makes sure that messages pass: a proxy may let the handshake through, and no more.
-	 * @return completes like a call
+	 * Stores the opened socket and sends a ping to verify it, because a proxy may allow
+	 * the handshake but block all further traffic.
+	 * @return a future for the response to the ping, which completes as described in
+	 * {@link #send(Request)}
 	 */
 	CompletableFuture<@Nullable Answer> opened(WebSocket opened) {
 		this.socket = opened;
 		return ping();
 	}
 
+	/**
+	 * Sends a WebSocket ping and tracks it as a pending call.
+	 */
 	private CompletableFuture<@Nullable Answer> ping() {
 		return exchange(PING, LONGEST_PING, () -> {
 			CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
 		});
 	}
 
-	/** Whether the replica has sent a message. A pong may come from a gateway. */
+	/**
+	 * Returns whether a text message has been received, which proves that the connection
+	 * reaches a replica. A pong is no proof, because it may come from a gateway.
+	 */
 	boolean isProven() {
 		return this.proven;
 	}
@@ -123,10 +164,12 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	/**
-	 * Sends a call.
-	 * @return completes with the answer; with {@code null} if the connection did not take
-	 * the call, or was lost before the answer; or with a {@link TimeoutException}.
-	 * Completes on the thread that reads all answers, which must not block
+	 * Sends a call. The connection does not accept the call if it is too long, if too
+	 * many calls are pending, or while a ping is unanswered.
+	 * @return a future that completes with the response, or with {@code null} if the call
+	 * was not accepted or the connection was lost before the response, or that fails with
+	 * a {@link TimeoutException}. The future completes on the thread that reads all
+	 * responses, which must not be blocked
 	 */
 	CompletableFuture<@Nullable Answer> send(Request request) {
 		long id = this.ids.incrementAndGet();
@@ -137,6 +180,11 @@ final class Connection implements WebSocket.Listener {
 		return exchange(id, request.timeout(), () -> send(call));
 	}
 
+	/**
+	 * Registers a pending call with a timeout, and runs the action that sends it. If the
+	 * connection is already lost, completes the call with {@code null} instead of sending
+	 * it.
+	 */
 	private CompletableFuture<@Nullable Answer> exchange(long id, Duration timeout, Runnable begin) {
 		Sent sent = new Sent(this.ticker.getAsLong(), System.nanoTime() + timeout.toNanos(), this.received.get(),
 				new CompletableFuture<>());
@@ -151,17 +199,27 @@ final class Connection implements WebSocket.Listener {
 		return sent.answer;
 	}
 
-	/** Looks after the timeouts as long as there are calls. */
+	/**
+	 * Schedules a timeout check if calls are pending and no check is scheduled yet.
+	 */
 	private void watch() {
 		if (!this.watched.get() && !this.calls.isEmpty() && this.watched.compareAndSet(false, true)) {
 			later(this::endOverdue);
 		}
 	}
 
+	/**
+	 * Runs a task on the executor after one timeout check interval.
+	 */
 	private void later(Runnable look) {
 		CompletableFuture.delayedExecutor(LOOK.toMillis(), TimeUnit.MILLISECONDS, this.threads).execute(look);
 	}
 
+	/**
+	 * Fails the overdue calls with a timeout, and schedules the next check. If a ping is
+	 * overdue, fails all calls and aborts the connection. If no ping is pending and the
+	 * connection appears to be stalled, sends a ping.
+	 */
 	private void endOverdue() {
 		this.watched.set(false);
 		long now = System.nanoTime();
@@ -173,7 +231,7 @@ final class Connection implements WebSocket.Listener {
 		boolean silent = now - this.knownSince >= SILENCE.toNanos();
 		Sent ping = this.calls.get(PING);
 		if (ping != null && ping.isOverdue(now)) {
-			// Nothing comes any more, for the other calls either.
+			// The connection is dead, so the other calls will get no response either.
 			this.lost = true;
 			end((sent) -> true, Connection::timeOut);
 			abort();
@@ -193,6 +251,10 @@ final class Connection implements WebSocket.Listener {
 		sent.answer.completeExceptionally(new TimeoutException("no answer in time"));
 	}
 
+	/**
+	 * Removes the pending calls that match the filter, and completes each of them with
+	 * the given action.
+	 */
 	private void end(Predicate<Sent> which, Consumer<Sent> how) {
 		this.calls.forEach((id, sent) -> {
 			if (which.test(sent) && this.calls.remove(id, sent)) {
@@ -201,6 +263,10 @@ final class Connection implements WebSocket.Listener {
 		});
 	}
 
+	/**
+	 * Queues a serialized call, and starts sending unless a message is already being
+	 * sent.
+	 */
 	private void send(String call) {
 		synchronized (this.outgoing) {
 			this.outgoing.add(call);
@@ -213,8 +279,9 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	/**
-	 * Sends one message. What comes meanwhile is left to another thread, so that no
-	 * caller sends for all others as long as they have something to say.
+	 * Sends one batch of queued calls, and aborts the connection if that fails. Further
+	 * batches are sent on the executor, so that a caller's thread is not kept busy
+	 * indefinitely with the calls of other threads.
 	 */
 	private void sendNext() {
 		CompletableFuture<?> unused = socket().sendText(nextMessage(), true).whenComplete((sent, failure) -> {
@@ -232,6 +299,10 @@ final class Connection implements WebSocket.Listener {
 		return Objects.requireNonNull(this.socket, "the connection is not open");
 	}
 
+	/**
+	 * Removes as many calls from the outgoing queue as fit into one message, but at least
+	 * one, and returns them as a JSON array.
+	 */
 	private String nextMessage() {
 		StringJoiner message = new StringJoiner(",", "[", "]");
 		synchronized (this.outgoing) {
@@ -243,6 +314,10 @@ final class Connection implements WebSocket.Listener {
 		return message.toString();
 	}
 
+	/**
+	 * Returns whether more calls are waiting to be sent. If there are none, clears
+	 * {@link #sending}, so that the next caller starts sending again.
+	 */
 	private boolean hasMore() {
 		synchronized (this.outgoing) {
 			this.sending = !this.outgoing.isEmpty();
@@ -255,9 +330,13 @@ final class Connection implements WebSocket.Listener {
 		opened.request(Long.MAX_VALUE);
 	}
 
+	/**
+	 * Collects the fragments of a message, and dispatches the responses and notifications
+	 * that it contains once it is complete.
+	 */
 	@Override
 	public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-		// A string is copied at once, and a buffer character by character.
+		// StringBuilder copies a String in bulk, but a buffer character by character.
 		this.incoming.append(part.toString());
 		if (last) {
 			String message = this.incoming.toString();
@@ -275,7 +354,10 @@ final class Connection implements WebSocket.Listener {
 		return null;
 	}
 
-	/** Whatever comes answers a ping. */
+	/**
+	 * Counts an incoming message or pong and completes the pending ping, if any. Any
+	 * incoming traffic counts as the response to a ping.
+	 */
 	private void heard() {
 		this.received.incrementAndGet();
 		Sent ping = this.calls.remove(PING);
@@ -284,6 +366,11 @@ final class Connection implements WebSocket.Listener {
 		}
 	}
 
+	/**
+	 * Dispatches one element of an incoming message. A notification that a lease has
+	 * ended is passed to the callback, and a response completes the pending call with the
+	 * same id.
+	 */
 	private void answered(Json answer) {
 		if (answer.has("lease")) {
 			this.leaseEnds.accept(answer.field("lease").text());
@@ -310,17 +397,26 @@ final class Connection implements WebSocket.Listener {
 		lose();
 	}
 
+	/**
+	 * Marks the connection as lost and completes all pending calls with {@code null}.
+	 */
 	private void lose() {
 		this.lost = true;
 		end((sent) -> true, (sent) -> sent.answer.complete(null));
 	}
 
+	/**
+	 * Closes the socket abruptly and marks the connection as lost.
+	 */
 	private void abort() {
 		socket().abort();
 		lose();
 	}
 
-	/** Closes the connection as soon as each call has its answer, or has timed out. */
+	/**
+	 * Closes the connection as soon as all pending calls have completed or timed out.
+	 * Does not block.
+	 */
 	void close() {
 		if (!this.calls.isEmpty()) {
 			later(this::close);
@@ -331,12 +427,13 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	/**
-	 * A call without an answer.
+	 * A call that is waiting for its response.
 	 *
-	 * @param at the ticker when it was sent
-	 * @param deadline until when it waits, by {@code System.nanoTime()}
-	 * @param received how many messages had come by then
-	 * @param answer its answer
+	 * @param at the ticker value at which the call was sent
+	 * @param deadline the {@link System#nanoTime()} at which the call times out
+	 * @param received the number of messages that had been received when the call was
+	 * sent
+	 * @param answer the future for the response
 	 */
 	private record Sent(long at, long deadline, long received, CompletableFuture<@Nullable Answer> answer) {
 

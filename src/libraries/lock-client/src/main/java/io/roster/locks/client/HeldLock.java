@@ -45,19 +45,34 @@ public final class HeldLock implements AutoCloseable {
 
 	private final LossListeners listeners;
 
+	/**
+	 * The callbacks to run when the lock is closed or lost.
+	 */
 	private final List<Runnable> whenOver = new ArrayList<>();
 
+	/**
+	 * The ticker value at which the lock expires in this process unless it is renewed.
+	 */
 	private long deadline;
 
-	/** Until when the lease stays in the queue, also if this is closed before. */
+	/**
+	 * The ticker value until which the lease stays in the queue, even if this lock is
+	 * closed earlier.
+	 */
 	private long keptUntil;
 
 	private boolean closed;
 
 	private @Nullable LostLock loss;
 
+	/**
+	 * The explanation to report if the deadline passes.
+	 */
 	private String doubt = UNANSWERED;
 
+	/**
+	 * The future of the release, or {@code null} if the release has not started.
+	 */
 	private @Nullable CompletableFuture<?> release;
 
 	HeldLock(LeaseCalls calls, long fencingToken, long deadline, LossListeners listeners) {
@@ -115,7 +130,7 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Whether this process still holds the lock. Does not call the lock service.
+	 * Returns whether this process still holds the lock. Does not call the lock service.
 	 * @return {@code false} after the deadline, after {@link #close()}, after the client
 	 * was closed, and after the lock service has reported that the lease is gone or
 	 * revoked
@@ -125,8 +140,9 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the time until the deadline. Each renewal moves the deadline.
-	 * @return the time, or zero if the lock is not held
+	 * Returns the time until the deadline, which each renewal extends. If the deadline
+	 * has passed, marks the lock as lost.
+	 * @return the remaining time, or zero if the lock is not held
 	 */
 	public synchronized Duration remaining() {
 		if (this.closed || this.loss != null) {
@@ -186,19 +202,28 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Renews the lease in the background: the answer says whether it is gone, and why.
+	 * Verifies the lease by renewing it in the background. If the response reports that
+	 * the lease has ended, the lock is marked as lost with the reported reason.
 	 */
 	void check() {
 		var unused = this.calls.renewOnce(this.fencingToken).thenAccept(this::renewed);
 	}
 
-	/** The same, unless the TTL of the lease must not begin anew. */
+	/**
+	 * Verifies the lease like {@link #check()}, but only if background renewal is
+	 * enabled. The TTL of any other lease must not be restarted.
+	 */
 	void checkIfRenewed() {
 		if (this.calls.options().renewed()) {
 			check();
 		}
 	}
 
+	/**
+	 * Creates the exception for an unsuccessful renewal: a {@link LeaseLostException} if
+	 * the lease is gone or the confirmation arrived too late, and otherwise the exception
+	 * for the refusal.
+	 */
 	private LockException notRenewed(Answer answer) {
 		return (answer.status() == Answer.OK || answer.status() == Answer.GONE) ? this.calls.lost(answer)
 				: answer.refused();
@@ -230,13 +255,22 @@ public final class HeldLock implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Processes the response to a request for a longer TTL. On success, adopts the new
+	 * TTL and extends the deadline.
+	 * @return whether the lock is held for the new TTL
+	 * @throws LeaseLostException if the response has a different fencing token or reports
+	 * another holder. The original lease had then already ended, so this lock is marked
+	 * as lost and released
+	 */
 	private synchronized boolean extended(Duration newTtl, Answer answer) {
 		boolean anew = answer.status() == Answer.OK && answer.fencingToken() != this.fencingToken;
 		if (anew || (answer.status() == Answer.CONFLICT && answer.problem(Answer.LOCK_HELD))) {
 			if (isHeld()) {
 				lose(Reason.GONE, "the lease was already gone when a longer TTL was requested");
 			}
-			// The call may have taken a new place, also after a close.
+			// The request may have created a new place, even if this lock was closed in
+			// the meantime.
 			forget();
 			var unused = this.calls.release();
 			throw new LeaseLostException("lease %s of lock %s is gone".formatted(lease(), lock()));
@@ -248,13 +282,13 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Keeps the lock from all others for at least a time from now, even if this process
-	 * closes the lock earlier. After {@link #close()}, this process does not hold the
-	 * lock either. The lock service ends the lease when the time has passed, even if this
-	 * process has ended since.
+	 * Prevents other clients from acquiring the lock for at least the given time, even if
+	 * this process closes the lock earlier. After {@link #close()}, this process does not
+	 * hold the lock either. The lock service ends the lease when the time has elapsed,
+	 * even if this process has exited by then.
 	 * <p>
-	 * If the process dies before it closes the lock, the lease ends by its TTL.
-	 * @param time the time from now; at most the TTL
+	 * If the process dies before it closes the lock, the lease expires after its TTL.
+	 * @param time the minimum time to keep the lock, counted from now; at most the TTL
 	 * @throws IllegalArgumentException if the time is longer than the TTL
 	 */
 	public synchronized void keepAtLeast(Duration time) {
@@ -265,6 +299,11 @@ public final class HeldLock implements AutoCloseable {
 		this.keptUntil = this.calls.now() + time.toNanos();
 	}
 
+	/**
+	 * Returns the current deadline, until which a renewal may be retried.
+	 * @throws IllegalStateException if this lock was closed
+	 * @throws LeaseLostException if this lock was lost
+	 */
 	private synchronized long deadlineToRenew() {
 		if (this.closed) {
 			throw new IllegalStateException("lease %s of lock %s was already released".formatted(lease(), lock()));
@@ -277,12 +316,16 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Takes in the answer to a renewal.
+	 * Processes the response to a renewal. Extends the deadline on success, and marks the
+	 * lock as lost if the lease is gone or revoked. Any other refusal is recorded as the
+	 * explanation for a later expiration. The response is ignored if the lock has already
+	 * ended.
 	 * @return whether the lock is held for another TTL
 	 */
 	synchronized boolean renewed(Answer answer) {
 		if (remaining().isZero()) {
-			// Closed, or somebody may have been told that it is lost: it stays so.
+			// The lock is closed, or its loss may already have been reported, so it must
+			// not become held again.
 			return false;
 		}
 		if (answer.status() == Answer.GONE) {
@@ -296,19 +339,24 @@ public final class HeldLock implements AutoCloseable {
 		}
 		this.doubt = UNANSWERED;
 		long candidate = this.calls.deadline(answer);
-		// Answers may overtake each other.
+		// Responses may arrive out of order.
 		if (candidate - this.deadline > 0) {
 			this.deadline = candidate;
 		}
 		return true;
 	}
 
-	/** How it was lost, {@code null} if it was not. */
+	/**
+	 * Returns the details of the loss, or {@code null} if the lock was not lost.
+	 */
 	synchronized @Nullable LostLock loss() {
 		return this.loss;
 	}
 
-	/** Runs something once the lock is not held any more, for whatever reason. */
+	/**
+	 * Registers a callback to run when the lock is closed or lost. Runs the callback
+	 * immediately if that has already happened.
+	 */
 	synchronized void whenOver(Runnable task) {
 		if (this.closed || this.loss != null) {
 			task.run();
@@ -318,6 +366,10 @@ public final class HeldLock implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Marks the lock as lost, notifies the loss listeners and runs the end callbacks.
+	 * Logs a warning unless the loss is caused by closing the client.
+	 */
 	private void lose(Reason reason, String detail) {
 		LostLock lost = new LostLock(lock(), lease(), this.fencingToken, reason, detail);
 		this.loss = lost;
@@ -329,6 +381,10 @@ public final class HeldLock implements AutoCloseable {
 		over();
 	}
 
+	/**
+	 * Discards the loss listeners, and runs and discards the callbacks registered with
+	 * {@link #whenOver(Runnable)}.
+	 */
 	private void over() {
 		this.listeners.clear();
 		this.whenOver.forEach(Runnable::run);
@@ -348,19 +404,28 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Releases the lock like {@link #close()}, and does not block.
-	 * @return completes on a thread of the client when the lock service has answered, or
-	 * after 5 s. It never fails, and cancelling it does not stop the release
+	 * Releases the lock like {@link #close()}, but without blocking.
+	 * @return a future that completes on a thread of the client when the lock service has
+	 * responded, or after 5 s. The future never fails, and cancelling it does not stop
+	 * the release
 	 */
 	public CompletableFuture<Void> closeAsync() {
 		return this.calls.awaitAsync(giveBack());
 	}
 
-	/** Gives the lock back and does not wait for the answer. */
+	/**
+	 * Releases the lock without waiting for the response.
+	 */
 	void closeInBackground() {
 		var unused = giveBack();
 	}
 
+	/**
+	 * Marks the lock as closed and, on the first call, starts the release and runs the
+	 * end callbacks. If the time given to {@link #keepAtLeast} has not elapsed yet,
+	 * arranges for the lease to end at that time instead of now.
+	 * @return the future of the release, which is the same for all calls
+	 */
 	private synchronized CompletableFuture<?> giveBack() {
 		this.closed = true;
 		if (this.release == null) {
@@ -373,7 +438,10 @@ public final class HeldLock implements AutoCloseable {
 		return this.release;
 	}
 
-	/** Ends what is being given back already. */
+	/**
+	 * Marks the lock as closed and runs the end callbacks without sending a release. Used
+	 * when the lease is released by other means.
+	 */
 	synchronized void forget() {
 		this.closed = true;
 		this.release = CompletableFuture.completedFuture(null);
@@ -381,8 +449,10 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Gives the lock back because the client is closed, and tells the holder so. A lock
-	 * that nobody renews is for a work of a known length, which may still go on.
+	 * Reports a held lock as lost because the client is closing, and releases it. A lock
+	 * without background renewal is not released, because it protects work of a known
+	 * duration that may still be running.
+	 * @return a future that completes when the release, if any, has finished
 	 */
 	synchronized CompletableFuture<?> closeWithClient() {
 		if (isHeld()) {

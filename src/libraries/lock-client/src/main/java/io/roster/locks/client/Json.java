@@ -9,23 +9,22 @@ import io.roster.locks.client.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON value. A field that a value does not have is a missing value, so that a service
- * may say more or less than this client knows.
- *
+ * A JSON value with lenient accessors. An absent field yields {@link #MISSING}, so the
+ * service may send more or fewer fields than this client knows.
  * <p>
  * The client uses no JSON library. Jackson would delay the first lock of a process, and
- * an application on the module path would have to require it. The command's nanojson
- * allocates large buffers for each text.
+ * an application on the module path would have to require it. The nanojson library, which
+ * the {@code roster} command uses, allocates large buffers for each document.
  *
- * @param value a result of {@link JsonReader}; {@code null} if the value is missing
+ * @param value a result of {@link JsonReader}, or {@code null} if the value is missing
  */
 record Json(@Nullable Object value) {
 
 	static final Json MISSING = new Json(null);
 
 	/**
-	 * Reads one JSON value.
-	 * @param json the text; if it is empty, the value is missing
+	 * Parses a JSON document.
+	 * @param json the text to parse; a blank text yields {@link #MISSING}
 	 * @throws IllegalArgumentException if the text is not JSON
 	 */
 	static Json read(String json) {
@@ -37,7 +36,9 @@ record Json(@Nullable Object value) {
 		}
 	}
 
-	/** Writes JSON that every connection takes. */
+	/**
+	 * Serializes a value as JSON that can be sent over both HTTP and WebSocket.
+	 */
 	static String write(@Nullable Object value) {
 		return JsonWriter.write(value);
 	}
@@ -50,16 +51,26 @@ record Json(@Nullable Object value) {
 		return this.value instanceof Map<?, ?> fields && fields.containsKey(field);
 	}
 
+	/**
+	 * Returns the given field, or {@link #MISSING} if the field is absent or
+	 * {@code null}, or if this value is not an object.
+	 */
 	Json field(String name) {
 		Object field = (this.value instanceof Map<?, ?> fields) ? fields.get(name) : null;
 		return (field != null) ? new Json(field) : MISSING;
 	}
 
+	/**
+	 * Returns the elements of this array, or an empty list if this value is not an array.
+	 */
 	List<Json> elements() {
 		return (this.value instanceof List<?> array) ? array.stream().map(Json::new).toList() : List.of();
 	}
 
-	/** The text of a string, a number or a boolean; otherwise nothing. */
+	/**
+	 * Returns a string, number or boolean as text, and an empty string for any other
+	 * value.
+	 */
 	String text() {
 		if (this.value instanceof String || this.value instanceof Numeral || this.value instanceof Boolean) {
 			return String.valueOf(this.value);
@@ -67,7 +78,10 @@ record Json(@Nullable Object value) {
 		return "";
 	}
 
-	/** A whole number, exact up to 2^53; 0 where there is none. */
+	/**
+	 * Returns this number as a {@code long}, which is exact up to 2^53, or 0 if this
+	 * value is not a number.
+	 */
 	long number() {
 		return (this.value instanceof Numeral number) ? (long) Double.parseDouble(number.text()) : 0;
 	}

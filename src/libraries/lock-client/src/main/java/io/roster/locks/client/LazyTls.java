@@ -17,10 +17,10 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A context for Java's HTTP client that asks for the real one at each new connection with
- * TLS. So a client of http URLs never loads the trusted certificates, which would delay
- * the first lock of a process. And a client of https URLs uses certificates that have
- * been replaced.
+ * An {@link SSLContext} implementation for the JDK's HTTP client that obtains its
+ * delegate from a supplier for each new TLS connection. As a result, a client with only
+ * http URLs never loads the trusted certificates, which would delay the first lock of a
+ * process, and a client with https URLs picks up rotated certificates.
  */
 final class LazyTls extends SSLContextSpi {
 
@@ -30,12 +30,18 @@ final class LazyTls extends SSLContextSpi {
 		this.contexts = contexts;
 	}
 
+	/**
+	 * Creates a context that lazily delegates to the contexts from the given supplier.
+	 */
 	static SSLContext of(Supplier<SSLContext> contexts) {
 		return new SSLContext(new LazyTls(contexts), null, "TLS") {
 		};
 	}
 
-	/** The context of all connections for which nobody has set another one. */
+	/**
+	 * Returns the default {@link SSLContext} of the JVM, which is used unless another
+	 * context is configured.
+	 */
 	static SSLContext ofApplication() {
 		try {
 			return SSLContext.getDefault();
@@ -48,19 +54,28 @@ final class LazyTls extends SSLContextSpi {
 	@Override
 	protected void engineInit(KeyManager @Nullable [] keys, TrustManager @Nullable [] trust,
 			@Nullable SecureRandom random) {
-		// There is nothing to set.
+		// The supplied contexts are already initialized.
 	}
 
-	/** Those that Java's HTTP client has, whatever the context says. */
+	/**
+	 * Returns parameters that enable TLS 1.3 and 1.2, which the JDK's HTTP client uses
+	 * regardless of the context.
+	 */
 	static SSLParameters usualParameters() {
 		return new SSLParameters(null, new String[] { "TLSv1.3", "TLSv1.2" });
 	}
 
+	/**
+	 * Returns {@link #usualParameters()} without obtaining the delegate.
+	 */
 	@Override
 	protected SSLParameters engineGetDefaultSSLParameters() {
 		return usualParameters();
 	}
 
+	/**
+	 * Returns {@link #usualParameters()} without obtaining the delegate.
+	 */
 	@Override
 	protected SSLParameters engineGetSupportedSSLParameters() {
 		return engineGetDefaultSSLParameters();

@@ -16,18 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elects one process as the leader, by a lock. The process that holds the lock leads. The
- * others wait in the queue, and lead in the order of their arrival.
+ * Elects one process as the leader by means of a lock. The process that holds the lock is
+ * the leader. The other processes wait in the queue and take over in order of arrival.
  * <p>
- * The {@link LeadershipListener} learns when this process begins to lead, and when it
- * stops. After a loss, this process waits in the queue again, until {@link #close()}.
+ * The {@link LeadershipListener} is notified when this process gains or loses the
+ * leadership. After a loss, this process rejoins the queue, until {@link #close()} is
+ * called.
  * <p>
- * A leader stops at the {@linkplain HeldLock deadline} of its lock, before another
- * process can lead. A process that was paused learns of its loss late. So send the
- * {@linkplain Leadership#fencingToken() fencing token} with each write of the leader.
+ * A leadership ends at the {@linkplain HeldLock deadline} of its lock, before another
+ * process can become the leader. However, a process that was paused notices the loss
+ * late, so send the {@linkplain Leadership#fencingToken() fencing token} with each write
+ * of the leader.
  * <p>
- * If the lock service is unreachable or rejects the request, the election keeps trying.
- * It logs the first failure only.
+ * If the lock service is unreachable or rejects the request, the election keeps retrying
+ * and logs only the first failure.
  * <p>
  * Each election has one daemon thread, which calls the listener.
  */
@@ -49,23 +51,30 @@ public final class LeaderElection implements AutoCloseable {
 
 	private final Thread thread;
 
+	/**
+	 * The future that the election thread is waiting for. Cancelled when the election is
+	 * closed.
+	 */
 	private volatile CompletableFuture<?> waitingFor = CompletableFuture.completedFuture(null);
 
 	private volatile @Nullable Leadership current;
 
 	private volatile boolean closed;
 
-	// Used only by the thread of the election.
+	// Whether an attempt has failed since the lock was last acquired. Accessed only by
+	// the election thread.
 	private boolean troubled;
 
 	/**
 	 * Creates an election. Call {@link #start()} to take part in it.
-	 * @param client calls the lock service. Closing the election does not close the
-	 * client. Close the client after the election
-	 * @param lock the name of the lock; the same in all processes that take part
-	 * @param ttl the TTL of the lock. If the leader dies, the next one leads after this
-	 * time plus two seconds at most
-	 * @param listener learns when this process starts and stops leading
+	 * @param client the lock client to use. Closing the election does not close the
+	 * client, so close the client after the election
+	 * @param lock the name of the lock, which must be the same in all participating
+	 * processes
+	 * @param ttl the TTL of the lock. If the leader dies, the next leader takes over
+	 * after at most this time plus two seconds
+	 * @param listener the listener to notify when this process gains or loses the
+	 * leadership
 	 */
 	public LeaderElection(LockClient client, String lock, Duration ttl, LeadershipListener listener) {
 		this.client = client;
@@ -80,8 +89,9 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Starts to take part in the election. Returns at once. Starting twice does nothing,
-	 * and so does a start with a client that {@linkplain LockClient#standBy() stands by}.
+	 * Joins the election in the background and returns immediately. Has no effect if the
+	 * election is already started or the client is in {@linkplain LockClient#standBy()
+	 * standby mode}.
 	 * @throws IllegalStateException if this election is closed
 	 */
 	public synchronized void start() {
@@ -102,7 +112,8 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Whether this process leads now. Does not call the lock service.
+	 * Returns whether this process is currently the leader. Does not call the lock
+	 * service.
 	 * @return {@code false} as soon as the leadership ends, even before the listener is
 	 * called
 	 */
@@ -118,15 +129,23 @@ public final class LeaderElection implements AutoCloseable {
 		return Optional.ofNullable(this.current).filter(Leadership::isValid);
 	}
 
+	/**
+	 * Competes for the leadership repeatedly, until the election or its client is closed.
+	 */
 	private void run() {
 		while (!this.closed && !this.client.isClosed()) {
 			round();
-			// Whatever a listener has left behind was not meant for this thread.
+			// Clear an interrupt flag left by a listener, which was not meant for the
+			// election.
 			Thread.interrupted();
 		}
 		log.info("Left the election of {}: the election or its client was closed", this.lock);
 	}
 
+	/**
+	 * Waits for the lock, and then acts as the leader until the leadership ends. Pauses
+	 * after a failure, and logs only the first of consecutive failures.
+	 */
 	private void round() {
 		try {
 			Optional<HeldLock> held = await(this.client.tryAcquireAsync(this.lock, this.options));
@@ -143,6 +162,11 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Acts as the leader until the leadership ends, and then releases the lock. Pauses
+	 * afterwards if the listener failed to take over. If the election is closed, only
+	 * releases the lock.
+	 */
 	private void lead(HeldLock held) {
 		Leadership leadership = new Leadership(held);
 		this.troubled = false;
@@ -156,18 +180,23 @@ public final class LeaderElection implements AutoCloseable {
 			}
 		}
 		if (!began) {
-			// Another may be able to do what this process cannot.
+			// Give another process a chance, since it may succeed where this one failed.
 			pause();
 		}
 	}
 
-	/** Leads until it is over. Returns whether the listener could begin. */
+	/**
+	 * Notifies the listener of the grant, blocks until the leadership ends, and then
+	 * notifies the listener of the revocation. If the first notification fails, the
+	 * leadership ends immediately.
+	 * @return whether {@link LeadershipListener#granted} returned normally
+	 */
 	private boolean granted(Leadership leadership) {
 		boolean began = tell(() -> this.listener.granted(leadership), leadership);
 		if (began) {
 			await(leadership.over());
 		}
-		// From here on nobody here is told that it leads.
+		// From here on, this process no longer reports itself as the leader.
 		leadership.resign();
 		log.info("No longer leads {} (token {}): {}", this.lock, leadership.fencingToken(),
 				leadership.loss().map(LostLock::detail).orElse("given up"));
@@ -175,6 +204,10 @@ public final class LeaderElection implements AutoCloseable {
 		return began;
 	}
 
+	/**
+	 * Invokes a listener callback and logs any failure.
+	 * @return whether the callback returned normally
+	 */
 	private static boolean tell(Runnable listener, Leadership leadership) {
 		try {
 			listener.run();
@@ -186,11 +219,18 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Blocks for the retry delay, or until the election is closed.
+	 */
 	private void pause() {
 		await(new CompletableFuture<Void>().completeOnTimeout(null, PAUSE.toMillis(), TimeUnit.MILLISECONDS));
 	}
 
-	/** Waits for what comes, or until this is closed: then {@code null}. */
+	/**
+	 * Blocks until the given future completes or the election is closed, which cancels
+	 * the future.
+	 * @return the result of the future, or {@code null} if it was cancelled
+	 */
 	private <T> @Nullable T await(CompletableFuture<T> what) {
 		this.waitingFor = what;
 		if (this.closed) {
@@ -235,6 +275,10 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Marks the election as closed and wakes up its thread, without waiting for the
+	 * thread to end.
+	 */
 	private void beginClose() {
 		synchronized (this) {
 			this.closed = true;
@@ -242,7 +286,11 @@ public final class LeaderElection implements AutoCloseable {
 		this.waitingFor.cancel(true);
 	}
 
-	/** Without a start, there is no thread to wait for. */
+	/**
+	 * Waits up to the given time for the election thread to end, and logs a warning if it
+	 * is still running. Returns immediately if the election was never started, or if
+	 * called on the election thread.
+	 */
 	private void awaitEnd(long nanos) throws InterruptedException {
 		if (Thread.currentThread() != this.thread) {
 			TimeUnit.NANOSECONDS.timedJoin(this.thread, nanos);

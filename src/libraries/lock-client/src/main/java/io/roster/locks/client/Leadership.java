@@ -51,8 +51,9 @@ public final class Leadership {
 	}
 
 	/**
-	 * Whether this process still leads. Does not call the lock service. No other process
-	 * can lead before the {@linkplain HeldLock deadline} of the lock.
+	 * Returns whether this process is still the leader. Does not call the lock service.
+	 * No other process can become the leader before the {@linkplain HeldLock deadline} of
+	 * the lock.
 	 * @return {@code false} after the leadership was lost or resigned
 	 */
 	public boolean isValid() {
@@ -85,6 +86,9 @@ public final class Leadership {
 		return Optional.ofNullable(this.held.loss());
 	}
 
+	/**
+	 * Returns a future that completes when this leadership ends.
+	 */
 	CompletableFuture<Void> over() {
 		return this.over;
 	}

@@ -1,26 +1,28 @@
 package io.roster.locks.client;
 
 /**
- * Learns when this process begins to lead, and when it stops.
+ * Callback interface that is notified when this process gains or loses the leadership.
  * <p>
- * The thread of the election calls both methods, one after the other. The call of
- * {@link #revoked} can only begin when {@link #granted} has returned. So both should
- * return soon: do long work on another thread.
+ * Both methods are called sequentially on the election thread, so {@link #revoked} cannot
+ * be called until {@link #granted} has returned. Implementations should return quickly
+ * and perform long-running work on another thread.
  */
 public interface LeadershipListener {
 
 	/**
-	 * This process leads now. If this method throws an exception, the election gives up
-	 * the leadership, calls {@link #revoked}, and tries again after a second.
+	 * Called when this process has become the leader. If this method throws an exception,
+	 * the election gives up the leadership, calls {@link #revoked}, and tries again after
+	 * a second.
 	 * @param leadership the new leadership, with its fencing token
 	 */
 	void granted(Leadership leadership);
 
 	/**
-	 * This process does not lead any more. Called once after each call of
-	 * {@link #granted}. The lock is released only after this method has returned. So
-	 * unless the lock was lost, no other process leads before that.
-	 * @param leadership the leadership that has ended; {@link Leadership#loss()} says why
+	 * Called when this process is no longer the leader, once for each call of
+	 * {@link #granted}. The lock is released only after this method has returned, so no
+	 * other process becomes the leader before then unless the lock was lost.
+	 * @param leadership the leadership that has ended; {@link Leadership#loss()} provides
+	 * the reason for a loss
 	 */
 	void revoked(Leadership leadership);
 

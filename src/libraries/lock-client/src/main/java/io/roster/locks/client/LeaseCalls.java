@@ -22,7 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The calls about one lease.
+ * Sends the requests that acquire, renew and release a single lease. All points in time
+ * are values of the client's ticker, in nanoseconds.
  */
 final class LeaseCalls {
 
@@ -34,13 +35,16 @@ final class LeaseCalls {
 	private static final Duration LONGEST_CALL = Duration.ofSeconds(20);
 
 	/**
-	 * A renewal that a replica leaves unanswered must leave time for the others, but even
-	 * a slow machine needs some.
+	 * The lower bound for the timeout of a renewal. The timeout must be short enough to
+	 * leave time for other replicas, but long enough for a slow machine.
 	 */
 	private static final Duration SHORTEST_ANSWER = Duration.ofMillis(200);
 
 	private static final int ANSWERS_PER_TTL = 6;
 
+	/**
+	 * The fraction of the TTL for which a lease counts as held, to allow for clock drift.
+	 */
 	private static final double CLOCK_DRIFT = 0.99;
 
 	private static final String SEVERAL = "/api/v1/multi-locks";
@@ -57,12 +61,17 @@ final class LeaseCalls {
 
 	private volatile Duration ttl;
 
-	/** How often the lease was asked for. */
+	/**
+	 * The number of acquire requests for this lease, including retries.
+	 */
 	private final AtomicInteger acquires = new AtomicInteger();
 
 	/**
-	 * Makes a new lease.
-	 * @param several whether the calls go to {@code /multi-locks}, also for one lock
+	 * Creates an instance with a new random lease id. Does not send a request.
+	 * @param several whether to use the {@code /multi-locks} endpoint, even for a single
+	 * lock
+	 * @throws IllegalArgumentException if that endpoint is combined with a mode that is
+	 * not exclusive
 	 */
 	LeaseCalls(LockClient client, List<String> locks, boolean several, AcquireOptions options) {
 		if (several && options.mode() != Mode.EXCLUSIVE) {
@@ -75,7 +84,9 @@ final class LeaseCalls {
 		this.ttl = options.ttl();
 	}
 
-	/** The names of the locks, for messages. */
+	/**
+	 * Returns the comma-separated names of the locks, for use in messages.
+	 */
 	String lock() {
 		return String.join(", ", this.locks);
 	}
@@ -92,7 +103,10 @@ final class LeaseCalls {
 		return this.ttl;
 	}
 
-	/** The service has granted a longer TTL, which counts from now on. */
+	/**
+	 * Records a longer TTL that the service has granted, for use in all later requests
+	 * and deadlines.
+	 */
 	void extendedTo(Duration longer) {
 		this.ttl = longer;
 	}
@@ -106,17 +120,20 @@ final class LeaseCalls {
 	}
 
 	/**
-	 * When the lease is no longer held here: 99% of its TTL after the answered call was
-	 * sent, for the clocks of two machines run at different rates.
+	 * Returns the ticker value at which the lease stops counting as held in this process.
+	 * This is 99% of the TTL after the answered request was sent, because the clocks of
+	 * two machines run at different rates.
 	 */
 	long deadline(Answer answer) {
 		return answer.sentAt() + (long) (this.ttl.toNanos() * CLOCK_DRIFT);
 	}
 
 	/**
-	 * Takes a place in the queue or goes on in it. One call waits for half the TTL at
-	 * most, so that a client that dies leaves the queue soon, and that a lease is young
-	 * when it is granted.
+	 * Sends an acquire request, which joins the queue or continues waiting in it. A
+	 * single request waits for at most half the TTL, so that a crashed client leaves the
+	 * queue soon, and so that much of the TTL remains when the lock is granted.
+	 * @param waitUntil the time at which the caller's maximum wait ends
+	 * @param giveUpAt the time after which a failed request is not retried
 	 */
 	CompletableFuture<Answer> acquire(long waitUntil, long giveUpAt) {
 		return this.client.replicas().send(() -> {
@@ -126,23 +143,29 @@ final class LeaseCalls {
 	}
 
 	/**
-	 * Whether the lease may have a place in the queue although a call was refused: that
-	 * of an earlier call, whose answer was lost.
+	 * Returns whether more than one acquire request was sent. The lease may then have a
+	 * place in the queue despite a refusal, created by an earlier request whose response
+	 * was lost.
 	 */
 	boolean mayHavePlace() {
 		return this.acquires.get() > 1;
 	}
 
 	/**
-	 * Asks for a longer TTL, by the call that has acquired the lease, with the holder's
-	 * token: without it a replica that still sees an earlier holder would refuse the
-	 * lease and delete it. The service never shortens a TTL, so that an older call that
-	 * comes late does no harm.
+	 * Requests a longer TTL by repeating the acquire request with the holder's fencing
+	 * token. Without the token, a replica that still sees an earlier holder would refuse
+	 * the lease and delete it. The service never shortens a TTL, so an older request that
+	 * arrives late does no harm.
 	 */
 	CompletableFuture<Answer> extend(Duration longer, long fencingToken, long giveUpAt) {
 		return this.client.replicas().send(() -> put(longer, Duration.ZERO, Long.toString(fencingToken)), giveUpAt);
 	}
 
+	/**
+	 * Builds an acquire request for the single-lock or the multi-lock endpoint.
+	 * @param fencingToken the holder's token if the request extends the TTL, otherwise
+	 * {@code null}
+	 */
 	private Request put(Duration asked, Duration wait, @Nullable String fencingToken) {
 		Map<String, Object> body = new LinkedHashMap<>();
 		body.put("owner", Objects.requireNonNullElse(this.options.owner(), this.client.owner()));
@@ -157,7 +180,8 @@ final class LeaseCalls {
 		body.put("wait", wait.toString());
 		body.put("metadata", this.options.metadata());
 		if (this.options.onDeadlock() != OnDeadlock.WAIT) {
-			// A service that does not know it refuses it.
+			// Omit the default, because a service that does not know this field rejects
+			// it.
 			body.put("onDeadlock", this.options.onDeadlock());
 		}
 		if (fencingToken != null) {
@@ -168,7 +192,9 @@ final class LeaseCalls {
 				: new Request("PUT", path(""), Json.write(body), timeout);
 	}
 
-	/** The time until a value of the ticker; zero if it has passed. */
+	/**
+	 * Returns the time remaining until the given ticker value, or zero if it has passed.
+	 */
 	Duration until(long time) {
 		return Duration.ofNanos(Math.max(0, time - now()));
 	}
@@ -178,7 +204,8 @@ final class LeaseCalls {
 	}
 
 	/**
-	 * Renews, at one replica after the other until one answers.
+	 * Renews the lease, trying the replicas in turn until one responds or
+	 * {@code giveUpAt} is reached.
 	 */
 	CompletableFuture<Answer> renew(long fencingToken, long giveUpAt) {
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken)));
@@ -190,21 +217,26 @@ final class LeaseCalls {
 	}
 
 	/**
-	 * Renews likewise, and gives up while there is time left to try again.
+	 * Renews the lease like {@link #renew}, but stops retrying after a sixth of the TTL,
+	 * which leaves the caller time to try again.
 	 */
 	CompletableFuture<Answer> renewOnce(long fencingToken) {
 		return renew(fencingToken, now() + this.ttl.toNanos() / ANSWERS_PER_TTL);
 	}
 
+	/**
+	 * Creates the exception that reports this lease as gone, with the explanation from
+	 * the response.
+	 */
 	LeaseLostException lost(Answer answer) {
 		return new LeaseLostException(
 				"lease %s of lock %s is gone: %s".formatted(this.lease, lock(), answer.explanation()));
 	}
 
 	/**
-	 * Gives the lease back, repeated until it is answered or the lease has ended by
-	 * itself; returns at once. A lease for which this was called may not be used for
-	 * anything else.
+	 * Releases the lease asynchronously, retrying until a replica responds or the lease
+	 * has expired. A failure is logged, and closing the client waits for the release. The
+	 * lease must not be used for anything else afterwards.
 	 */
 	CompletableFuture<Answer> release() {
 		long giveUpAt = now() + Math.max(this.ttl.toNanos(), this.client.answerTimeout().toNanos());
@@ -217,10 +249,11 @@ final class LeaseCalls {
 	}
 
 	/**
-	 * Lets the lease end at a time, whoever is alive then. An old service does not know
-	 * such a renewal, and a lease that was revoked cannot be renewed: then this client
-	 * gives the lease back, if it is still there.
-	 * @param time a time of this client
+	 * Asks the service to end the lease at the given time, even if this process has
+	 * exited by then. The request is a final renewal, which an old service does not
+	 * support and which is refused for a revoked lease. If the request fails, this client
+	 * releases the lease at that time itself, provided that it is still running.
+	 * @param time the ticker value at which the lease should end
 	 */
 	CompletableFuture<?> endAt(long fencingToken, long time) {
 		CompletableFuture<Answer> sent = this.client.replicas().send(() -> lastRenewal(fencingToken, time), time);
@@ -237,20 +270,33 @@ final class LeaseCalls {
 		});
 	}
 
+	/**
+	 * Builds the renewal request that makes the lease end at the given ticker value.
+	 */
 	private Request lastRenewal(long fencingToken, long time) {
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken), "endAfter", until(time)));
 		return new Request("POST", path("/renew"), body, this.client.answerTimeout());
 	}
 
+	/**
+	 * Returns a future that completes on a worker thread when the given release has
+	 * finished, or after five seconds. The future completes normally even if the release
+	 * fails.
+	 */
 	CompletableFuture<Void> awaitAsync(CompletableFuture<?> release) {
 		return release.handle((answer, failure) -> true)
 			.completeOnTimeout(false, LONGEST_CLOSE.toNanos(), TimeUnit.NANOSECONDS)
 			.thenRunAsync(() -> {
-				// What follows must not hold up the thread that reads all answers.
+				// Dependent stages must not block the thread that reads all responses.
 			}, this.client.workers());
 	}
 
-	/** Waits a few seconds at most. The release then goes on in the background. */
+	/**
+	 * Blocks until the given release has finished, for at most five seconds, after which
+	 * the release continues in the background. A timeout or failure is only logged. If
+	 * interrupted, returns early and restores the interrupt flag.
+	 * @param what a description of what is being released, for log messages
+	 */
 	static void await(CompletableFuture<?> release, String what) {
 		try {
 			release.get(LONGEST_CLOSE.toNanos(), TimeUnit.NANOSECONDS);
@@ -266,6 +312,9 @@ final class LeaseCalls {
 		}
 	}
 
+	/**
+	 * Logs a warning if a release has failed or was refused.
+	 */
 	private void report(@Nullable Answer answer, @Nullable Throwable failure) {
 		if (answer == null || answer.status() != Answer.OK) {
 			String reason = (answer != null) ? answer.refused().getMessage() : String.valueOf(failure);
@@ -274,10 +323,16 @@ final class LeaseCalls {
 		}
 	}
 
+	/**
+	 * Returns the URL path of this lease, followed by the given suffix.
+	 */
 	private String path(String action) {
 		return (this.several ? SEVERAL : leasesOf(this.locks.get(0))) + "/" + this.lease + action;
 	}
 
+	/**
+	 * Returns the percent-encoded URL path of the leases of the given lock.
+	 */
 	static String leasesOf(String lock) {
 		String name = URLEncoder.encode(LockNames.stored(lock), StandardCharsets.UTF_8).replace("+", "%20");
 		return "/api/v1/locks/" + name + "/leases";

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Asks the lock service how long a lease may last. The question is the renewal of an
- * unknown lease, which changes nothing. For Roster's own use.
+ * Checks a duration against the maximum lease duration of the lock service. The check
+ * renews a lease that does not exist, and therefore changes nothing. Intended for
+ * internal use by Roster.
  */
 public final class LeaseLimit {
 
@@ -17,9 +18,10 @@ public final class LeaseLimit {
 	}
 
 	/**
-	 * Asks whether a duration is too long for a lease. Blocks for a few seconds at most.
-	 * @param client makes the calls
-	 * @param duration how long the lease would last
+	 * Asks the lock service whether a duration is too long for a lease. Blocks for at
+	 * most a few seconds.
+	 * @param client the lock client to use
+	 * @param duration the lease duration to check
 	 * @return the explanation of the lock service, or empty if it accepts the duration
 	 * @throws LockException if the result is unknown
 	 * @throws InterruptedException if the thread is interrupted
@@ -36,6 +38,10 @@ public final class LeaseLimit {
 		throw answer.refused();
 	}
 
+	/**
+	 * Sends a renewal with the given duration for a random lease id, and waits for the
+	 * response.
+	 */
 	private static Answer renewUnknownLease(LockClient client, Duration endAfter) throws InterruptedException {
 		String path = LeaseCalls.leasesOf("lease-limit") + "/" + UUID.randomUUID() + "/renew";
 		Request request = new Request("POST", path, Json.write(Map.of("endAfter", endAfter)), TIMEOUT);

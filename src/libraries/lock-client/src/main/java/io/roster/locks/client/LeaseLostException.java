@@ -9,8 +9,8 @@ public final class LeaseLostException extends LockException {
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Creates the exception.
-	 * @param message names the lock
+	 * Creates an exception with the given message.
+	 * @param message the detail message, which should name the lock
 	 */
 	public LeaseLostException(String message) {
 		super(message, null);

@@ -65,12 +65,16 @@ public final class LockClient implements AutoCloseable {
 
 	private final Timer timer;
 
-	/** By the id of the lease. */
+	/**
+	 * The held locks, by lease id.
+	 */
 	private final Map<String, LockReference> held = new ConcurrentHashMap<>();
 
 	private final Set<Acquisition> acquisitions = ConcurrentHashMap.newKeySet();
 
-	/** What is given back at the moment, perhaps by other threads. */
+	/**
+	 * The releases in progress, including those started by other threads.
+	 */
 	private final Map<Object, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
@@ -103,7 +107,10 @@ public final class LockClient implements AutoCloseable {
 				this.ticker, workers());
 	}
 
-	/** This process, as {@code 4711@host}. */
+	/**
+	 * Returns the default owner, which consists of the process id and the host name, such
+	 * as {@code 4711@host}.
+	 */
 	private static String process() {
 		long id = ProcessHandle.current().pid();
 		try {
@@ -123,16 +130,18 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * Leaves leadership and scheduled tasks to other processes. Elections that start from
-	 * now on take no part, and locked tasks are skipped. All other locks work.
+	 * Puts this client into standby mode, which leaves leadership and scheduled tasks to
+	 * other processes. Elections that are started from now on remain inactive, and locked
+	 * tasks are skipped. All other locks work as usual.
 	 */
 	public void standBy() {
 		this.standingBy = true;
 	}
 
 	/**
-	 * Whether this client {@linkplain #standBy() stands by}.
-	 * @return {@code true} if it never leads
+	 * Returns whether this client is in {@linkplain #standBy() standby mode}.
+	 * @return {@code true} if this client leaves leadership and scheduled tasks to other
+	 * processes
 	 */
 	public boolean isStandingBy() {
 		return this.standingBy;
@@ -247,6 +256,10 @@ public final class LockClient implements AutoCloseable {
 		return awaitAcquisition(start(new LeaseCalls(this, List.of(lock), false, options)));
 	}
 
+	/**
+	 * Blocks until the acquisition completes. If the thread is interrupted, cancels the
+	 * acquisition, or releases the lock if it was already granted.
+	 */
 	private static Optional<HeldLock> awaitAcquisition(CompletableFuture<Optional<HeldLock>> acquisition)
 			throws InterruptedException {
 		try {
@@ -254,7 +267,7 @@ public final class LockClient implements AutoCloseable {
 		}
 		catch (InterruptedException ex) {
 			if (!acquisition.cancel(true)) {
-				// It was granted in the same moment.
+				// The lock may have been granted just as the thread was interrupted.
 				var unused = acquisition.thenAccept((granted) -> granted.ifPresent(HeldLock::closeInBackground));
 			}
 			throw ex;
@@ -284,8 +297,13 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * What the caller does with the result must not hold up the thread that reads the
-	 * answers for all.
+	 * Returns a future that relays the result of an acquisition on a worker thread, so
+	 * that the caller's callbacks cannot block the thread that reads all responses.
+	 * <p>
+	 * Cancelling the returned future, or completing it externally, cancels the
+	 * acquisition and releases a lock that is granted too late. If the future is
+	 * cancelled after it has completed with a lock, the client keeps only a
+	 * {@linkplain LockReference weak reference} to that lock.
 	 */
 	private CompletableFuture<Optional<HeldLock>> onWorkers(CompletableFuture<Optional<HeldLock>> acquisition) {
 		CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>() {
@@ -306,11 +324,17 @@ public final class LockClient implements AutoCloseable {
 				granted.ifPresent(HeldLock::closeInBackground);
 			}
 		}, workers());
-		// Whoever completes it otherwise, as orTimeout does, does not wait any more.
+		// A caller that completes the future itself, for example with orTimeout, is no
+		// longer waiting.
 		unused = result.whenComplete((granted, failure) -> acquisition.cancel(true));
 		return result;
 	}
 
+	/**
+	 * Starts an acquisition and tracks it until it completes, so that {@link #close()}
+	 * can abort it.
+	 * @throws IllegalStateException if the client is closed
+	 */
 	private CompletableFuture<Optional<HeldLock>> start(LeaseCalls calls) {
 		Acquisition acquisition = new Acquisition(this, calls);
 		this.acquisitions.add(acquisition);
@@ -377,6 +401,10 @@ public final class LockClient implements AutoCloseable {
 		return known().filter(HeldLock::isHeld).toList();
 	}
 
+	/**
+	 * Returns the registered locks that have not been garbage collected, without checking
+	 * whether they are still held.
+	 */
 	private Stream<HeldLock> known() {
 		return this.held.values().stream().flatMap((reference) -> Stream.ofNullable(reference.lock()));
 	}
@@ -399,10 +427,11 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the lock service answers. Does not call the lock service: the result comes
-	 * from the last calls of this client.
-	 * @return {@code false} after all replicas, one after another, gave no answer or a
-	 * server error. {@code true} again after the next answer, and before the first call
+	 * Returns whether the lock service is reachable, based on the most recent calls of
+	 * this client. Does not call the lock service.
+	 * @return {@code false} after all replicas in turn have failed to respond or returned
+	 * a server error; {@code true} before the first call, and again after the next
+	 * response
 	 */
 	public boolean isReachable() {
 		return this.replicas.reachable();
@@ -445,21 +474,28 @@ public final class LockClient implements AutoCloseable {
 		this.replicas.close();
 	}
 
-	/** The process may end as soon as this client is closed, and not before this. */
+	/**
+	 * Tracks a release until it completes, so that {@link #close()} waits for it. The
+	 * process may exit as soon as the client is closed.
+	 */
 	void releasing(CompletableFuture<?> release) {
 		Object key = new Object();
 		this.releases.put(key, release.handle((answer, failure) -> true));
 		CompletableFuture<?> unused = release.whenComplete((answer, failure) -> this.releases.remove(key));
 	}
 
-	/** A replica says that a lease has ended or was revoked. */
+	/**
+	 * Verifies a lease with a background renewal, after a replica has reported it as
+	 * ended or revoked. Ignores a lease that this client does not hold.
+	 */
 	private void check(String lease) {
 		Optional.ofNullable(this.held.get(lease)).map(LockReference::lock).ifPresent(HeldLock::check);
 	}
 
 	/**
-	 * A connection is open. The replica tells on it of the end of a lease only after a
-	 * call about this lease on the same connection.
+	 * Sends a renewal for every held lock that has background renewal enabled. Called
+	 * after a connection has opened, because a replica reports the end of a lease only on
+	 * a connection that has carried a call for that lease.
 	 */
 	private void checkAll() {
 		known().forEach(HeldLock::checkIfRenewed);
@@ -489,16 +525,25 @@ public final class LockClient implements AutoCloseable {
 		return this.answerTimeout;
 	}
 
+	/**
+	 * Returns the current value of the monotonic ticker, in nanoseconds.
+	 */
 	long now() {
 		return this.ticker.getAsLong();
 	}
 
-	/** Runs something later, unless the client is closed before. */
+	/**
+	 * Schedules a task to run after the given delay, unless the client is closed first.
+	 */
 	void after(Duration time, Runnable task) {
 		var unused = this.timer.after(time, task);
 	}
 
-	/** Takes care of a lock that was granted. */
+	/**
+	 * Creates and registers the {@link HeldLock} for a grant, and starts its renewals and
+	 * deadline checks. If the client was closed in the meantime, the lock is ended
+	 * immediately.
+	 */
 	HeldLock hold(LeaseCalls calls, long fencingToken, Answer answer) {
 		HeldLock granted = new HeldLock(calls, fencingToken, calls.deadline(answer),
 				new LossListeners(this.threads, this.lossListeners));
@@ -515,8 +560,9 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * Waits for an answer. The stack trace of a failure comes from the thread that read
-	 * the answer, so the caller's is added.
+	 * Blocks until a future completes, and returns its result. A failure is translated by
+	 * {@link #known(Throwable)} and thrown. Its stack trace comes from the thread that
+	 * read the response, so the caller's stack trace is appended.
 	 */
 	static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
 		try {
@@ -531,7 +577,11 @@ public final class LockClient implements AutoCloseable {
 		}
 	}
 
-	/** The exception that a failed call means to the caller. */
+	/**
+	 * Translates the failure of a call into the exception for the caller. After
+	 * unwrapping, a {@link LockException} or {@link IllegalStateException} is returned as
+	 * is, and anything else is wrapped in a {@link LockUnavailableException}.
+	 */
 	static RuntimeException known(@Nullable Throwable failure) {
 		Throwable cause = (failure != null) ? Replicas.cause(failure) : null;
 		return (cause instanceof LockException || cause instanceof IllegalStateException) ? (RuntimeException) cause

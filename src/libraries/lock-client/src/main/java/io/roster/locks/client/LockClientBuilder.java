@@ -48,11 +48,11 @@ public final class LockClientBuilder {
 
 	/**
 	 * Adds the base URL of a replica of the lock service, or of a load balancer in front
-	 * of the replicas.
-	 * @param url for example {@code http://127.0.0.1:8770}
+	 * of the replicas. A trailing slash is removed.
+	 * @param url the base URL, for example {@code http://127.0.0.1:8770}
 	 * @return this builder
-	 * @throws InvalidUrlException if the URL has another scheme than http or https, no
-	 * host, or a query or fragment
+	 * @throws InvalidUrlException if the URL has a scheme other than http or https, has
+	 * no host, or has a query or fragment
 	 */
 	public LockClientBuilder url(URI url) {
 		boolean http = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
@@ -145,9 +145,9 @@ public final class LockClientBuilder {
 	}
 
 	/**
-	 * Sets how long an acquire is repeated while no replica answers, if its own wait is
-	 * shorter.
-	 * @param bound the time; 10 s by default
+	 * Sets how long an acquisition is retried while no replica responds. If the maximum
+	 * wait of the acquisition is longer, that wait applies instead.
+	 * @param bound the retry period; 10 s by default
 	 * @return this builder
 	 */
 	public LockClientBuilder patience(Duration bound) {
@@ -189,11 +189,17 @@ public final class LockClientBuilder {
 		return this;
 	}
 
+	/**
+	 * Replaces the timer for renewals and deadlines. Intended for tests.
+	 */
 	LockClientBuilder timer(Timer replacement) {
 		this.timer = replacement;
 		return this;
 	}
 
+	/**
+	 * Replaces the source of monotonic time. Intended for tests.
+	 */
 	LockClientBuilder ticker(LongSupplier nanoseconds) {
 		this.ticker = nanoseconds;
 		return this;

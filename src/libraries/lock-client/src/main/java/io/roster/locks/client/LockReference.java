@@ -5,9 +5,10 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client refers to a lock that it renews. A caller that cancels its future just
- * after the grant may have got the lock or not. So the client then keeps the lock only as
- * long as somebody else refers to it.
+ * A client's reference to a held lock, which starts out strong and can be made weak. A
+ * caller that cancels its future just after the grant may or may not have received the
+ * lock. In that case, the client keeps the lock only for as long as the application still
+ * refers to it.
  */
 final class LockReference extends WeakReference<HeldLock> {
 
@@ -18,11 +19,17 @@ final class LockReference extends WeakReference<HeldLock> {
 		this.strong = lock;
 	}
 
+	/**
+	 * Drops the strong reference, which allows the lock to be garbage collected.
+	 */
 	void weaken() {
 		this.strong = null;
 	}
 
-	/** Returns {@code null} if nobody can close the lock any more. */
+	/**
+	 * Returns the lock, or {@code null} if it has been garbage collected and the
+	 * application can therefore no longer close it.
+	 */
 	@Nullable HeldLock lock() {
 		HeldLock lock = this.strong;
 		return (lock != null) ? lock : get();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is told of the loss of one lock: the client's listeners first, then the lock's own.
- * Guarded by the lock that it belongs to.
+ * The listeners to notify when a particular lock is lost: first the client's listeners,
+ * then the lock's own. Guarded by the monitor of the owning {@link HeldLock}.
  */
 final class LossListeners {
 
@@ -33,11 +33,17 @@ final class LossListeners {
 		this.listeners.clear();
 	}
 
+	/**
+	 * Notifies all listeners in order, asynchronously on the listener thread.
+	 */
 	void tellAll(LostLock lost) {
 		this.listeners.forEach((listener) -> tell(listener, lost));
 	}
 
-	/** Tells one of them, in the background. */
+	/**
+	 * Notifies the given listener asynchronously on the listener thread, and logs any
+	 * failure.
+	 */
 	void tell(Consumer<LostLock> listener, LostLock lost) {
 		this.thread.execute(() -> {
 			try {

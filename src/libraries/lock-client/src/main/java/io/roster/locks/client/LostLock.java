@@ -16,7 +16,7 @@ import java.util.UUID;
 public record LostLock(String lock, UUID lease, long fencingToken, Reason reason, String detail) {
 
 	/**
-	 * Why a lock was lost.
+	 * The reason why a lock was lost.
 	 */
 	public enum Reason {
 

@@ -9,10 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one lock: renews its lease a third of the TTL after the last answered call was
- * sent, less up to a fifth of that so that locks taken together are not renewed together,
- * and ends the lock at its deadline whatever is answered. Has no thread of its own and
- * never blocks.
+ * Schedules the background renewals of one lock, and expires the lock at its deadline
+ * regardless of any pending response.
+ * <p>
+ * A renewal is due a third of the TTL after the last answered request was sent. This
+ * interval is randomly shortened by up to a fifth, so that locks acquired together are
+ * not renewed together. This class has no thread of its own and never blocks.
  */
 final class Renewal {
 
@@ -26,7 +28,9 @@ final class Renewal {
 
 	private final LockReference reference;
 
-	/** Lets the client forget the lock. */
+	/**
+	 * The callback that unregisters the lock from the client.
+	 */
 	private final Runnable forget;
 
 	private final LeaseCalls calls;
@@ -53,7 +57,9 @@ final class Renewal {
 	}
 
 	/**
-	 * Starts to watch over a lock, and to renew it if its options say so.
+	 * Starts monitoring the deadline of the lock, and schedules the first renewal if
+	 * background renewal is enabled.
+	 * @param sentAt the ticker value at which the granted request was sent
 	 */
 	void start(long sentAt) {
 		if (this.calls.options().renewed()) {
@@ -62,6 +68,10 @@ final class Renewal {
 		watchDeadline();
 	}
 
+	/**
+	 * Cancels the scheduled renewal and deadline check, and unregisters the lock from the
+	 * client.
+	 */
 	synchronized void stop() {
 		this.over = true;
 		this.cancelRenewal.run();
@@ -69,7 +79,10 @@ final class Renewal {
 		this.forget.run();
 	}
 
-	/** The lock, or {@code null} if nobody refers to it. It is released then. */
+	/**
+	 * Returns the lock. If the lock has been garbage collected, stops the renewals,
+	 * releases the lease and returns {@code null}.
+	 */
 	private @Nullable HeldLock held() {
 		HeldLock held = this.reference.lock();
 		if (held == null) {
@@ -80,8 +93,13 @@ final class Renewal {
 		return held;
 	}
 
+	/**
+	 * Expires the lock if its deadline has passed. If the lock is still held, schedules
+	 * another check for the current deadline.
+	 */
 	private void watchDeadline() {
-		// Not while this is locked: a lock that ends here calls stop().
+		// Query the lock outside of this monitor, because a lock that expires here calls
+		// stop().
 		HeldLock held = held();
 		Duration remaining = (held != null) ? held.remaining() : Duration.ZERO;
 		synchronized (this) {
@@ -91,18 +109,28 @@ final class Renewal {
 		}
 	}
 
+	/**
+	 * Returns the delay until the next renewal, including jitter, given the ticker value
+	 * at which the last answered request was sent.
+	 */
 	private Duration untilNext(long sentAt) {
 		double third = (double) this.calls.ttl().toNanos() / RENEWALS_PER_TTL;
 		long spread = (long) (third * (1 - ThreadLocalRandom.current().nextDouble(SPREAD)));
 		return this.calls.until(sentAt + spread);
 	}
 
+	/**
+	 * Schedules a renewal after the given delay, unless renewals have been stopped.
+	 */
 	private synchronized void renewAfter(Duration delay) {
 		if (!this.over) {
 			this.cancelRenewal = this.timer.after(delay, this::renew);
 		}
 	}
 
+	/**
+	 * Sends a renewal asynchronously if the lock is still held.
+	 */
 	private void renew() {
 		HeldLock held = held();
 		if (held != null && held.isHeld()) {
@@ -111,6 +139,11 @@ final class Renewal {
 		}
 	}
 
+	/**
+	 * Applies the result of a renewal to the lock, and schedules the next renewal: at the
+	 * regular interval after a success, or sooner after a failure if the lock is still
+	 * held. Logs the first failure and the recovery.
+	 */
 	private void settle(HeldLock held, @Nullable Answer answer, @Nullable Throwable failure) {
 		if (answer != null && held.renewed(answer)) {
 			if (this.unanswered.getAndSet(false)) {

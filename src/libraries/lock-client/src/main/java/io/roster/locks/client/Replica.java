@@ -22,53 +22,81 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica, or what balances over several. Calls travel on one {@link Connection}.
- * Where there is none, because a proxy or the service does not let it through, each call
- * is an HTTP request.
+ * Sends calls to one URL of the lock service, which is either a replica or a load
+ * balancer. All calls share one WebSocket {@link Connection}. If there is no connection,
+ * for example because a proxy or the service does not allow it, each call is sent as an
+ * HTTP request.
  */
 final class Replica {
 
 	private static final Logger log = LoggerFactory.getLogger(Replica.class);
 
-	/** How long HTTP is used after a connection was refused, or passed no messages. */
+	/**
+	 * The reconnect delay after a connection was refused or delivered no messages. HTTP
+	 * is used in the meantime.
+	 */
 	private static final Duration AFTER_REFUSAL = Duration.ofMinutes(1);
 
-	/** How long it is used after nobody has answered, or with a server's error. */
+	/**
+	 * The reconnect delay after a handshake received no response or a server error.
+	 */
 	private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
-	/** How long calls wait while a connection is opened, before they go by HTTP. */
+	/**
+	 * The maximum time that calls wait for a connection to open before they fall back to
+	 * HTTP.
+	 */
 	private static final Duration PATIENCE = Duration.ofMillis(200);
 
-	/** When the holder of a lock is known after the answer to its call. */
+	/**
+	 * The delay before held locks are announced on a connection, which gives the client
+	 * time to register a lock that was just granted.
+	 */
 	private static final Duration SOON = Duration.ofMillis(500);
 
 	private final URI url;
 
 	private final Context context;
 
-	/** Calls answered by HTTP whose locks the connection may not know. */
+	/**
+	 * The number of outstanding requests to announce the held locks. A lock that was
+	 * acquired over HTTP may be unknown to the connection until it is announced.
+	 */
 	private final AtomicInteger untold = new AtomicInteger();
 
 	// Everything below is guarded by this.
 
+	/**
+	 * The result of the latest connection attempt. Completes with {@code null} if there
+	 * is no connection.
+	 */
 	private CompletableFuture<@Nullable Connection> connection = CompletableFuture.completedFuture(null);
 
-	/** The same, or {@code null} if that takes too long. */
+	/**
+	 * A copy of {@link #connection} that completes with {@code null} if the handshake
+	 * takes too long.
+	 */
 	private CompletableFuture<@Nullable Connection> soon = this.connection;
 
-	/** The ticker before which no connection is opened. */
+	/**
+	 * The ticker value before which no connection is opened.
+	 */
 	private long pausedUntil;
 
-	/** How many connections in a row have ended without a message of the replica. */
+	/**
+	 * The number of consecutive connections that ended without a message from the
+	 * replica.
+	 */
 	private int unproven;
 
 	/**
-	 * Opens the connections. Its tasks run where they arise, so the thread that reads an
-	 * answer also wakes the caller. It serves nothing else: if its thread is held up,
-	 * calls still reach other replicas, and this one by HTTP.
+	 * The HTTP client that opens the WebSocket connections. Its tasks run directly on the
+	 * submitting thread, so the thread that reads a response also wakes the caller. This
+	 * client is used for nothing else, so if its thread is blocked, calls still reach the
+	 * other replicas, and reach this replica over HTTP.
 	 * <p>
-	 * {@code null} after the close. In Java 17, its thread ends only when nothing refers
-	 * to it.
+	 * Set to {@code null} on close, because in Java 17 the thread of an HTTP client ends
+	 * only when the client is no longer referenced.
 	 */
 	private @Nullable HttpClient sockets;
 
@@ -84,13 +112,17 @@ final class Replica {
 	}
 
 	/**
-	 * Sends a call. A call whose connection is lost is sent once more on a new one, and
-	 * then by HTTP: every call of the service may be repeated.
-	 * @param request the call
-	 * @param caller once it is done, the call is not sent again: an acquire that was
-	 * given up would come after its release, and take a new place
-	 * @return completes with the answer, or with the failure of the last try
-	 * @throws LockUnavailableException if there is no bearer token at the moment
+	 * Sends a call, preferably over the WebSocket. If the connection is lost, the call is
+	 * retried once on a new connection, and then over HTTP. This is safe because every
+	 * call to the service may be repeated.
+	 * @param request the request to send
+	 * @param caller the caller's future. Once it is done, the request is not sent again,
+	 * because an abandoned acquire request would arrive after its release and create a
+	 * new place in the queue
+	 * @return a future that completes with the response, or with the failure of the last
+	 * attempt
+	 * @throws LockUnavailableException if the bearer token cannot be obtained at the
+	 * moment
 	 */
 	CompletableFuture<Answer> send(Request request, Replicas.Caller caller) {
 		String shown = this.context.token.header();
@@ -102,8 +134,9 @@ final class Replica {
 	}
 
 	/**
-	 * While a connection is opened, a call that is answered by HTTP may acquire a lock
-	 * that the connection does not know of.
+	 * Sends a call over HTTP. If a connection opens while the call is in flight,
+	 * announces the held locks afterwards, because the call may have acquired a lock that
+	 * is unknown to the connection.
 	 */
 	private CompletableFuture<Answer> byHttpMeanwhile(Request request, String shown, Replicas.Caller caller) {
 		boolean wasConnected = isConnected();
@@ -112,7 +145,9 @@ final class Replica {
 	}
 
 	/**
-	 * A moment later the client knows the lock. Many calls may be answered until then.
+	 * Requests that the held locks be announced on the connection, if it is open. The
+	 * announcement is delayed until the client has registered a newly granted lock.
+	 * Requests that arrive in the meantime are coalesced.
 	 */
 	private void tellIfConnected() {
 		if (isConnected() && this.untold.getAndIncrement() == 0) {
@@ -120,6 +155,10 @@ final class Replica {
 		}
 	}
 
+	/**
+	 * Runs the client's callback that announces the held locks, after a short delay.
+	 * Schedules another announcement if further requests have arrived by then.
+	 */
 	private void tellSoon() {
 		int told = this.untold.get();
 		CompletableFuture.delayedExecutor(SOON.toMillis(), TimeUnit.MILLISECONDS, this.context.threads).execute(() -> {
@@ -135,19 +174,32 @@ final class Replica {
 		return known != null && known.isOpen();
 	}
 
+	/**
+	 * Sends a call over the WebSocket, connecting first if necessary.
+	 * @return a future that completes with the response, or with {@code null} if no
+	 * connection could carry the call or the caller has given up
+	 */
 	private CompletableFuture<@Nullable Answer> onConnection(Request request, String shown, Replicas.Caller caller) {
 		return connect(shown).thenCompose((open) -> (open != null && !caller.isDone()) ? open.send(request)
 				: CompletableFuture.completedFuture(null));
 	}
 
-	/** A connection stays as it is when the token changes: the principal is the same. */
+	/**
+	 * Returns the current connection, or starts opening a new one unless connecting is
+	 * suspended or this object is closed. Suspends connecting if consecutive connections
+	 * have ended without a message. An open connection is kept when the token changes,
+	 * because the principal stays the same.
+	 * @return a future that completes with the connection, or with {@code null} if there
+	 * is none or the handshake takes too long
+	 */
 	private synchronized CompletableFuture<@Nullable Connection> connect(String shown) {
 		Connection known = this.connection.getNow(null);
 		boolean usable = known != null && known.isOpen();
 		if (known != null && !usable) {
 			this.connection = CompletableFuture.completedFuture(null);
 			this.unproven = known.isProven() ? 0 : this.unproven + 1;
-			// A single one may have been idle, or its replica has stopped.
+			// A single such connection may just have been idle, or its replica may have
+			// stopped.
 			if (this.unproven > 1) {
 				pause(null);
 			}
@@ -161,6 +213,12 @@ final class Replica {
 		return this.connection.isDone() ? this.connection : this.soon;
 	}
 
+	/**
+	 * Opens a WebSocket connection and verifies it with a ping. Suspends further attempts
+	 * for a while if either step fails.
+	 * @return a future that completes with the connection, or with {@code null} on
+	 * failure
+	 */
 	private CompletableFuture<@Nullable Connection> open(WebSocket.Builder handshake, String shown) {
 		Connection opening = new Connection(this.context.ticker, this.context.threads, this.context.leaseEnds);
 		handshake.connectTimeout(this.context.connectTimeout);
@@ -182,8 +240,10 @@ final class Replica {
 	}
 
 	/**
-	 * Opens no connection for a while.
-	 * @param failure the failure of the handshake, if it has failed
+	 * Suspends connection attempts, for a minute after a refusal and for a second after a
+	 * temporary failure. Calls use HTTP in the meantime.
+	 * @param failure the failure of the connection attempt, or {@code null} if a
+	 * connection was opened but delivered no messages
 	 */
 	private synchronized void pause(@Nullable Throwable failure) {
 		boolean refused = (failure instanceof WebSocketHandshakeException answered)
@@ -194,10 +254,13 @@ final class Replica {
 	}
 
 	/**
-	 * Sends a call, and waits without a thread. A job of the application may fill the
-	 * common pool while it holds a lock, and Java's HTTP client completes its future
-	 * there. So the answer is taken from the body, which a thread of this client reads.
-	 * If the pool holds up a failure, the call ends at its timeout.
+	 * Sends a call as an asynchronous HTTP request, unless the caller has given up. The
+	 * request is cancelled if it times out or the caller gives up later.
+	 * <p>
+	 * The JDK's HTTP client completes its futures in the common pool, which the
+	 * application may saturate while it holds a lock. The response is therefore taken
+	 * from the body subscriber, which runs on a thread of this client. If the common pool
+	 * delays a failure, the call ends at its timeout.
 	 */
 	private CompletableFuture<Answer> byHttp(Request request, String shown, Replicas.Caller caller) {
 		if (caller.isDone()) {
@@ -231,7 +294,10 @@ final class Replica {
 		return answer;
 	}
 
-	/** Closes the connection when its calls are answered. Later ones go by HTTP. */
+	/**
+	 * Closes the connection once its pending calls have completed. Later calls are sent
+	 * over HTTP.
+	 */
 	synchronized void close() {
 		this.sockets = null;
 		CompletableFuture<?> unused = this.connection.thenAccept((open) -> {
@@ -242,15 +308,17 @@ final class Replica {
 	}
 
 	/**
-	 * What the replicas of one client share.
+	 * The resources and callbacks that a lock client uses for all of its URLs.
 	 *
-	 * @param http sends the calls that no connection takes
-	 * @param threads run what may block
+	 * @param http the HTTP client for calls that cannot be sent over a WebSocket
+	 * @param threads the executor for tasks that may block
 	 * @param token the credentials
-	 * @param connectTimeout the longest time for a handshake
-	 * @param ticker the time
-	 * @param leaseEnds takes the id of a lease whose end a connection reports
-	 * @param connected runs when a connection is open that may not know all held locks
+	 * @param connectTimeout the timeout of a handshake
+	 * @param ticker the source of monotonic time, in nanoseconds
+	 * @param leaseEnds the callback that receives the lease id when a connection reports
+	 * the end of a lease
+	 * @param connected the callback that announces the held locks, by renewing them, when
+	 * a connection is open that may not know all of them
 	 */
 	record Context(HttpClient http, Executor threads, BearerToken token, Duration connectTimeout, LongSupplier ticker,
 			Consumer<String> leaseEnds, Runnable connected) {

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of one lock service, any of which serves any lease. A call that got no
- * answer, or a server's error, goes to the next replica, again and again within a bound:
- * every call of the service may be repeated.
+ * Sends calls to the replicas of a lock service, with failover. Any replica can serve any
+ * lease, and every call may be repeated safely. A call that receives no response or a
+ * server error is therefore retried at the next replica, until a deadline is reached.
  */
 final class Replicas {
 
@@ -37,16 +37,18 @@ final class Replicas {
 
 	private final Executor threads;
 
-	// The replica that answered last is asked first.
+	// The index of the replica to try first, modulo the number of replicas. This is the
+	// replica that responded last.
 	private final AtomicInteger current = new AtomicInteger();
 
 	private final AtomicBoolean reachable = new AtomicBoolean(true);
 
 	/**
-	 * The replicas of one service.
-	 * @param replicas the replicas
-	 * @param ticker the time
-	 * @param threads make further attempts; none of the application's, which may be busy
+	 * Creates an instance for the given replicas.
+	 * @param replicas the replicas of one lock service
+	 * @param ticker the source of monotonic time, in nanoseconds
+	 * @param threads the executor for retries; must not be an executor of the
+	 * application, which may be busy
 	 */
 	Replicas(List<Replica> replicas, LongSupplier ticker, Executor threads) {
 		this.replicas = replicas;
@@ -55,11 +57,11 @@ final class Replicas {
 	}
 
 	/**
-	 * Sends a call until it is answered.
-	 * @param call makes the request of each attempt
-	 * @param giveUpAt the ticker after which no further attempt starts
-	 * @return completes with the answer, or with {@link LockUnavailableException}; once
-	 * it is cancelled no further attempt starts
+	 * Sends a call, retrying until a replica responds or the deadline is reached.
+	 * @param call supplies the request for each attempt
+	 * @param giveUpAt the ticker value after which no further attempt starts
+	 * @return a future that completes with the response, or fails with a
+	 * {@link LockUnavailableException}. Cancelling the future stops further attempts
 	 */
 	CompletableFuture<Answer> send(Supplier<Request> call, long giveUpAt) {
 		Caller caller = new Caller();
@@ -68,17 +70,25 @@ final class Replicas {
 	}
 
 	/**
-	 * Whether a replica has answered since all of them, in turn, did not.
+	 * Returns whether the service is considered reachable. The result is {@code false}
+	 * from the time a call has failed at all replicas in turn until the next response.
 	 */
 	boolean reachable() {
 		return this.reachable.get();
 	}
 
-	/** Closes the connections. What is still to be sent goes by HTTP. */
+	/**
+	 * Closes the WebSocket connections. Any remaining calls are sent over HTTP.
+	 */
 	void close() {
 		this.replicas.forEach(Replica::close);
 	}
 
+	/**
+	 * Runs an attempt, unless the call is already done. If the bearer token is
+	 * temporarily unavailable, retries after a delay while time remains. Any other
+	 * exception fails the call.
+	 */
 	private void attempt(Attempt attempt) {
 		if (attempt.caller.isDone()) {
 			return;
@@ -87,7 +97,7 @@ final class Replicas {
 			exchange(attempt);
 		}
 		catch (LockUnavailableException ex) {
-			// There was no request to send, and may be one soon.
+			// The request could not be prepared, which may be temporary.
 			if (!later(attempt, Backoff.afterRound(attempt.number, 0))) {
 				attempt.caller.completeExceptionally(ex);
 			}
@@ -97,6 +107,10 @@ final class Replicas {
 		}
 	}
 
+	/**
+	 * Builds the request of an attempt, sends it to the current replica, and handles the
+	 * result asynchronously.
+	 */
 	private void exchange(Attempt attempt) {
 		int index = this.current.get();
 		Asked asked = new Asked(attempt, index, this.replicas.get(Math.floorMod(index, this.replicas.size())),
@@ -112,6 +126,12 @@ final class Replicas {
 			});
 	}
 
+	/**
+	 * Handles the result of an attempt. An I/O error, a timeout, a server error or an
+	 * empty response causes a failover, and any other exception fails the call. All other
+	 * responses mark the service as reachable and complete the call, except that a
+	 * temporary 429 response is retried while time remains.
+	 */
 	private void settle(Asked asked, @Nullable Answer answer, @Nullable Throwable failure) {
 		if (answer == null) {
 			Throwable cause = cause(Objects.requireNonNull(failure));
@@ -136,16 +156,30 @@ final class Replicas {
 		}
 	}
 
+	/**
+	 * Returns the cause of a {@link CompletionException}, or otherwise the given
+	 * exception itself.
+	 */
 	static Throwable cause(Throwable failure) {
 		return (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause() : failure;
 	}
 
-	/** The exception of Java's HTTP client for an unknown host has no message. */
+	/**
+	 * Describes a failure for use in messages. An unresolvable host is described
+	 * explicitly, because the exception of the JDK's HTTP client has no message in that
+	 * case.
+	 */
 	static String describe(Throwable failure) {
 		return (failure.getCause() instanceof UnresolvedAddressException) ? "the name of its host cannot be resolved"
 				: failure.toString();
 	}
 
+	/**
+	 * Handles a failed attempt by retrying at the next replica, or by failing the call
+	 * with a {@link LockUnavailableException} if no time remains. Marks the service as
+	 * unreachable, and logs this once, when the call has completed a round of all
+	 * replicas.
+	 */
 	private void failed(Asked asked, String what, @Nullable Throwable cause, int retryAfter) {
 		Attempt attempt = asked.attempt;
 		if (attempt.caller.isDone()) {
@@ -164,15 +198,24 @@ final class Replicas {
 		}
 	}
 
-	/** The default address is that of a separate lock service. */
+	/**
+	 * Returns a configuration hint for an error message if connecting to the default URL
+	 * failed, and an empty string otherwise. The default URL refers to a standalone lock
+	 * service, whereas {@code roster.jar} listens on a different port.
+	 */
 	static String advice(URI url, @Nullable Throwable cause) {
 		return (url.toString().equals("http://127.0.0.1:8770") && cause instanceof ConnectException)
 				? ". For roster.jar, set roster.locks.client.urls=http://127.0.0.1:8760" : "";
 	}
 
-	/** Asks the next replica, after a pause if all were asked. */
+	/**
+	 * Switches to the next replica and schedules a retry, with a backoff delay if all
+	 * replicas have been tried.
+	 * @return {@code false} if no time remains for a retry
+	 */
 	private boolean again(Asked asked, int retryAfter) {
-		// Of many calls that fail at one replica, one moves all to the next.
+		// If many calls fail at the same replica, only the first advances the shared
+		// index.
 		this.current.compareAndSet(asked.index, asked.index + 1);
 		int next = asked.attempt.number + 1;
 		boolean roundDone = next % this.replicas.size() == 0;
@@ -180,7 +223,11 @@ final class Replicas {
 				roundDone ? Backoff.afterRound(next / this.replicas.size() - 1, retryAfter) : Duration.ZERO);
 	}
 
-	/** Makes the next attempt after a pause, unless that is too late. */
+	/**
+	 * Schedules the next attempt after the given delay, unless the deadline of the call
+	 * is reached by then.
+	 * @return whether the attempt was scheduled
+	 */
 	private boolean later(Attempt attempt, Duration pause) {
 		if (this.ticker.getAsLong() + pause.toNanos() - attempt.giveUpAt >= 0) {
 			return false;
@@ -190,25 +237,36 @@ final class Replicas {
 		return true;
 	}
 
+	/**
+	 * One attempt of a call. Attempts are numbered from zero.
+	 */
 	private record Attempt(Supplier<Request> call, long giveUpAt, int number, Caller caller) {
 	}
 
+	/**
+	 * An attempt together with its request and the replica that the request was sent to.
+	 */
 	private record Asked(Attempt attempt, int index, Replica replica, Request request) {
 	}
 
 	/**
-	 * The answer that a caller waits for, through all attempts. If the caller gives up,
-	 * the exchange that is under way ends.
+	 * The future for the response to a call, across all attempts. Completing or
+	 * cancelling this future cancels the HTTP exchange in flight.
 	 */
 	static final class Caller extends CompletableFuture<Answer> {
 
 		private volatile Future<?> exchange = CompletableFuture.completedFuture(null);
 
 		Caller() {
-			// Once for all attempts: a future keeps what listens to it until it is done.
+			// Register one callback for all attempts, because a future retains its
+			// callbacks until it completes.
 			CompletableFuture<?> unused = whenComplete((answer, failure) -> this.exchange.cancel(true));
 		}
 
+		/**
+		 * Registers the exchange in flight, and cancels it immediately if this future is
+		 * already done.
+		 */
 		void begins(Future<?> next) {
 			this.exchange = next;
 			if (isDone()) {

@@ -3,18 +3,19 @@ package io.roster.locks.client;
 import java.time.Duration;
 
 /**
- * A call of the REST API, however it travels and whichever replica gets it.
+ * A request to the REST API, independent of the transport and of the replica that
+ * receives it.
  *
  * @param method the HTTP method
- * @param path the path, percent-encoded
- * @param body the body as JSON, or an empty text
- * @param timeout how long the answer may take
+ * @param path the percent-encoded path
+ * @param body the JSON body, or an empty string if there is none
+ * @param timeout the maximum time to wait for the response
  */
 record Request(String method, String path, String body, Duration timeout) {
 
 	/**
-	 * The call as it travels on a {@link Connection}.
-	 * @param id the id of its answer
+	 * Serializes this request as the JSON object that is sent over a {@link Connection}.
+	 * @param id the id that correlates the response with this request
 	 */
 	String toJson(long id) {
 		return "{\"id\":" + id + ",\"method\":\"" + this.method + "\",\"path\":\"" + this.path + "\""

@@ -13,21 +13,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which process runs an occurrence of a task. Thread-safe.
+ * Decides which process runs an occurrence of a scheduled task. This class is
+ * thread-safe.
  * <p>
- * A claim is a shared lease whose owner is the due time. Each process adds its claim, and
- * then reads all claims. The first claim in the queue with the latest due time wins. A
- * loser removes its own claim, and the winner removes all others. So one lease stays for
- * each task, and every release of the lock service can store it.
+ * A claim is a shared lease whose owner is the due time. Each process adds its claim and
+ * then reads all claims. Among the claims with the latest due time, the first in the
+ * queue wins. A loser removes its own claim, and the winner removes all others. As a
+ * result, one ordinary lease remains for each task, which every version of the lock
+ * service can store.
  */
 public final class TaskClaims {
 
-	/** How long the last claim stays, unless the lock service limits the TTL further. */
+	/**
+	 * The time for which the last claim is retained, unless the lock service has a lower
+	 * limit for the TTL.
+	 */
 	public static final Duration RETENTION = Duration.ofHours(24);
 
 	private static final Logger log = LoggerFactory.getLogger(TaskClaims.class);
 
-	/** A claim waits only while another process reads the claims. */
+	/**
+	 * The maximum wait of a claim in the queue. A claim has to wait only while another
+	 * process reads the claims.
+	 */
 	private static final Duration WAIT = Duration.ofSeconds(5);
 
 	private static final int MOST_READS = 20;
@@ -38,12 +46,13 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * Claims an occurrence. Blocks until the lock service has answered.
-	 * @param client makes the calls
-	 * @param task the name of a lock that serves only the claims of this task
-	 * @param due when the occurrence is due
-	 * @return {@code false} if this occurrence or a later one was claimed before
-	 * @throws LockException if the result is unknown. The task must not run then
+	 * Claims an occurrence of a task. Blocks until the lock service has responded.
+	 * @param client the lock client to use
+	 * @param task the name of a lock that is used only for the claims of this task
+	 * @param due the due time of the occurrence
+	 * @return {@code true} if the caller should run the task, {@code false} if this
+	 * occurrence or a later one was already claimed
+	 * @throws LockException if the result is unknown, in which case the task must not run
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static boolean claim(LockClient client, String task, Instant due) throws InterruptedException {
@@ -51,15 +60,17 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * Claims an occurrence, and keeps trying while the lock service is unavailable. All
-	 * attempts use one lease, so a claim whose answer was lost still belongs to the
-	 * caller.
-	 * @param client makes the calls
-	 * @param task the name of a lock that serves only the claims of this task
-	 * @param due when the occurrence is due
-	 * @param isWanted asked before each attempt, on the calling thread
-	 * @return {@code false} if this occurrence or a later one was claimed before
-	 * @throws LockException if the result is unknown. The task must not run then
+	 * Claims an occurrence of a task, retrying while the lock service is unavailable. All
+	 * attempts use the same lease, so a claim whose response was lost still belongs to
+	 * the caller.
+	 * @param client the lock client to use
+	 * @param task the name of a lock that is used only for the claims of this task
+	 * @param due the due time of the occurrence
+	 * @param isWanted returns whether to make an attempt; called on the calling thread
+	 * before each attempt
+	 * @return {@code true} if the caller should run the task, {@code false} if this
+	 * occurrence or a later one was already claimed
+	 * @throws LockException if the result is unknown, in which case the task must not run
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static boolean claim(LockClient client, String task, Instant due, BooleanSupplier isWanted)
@@ -69,12 +80,14 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * Blocks until the lock service answers a request that changes nothing: the release
-	 * of an unknown lease.
-	 * @param client makes the calls
-	 * @param task the name of a lock that serves only the claims of this task
-	 * @param isWanted asked before each attempt, on the calling thread
-	 * @throws LockUnavailableException if the answer is no longer wanted
+	 * Blocks until the lock service responds. Probes the service by releasing a lease
+	 * that does not exist, which changes nothing.
+	 * @param client the lock client to use
+	 * @param task the name of a lock that is used only for the claims of this task
+	 * @param isWanted returns whether to make an attempt; called on the calling thread
+	 * before each attempt
+	 * @throws LockUnavailableException if {@code isWanted} returns {@code false} before
+	 * the service has responded
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static void awaitService(LockClient client, String task, BooleanSupplier isWanted)
@@ -84,12 +97,21 @@ public final class TaskClaims {
 		Answer unused = repeat(client, isWanted, () -> LockClient.await(send(client, "DELETE", lease, "")));
 	}
 
+	/**
+	 * Throws a {@link LockUnavailableException} if the caller no longer wants an attempt
+	 * to be made.
+	 */
 	private static void requireWanted(String task, BooleanSupplier isWanted) {
 		if (!isWanted.getAsBoolean()) {
 			throw new LockUnavailableException("the lock service did not answer in time for " + task, null);
 		}
 	}
 
+	/**
+	 * Runs an attempt, and retries it after a pause whenever the lock service is
+	 * unavailable. Rethrows the failure once the client is closed or the retry condition
+	 * is false.
+	 */
 	private static <T> T repeat(LockClient client, BooleanSupplier retries, Attempt<T> attempt)
 			throws InterruptedException {
 		while (true) {
@@ -105,6 +127,12 @@ public final class TaskClaims {
 		}
 	}
 
+	/**
+	 * Adds a claim, reads all claims and determines the winner. Then releases the
+	 * obsolete claims in the background: the other claims if the new claim has won, and
+	 * otherwise the new claim, even after a failure.
+	 * @return whether the new claim has won
+	 */
 	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier retries)
 			throws InterruptedException {
 		String leases = LeaseCalls.leasesOf(task) + "/";
@@ -119,7 +147,8 @@ public final class TaskClaims {
 				.reduce((one, next) -> dueOf(next).isAfter(dueOf(one)) ? next : one)
 				.orElseThrow();
 			if (leaseOf(winner).equals(own)) {
-				// The service conceals the leases of other principals. They expire.
+				// The service hides the lease ids of other principals, so their claims
+				// are left to expire.
 				obsolete = claims.stream()
 					.map(TaskClaims::leaseOf)
 					.filter((id) -> !id.isEmpty() && !id.equals(own))
@@ -136,6 +165,13 @@ public final class TaskClaims {
 		}
 	}
 
+	/**
+	 * Stores a claim as a shared lease at the given URL path. If the service rejects the
+	 * request as invalid, retries with half the TTL for as long as the TTL exceeds the
+	 * client's default.
+	 * @throws LockException if the claim is refused, or is still queued at the end of its
+	 * wait
+	 */
 	private static void add(LockClient client, String lease, Instant due, Duration ttl) throws InterruptedException {
 		String body = Json.write(Map.of("owner", due, "mode", Mode.SHARED, "ttl", ttl, "wait", WAIT));
 		Answer answer = LockClient.await(send(client, "PUT", lease, body));
@@ -151,8 +187,10 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * The refusal of an exclusive request lists the holders. Unlike a view of the lock,
-	 * the list is never older than the request.
+	 * Returns all claims of a task, of which there is at least one. Reads the claims by
+	 * sending an exclusive request, whose refusal lists the holders. Unlike a view of the
+	 * lock, that list is never older than the request. Repeats the request a limited
+	 * number of times while the list is empty or a claim lacks its owner.
 	 */
 	private static List<Json> read(LockClient client, String leases, String own) throws InterruptedException {
 		String body = Json.write(Map.of("owner", own, "ttl", client.defaults().ttl(), "wait", Duration.ZERO));
@@ -161,7 +199,7 @@ public final class TaskClaims {
 			if (!answer.problem(Answer.LOCK_HELD)) {
 				throw answer.refused();
 			}
-			// A claim that came or went during the request may have no owner.
+			// A claim that was added or removed during the request may have no owner.
 			List<Json> claims = answer.body().field("holders").elements();
 			if (!claims.isEmpty() && claims.stream().allMatch((claim) -> claim.has("owner"))) {
 				return claims;
@@ -175,10 +213,17 @@ public final class TaskClaims {
 		return client.replicas().send(() -> request, client.now() + WAIT.plus(client.patience()).toNanos());
 	}
 
+	/**
+	 * Returns the due time of a claim, which is stored as its owner.
+	 */
 	private static Instant dueOf(Json claim) {
 		return Instant.parse(claim.field("owner").text());
 	}
 
+	/**
+	 * Returns the lease id of a claim, or an empty string if the service has hidden the
+	 * id.
+	 */
 	private static String leaseOf(Json claim) {
 		return claim.field("lease").text();
 	}

@@ -3,14 +3,14 @@ package io.roster.locks.client;
 import java.time.Duration;
 
 /**
- * Runs something later. What is run must not block.
+ * Schedules tasks to run after a delay. The tasks must not block.
  */
 @FunctionalInterface
 interface Timer {
 
 	/**
-	 * Runs something once.
-	 * @return takes it back, if it has not run
+	 * Schedules a task to run once after the given delay.
+	 * @return an action that cancels the task if it has not run yet
 	 */
 	Runnable after(Duration delay, Runnable task);
 

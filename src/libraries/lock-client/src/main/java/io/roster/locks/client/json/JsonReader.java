@@ -54,6 +54,10 @@ public final class JsonReader {
 		return value;
 	}
 
+	/**
+	 * Returns the next nesting depth, or throws an exception if that would exceed the
+	 * maximum.
+	 */
 	private int deeper(int depth) {
 		if (depth == MAX_DEPTH) {
 			throw expected("at most " + MAX_DEPTH + " levels of nesting");
@@ -107,6 +111,10 @@ public final class JsonReader {
 		return string.toString();
 	}
 
+	/**
+	 * Reads up to the next quote, backslash or control character, or to the end of the
+	 * text.
+	 */
 	private String unescapedCharacters() {
 		int start = this.position;
 		for (int next = peek(); next >= ' ' && next != '"' && next != '\\'; next = peek()) {
@@ -115,6 +123,10 @@ public final class JsonReader {
 		return this.text.substring(start, this.position);
 	}
 
+	/**
+	 * Reads the escape sequence that follows a backslash, and returns the character that
+	 * it represents.
+	 */
 	private char escapedCharacter() {
 		if (accept('u')) {
 			return hexCharacter();
@@ -132,6 +144,9 @@ public final class JsonReader {
 		return character;
 	}
 
+	/**
+	 * Reads the four hexadecimal digits of a Unicode escape sequence.
+	 */
 	private char hexCharacter() {
 		int start = this.position;
 		while (this.position < start + 4) {
@@ -161,6 +176,10 @@ public final class JsonReader {
 		return new Numeral(this.text.substring(start, this.position));
 	}
 
+	/**
+	 * Consumes one or more digits.
+	 * @param description the expected input, for the error message if there is no digit
+	 */
 	private void requireDigits(String description) {
 		int start = this.position;
 		while (peek() >= '0' && peek() <= '9') {
@@ -171,6 +190,10 @@ public final class JsonReader {
 		}
 	}
 
+	/**
+	 * Consumes the given keyword and returns the given value, or throws an exception if
+	 * the keyword does not follow.
+	 */
 	private @Nullable Boolean literal(String word, @Nullable Boolean value) {
 		if (!this.text.startsWith(word, this.position)) {
 			throw expected(word);
@@ -185,6 +208,9 @@ public final class JsonReader {
 		}
 	}
 
+	/**
+	 * Consumes the given character, or throws an exception if it does not follow.
+	 */
 	private void require(char character) {
 		if (!accept(character)) {
 			throw expected("'" + character + "'");
@@ -205,6 +231,9 @@ public final class JsonReader {
 		return (this.position < this.text.length()) ? this.text.charAt(this.position) : -1;
 	}
 
+	/**
+	 * Creates a syntax error that states what was expected at the current position.
+	 */
 	private IllegalArgumentException expected(String description) {
 		return new IllegalArgumentException(
 				"this is not JSON: expected " + description + " at position " + (this.position + 1));

@@ -85,6 +85,10 @@ public final class JsonWriter {
 		this.json.append('"');
 	}
 
+	/**
+	 * Appends a code point, as a Unicode escape sequence if it is a control character or
+	 * an unpaired surrogate.
+	 */
 	private void character(int codePoint) {
 		// UTF-8 cannot encode half of a surrogate pair.
 		if (codePoint < ' ' || Character.getType(codePoint) == Character.SURROGATE) {
