@@ -38,7 +38,10 @@ public final class Durations {
 			return Optional.of(Duration.ZERO);
 		}
 		try {
-			return lower.contains("p") ? Optional.of(Duration.parse(lower)) : sumOfParts(lower);
+			if (lower.contains("p")) {
+				return Optional.of(Duration.parse(lower));
+			}
+			return sumOfParts(lower);
 		}
 		catch (DateTimeException | ArithmeticException | NumberFormatException ex) {
 			return Optional.empty();
@@ -51,7 +54,8 @@ public final class Durations {
 	 * @return the sum, or empty if the text has a different format
 	 */
 	private static Optional<Duration> sumOfParts(String text) {
-		String sign = (text.startsWith("-") || text.startsWith("+")) ? text.substring(0, 1) : "";
+		boolean signed = text.startsWith("-") || text.startsWith("+");
+		String sign = signed ? text.substring(0, 1) : "";
 		Matcher part = PART.matcher(text);
 		Duration sum = Duration.ZERO;
 		int position = sign.length();

@@ -159,8 +159,8 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 * @return the claim, which has no lock name if this request is for several locks
 	 */
 	public Claim claim() {
-		return new Claim((this.locks.size() == 1) ? this.locks.get(0) : null, this.lease, this.principal,
-				this.principalType);
+		String singleLock = (this.locks.size() == 1) ? this.locks.get(0) : null;
+		return new Claim(singleLock, this.lease, this.principal, this.principalType);
 	}
 
 }

@@ -24,12 +24,18 @@ public sealed interface AcquireResult {
 	static AcquireResult of(RenewResult result, Mode asked) {
 		if (result instanceof RenewResult.Renewed renewed) {
 			Lease lease = renewed.lease();
-			return (lease.mode() == asked) ? new Held(lease) : new OtherMode(lease.mode());
+			if (lease.mode() != asked) {
+				return new OtherMode(lease.mode());
+			}
+			return new Held(lease);
 		}
 		if (result instanceof RenewResult.Revoked revoked) {
 			return new Revoked(revoked.reason());
 		}
-		return (result instanceof RenewResult.NotYours) ? new NotYours() : new Gone();
+		if (result instanceof RenewResult.NotYours) {
+			return new NotYours();
+		}
+		return new Gone();
 	}
 
 	/**

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 public record Claim(@Nullable String lock, UUID lease, @Nullable String principal, @Nullable String principalType) {
 
 	public Claim {
-		lock = (lock != null) ? LockNames.stored(lock) : null;
+		if (lock != null) {
+			lock = LockNames.stored(lock);
+		}
 		principal = normal(principal);
 	}
 

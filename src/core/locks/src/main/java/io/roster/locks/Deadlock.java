@@ -54,7 +54,10 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	private static <T> String abridged(List<T> items, Function<T, String> form, String separator, String beforeRest) {
 		String text = items.stream().limit(DESCRIBED).map(form).collect(Collectors.joining(separator));
 		int more = items.size() - DESCRIBED;
-		return (more > 0) ? text + beforeRest + more + " more" : text;
+		if (more > 0) {
+			return text + beforeRest + more + " more";
+		}
+		return text;
 	}
 
 	/**
@@ -63,7 +66,10 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	 */
 	private static String name(String text) {
 		String line = text.replaceAll("\\p{Cntrl}", "?");
-		return (line.length() > NAME_CHARS) ? line.substring(0, NAME_CHARS) + "…" : line;
+		if (line.length() > NAME_CHARS) {
+			return line.substring(0, NAME_CHARS) + "…";
+		}
+		return line;
 	}
 
 	/**

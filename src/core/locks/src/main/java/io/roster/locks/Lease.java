@@ -31,9 +31,17 @@ import org.jspecify.annotations.Nullable;
 public record Lease(String lock, String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
 		@Nullable String fencingToken, String ttl, long expiresInMs, @JsonIgnore List<String> locks) {
 
-	@SuppressWarnings("NullAway") // Jackson leaves out what the JSON does not have
+	@SuppressWarnings("NullAway") // Jackson passes null for absent JSON properties
 	public Lease {
-		locks = (locks != null) ? List.copyOf(locks) : (lock != null) ? List.of(lock) : List.of();
+		if (locks != null) {
+			locks = List.copyOf(locks);
+		}
+		else if (lock != null) {
+			locks = List.of(lock);
+		}
+		else {
+			locks = List.of();
+		}
 	}
 
 	/**

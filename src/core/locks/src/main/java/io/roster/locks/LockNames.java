@@ -134,8 +134,13 @@ public final class LockNames {
 			return false;
 		}
 		for (int i = 0; i < LEASE.length(); i++) {
-			char each = text.charAt(i);
-			if ((LEASE.charAt(i) == '-') ? each != '-' : !HexFormat.isHexDigit(each)) {
+			char character = text.charAt(i);
+			if (LEASE.charAt(i) == '-') {
+				if (character != '-') {
+					return false;
+				}
+			}
+			else if (!HexFormat.isHexDigit(character)) {
 				return false;
 			}
 		}

@@ -167,7 +167,10 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 				"select " + this.tokenColumn + " from " + this.table + " where " + this.keyColumn + " = ?" + lock)) {
 			select.setObject(1, key);
 			try (ResultSet rows = select.executeQuery()) {
-				return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
+				if (!rows.next()) {
+					return OptionalLong.empty();
+				}
+				return OptionalLong.of(rows.getLong(1));
 			}
 		}
 	}

@@ -94,7 +94,10 @@ public final class FencingGuard {
 	 * @throws SQLException if the database reports an error
 	 */
 	public static String ddl(Connection connection) throws SQLException {
-		return isMySql(connection) ? script("schema-mysql.sql") : ddl();
+		if (isMySql(connection)) {
+			return script("schema-mysql.sql");
+		}
+		return ddl();
 	}
 
 	/**
@@ -192,7 +195,9 @@ public final class FencingGuard {
 		if (isMySql(connection)) {
 			// Locks the row and leaves it unchanged, so a plain read shows the snapshot.
 			raiseInMySql(connection, resource, 0);
-			if (!lastToken(connection, resource).equals(this.row.lastToken(connection, resource, SHARE_LOCK))) {
+			OptionalLong snapshotToken = lastToken(connection, resource);
+			OptionalLong currentToken = this.row.lastToken(connection, resource, SHARE_LOCK);
+			if (!snapshotToken.equals(currentToken)) {
 				throw new SQLTransactionRollbackException(resource + " was written after the snapshot", "40001");
 			}
 		}

@@ -39,8 +39,11 @@ public final class InMemoryFencingGuard {
 	 * @return the token, or empty if the resource was never written
 	 */
 	public OptionalLong lastToken(String resource) {
-		Resource known = this.resources.get(resource);
-		return (known != null) ? known.lastToken() : OptionalLong.empty();
+		Resource state = this.resources.get(resource);
+		if (state == null) {
+			return OptionalLong.empty();
+		}
+		return state.lastToken();
 	}
 
 	/**

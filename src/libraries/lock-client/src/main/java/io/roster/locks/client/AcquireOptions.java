@@ -50,7 +50,9 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 		if (maxWait.isNegative()) {
 			throw new IllegalArgumentException("maxWait must not be negative, not " + maxWait);
 		}
-		maxWait = (maxWait.compareTo(FOREVER) > 0) ? FOREVER : maxWait;
+		if (maxWait.compareTo(FOREVER) > 0) {
+			maxWait = FOREVER;
+		}
 		metadata = Map.copyOf(metadata);
 	}
 

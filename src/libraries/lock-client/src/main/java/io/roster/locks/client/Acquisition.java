@@ -78,7 +78,11 @@ final class Acquisition {
 	 * @return a future that completes when the release has finished
 	 */
 	CompletableFuture<?> abort(RuntimeException reason) {
-		return this.result.completeExceptionally(reason) ? giveUp() : CompletableFuture.completedFuture(null);
+		boolean aborted = this.result.completeExceptionally(reason);
+		if (!aborted) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return giveUp();
 	}
 
 	/**
@@ -145,10 +149,12 @@ final class Acquisition {
 	 */
 	private void refused(Answer answer) {
 		boolean isConflict = answer.status() == Answer.CONFLICT;
-		if (this.isQueued || ((isConflict || answer.isLater()) && this.calls.mayHavePlace())) {
+		boolean mayBeQueued = (isConflict || answer.isLater()) && this.calls.mayHavePlace();
+		if (this.isQueued || mayBeQueued) {
 			var unused = this.calls.release();
 		}
-		if (!isConflict || !answer.problem(Answer.LOCK_HELD)) {
+		boolean isHeldByOther = isConflict && answer.problem(Answer.LOCK_HELD);
+		if (!isHeldByOther) {
 			throw answer.refused();
 		}
 		this.result.complete(Optional.empty());

@@ -68,8 +68,10 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 				throw new CompletionException(new IOException("it answered " + status + " without JSON", ex));
 			}
 		}
-		// The other form of the header, a date, would need a clock in common.
-		return new Answer(status, body, sentAt, retryAfter.matches("\\d{1,4}") ? Integer.parseInt(retryAfter) : 0);
+		// The date form of the header is ignored, because it requires synchronized
+		// clocks.
+		int retryAfterSeconds = retryAfter.matches("\\d{1,4}") ? Integer.parseInt(retryAfter) : 0;
+		return new Answer(status, body, sentAt, retryAfterSeconds);
 	}
 
 	/**
@@ -117,8 +119,10 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 	 * token, and therefore does not come from a lock service
 	 */
 	long fencingToken() {
+		boolean held = text("state").equals(LeaseState.HELD.name());
+		String token = held ? text("fencingToken") : "";
 		try {
-			return Long.parseLong(text("state").equals(LeaseState.HELD.name()) ? text("fencingToken") : "");
+			return Long.parseLong(token);
 		}
 		catch (NumberFormatException ex) {
 			throw new LockUnavailableException("the answer does not come from a lock service: " + this.body, ex);
@@ -138,7 +142,8 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 	 * otherwise the problem detail.
 	 */
 	String explanation() {
-		return text("reason").isEmpty() ? text("detail") : text("reason");
+		String reason = text("reason");
+		return reason.isEmpty() ? text("detail") : reason;
 	}
 
 	/**
@@ -162,14 +167,26 @@ record Answer(int status, Json body, long sentAt, int retryAfter) {
 	 */
 	LockException refused() {
 		String title = (this.status + " " + text("title")).strip();
-		String detail = text("detail").isEmpty() ? this.body.toString() : text("detail");
-		String message = "the lock service refused with %s: %s".formatted(title,
-				this.body.isMissing() ? "it gave no reason, so it may be another server" : detail);
+		String message = "the lock service refused with %s: %s".formatted(title, describeRefusal());
 		if (problem(DEADLOCK)) {
 			return new DeadlockException(message);
 		}
-		return isDenied(this.status) ? new LockAccessDeniedException(this.status, message)
-				: new LockRefusedException(this.status, message);
+		if (isDenied(this.status)) {
+			return new LockAccessDeniedException(this.status, message);
+		}
+		return new LockRefusedException(this.status, message);
+	}
+
+	/**
+	 * Returns the problem detail, the whole body if it has no detail, or a hint if there
+	 * is no body.
+	 */
+	private String describeRefusal() {
+		if (this.body.isMissing()) {
+			return "it gave no reason, so it may be another server";
+		}
+		String detail = text("detail");
+		return detail.isEmpty() ? this.body.toString() : detail;
 	}
 
 }

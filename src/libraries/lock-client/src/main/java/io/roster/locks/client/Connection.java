@@ -236,15 +236,26 @@ final class Connection implements WebSocket.Listener {
 			end((sent) -> true, Connection::timeOut);
 			abort();
 		}
-		else if (ping == null && this.calls.values()
-			.stream()
-			.anyMatch((sent) -> silent || (sent.isOverdue(now) && sent.received == messages))) {
-			// Nothing has come since. Either the replica waits for ZooKeeper, or the
-			// connection is dead.
+		else if (ping == null && hasStalledCall(silent, now, messages)) {
+			// Either the replica is waiting for ZooKeeper, or the connection is dead.
 			CompletableFuture<?> unused = ping();
 		}
 		end((sent) -> sent.isOverdue(now), Connection::timeOut);
 		watch();
+	}
+
+	/**
+	 * Returns whether a call is pending on a silent connection, or has become overdue
+	 * without any message arriving since it was sent.
+	 */
+	private boolean hasStalledCall(boolean silent, long now, long receivedCount) {
+		for (Sent sent : this.calls.values()) {
+			boolean overdueWithoutTraffic = sent.isOverdue(now) && sent.received == receivedCount;
+			if (silent || overdueWithoutTraffic) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static void timeOut(Sent sent) {
@@ -377,11 +388,13 @@ final class Connection implements WebSocket.Listener {
 			return;
 		}
 		Sent sent = this.calls.remove(answer.field("id").number());
-		// Otherwise nobody waits for it any more.
-		if (sent != null) {
-			sent.answer.complete(new Answer((int) answer.field("status").number(), answer.field("body"), sent.at,
-					(int) answer.field("retryAfter").number()));
+		if (sent == null) {
+			// The caller is no longer waiting for this response.
+			return;
 		}
+		int status = (int) answer.field("status").number();
+		int retryAfter = (int) answer.field("retryAfter").number();
+		sent.answer.complete(new Answer(status, answer.field("body"), sent.at, retryAfter));
 	}
 
 	@Override

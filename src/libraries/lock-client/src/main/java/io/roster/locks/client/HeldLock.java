@@ -225,8 +225,10 @@ public final class HeldLock implements AutoCloseable {
 	 * for the refusal.
 	 */
 	private LockException notRenewed(Answer answer) {
-		return (answer.status() == Answer.OK || answer.status() == Answer.GONE) ? this.calls.lost(answer)
-				: answer.refused();
+		if (answer.status() == Answer.OK || answer.status() == Answer.GONE) {
+			return this.calls.lost(answer);
+		}
+		return answer.refused();
 	}
 
 	/**
@@ -264,8 +266,9 @@ public final class HeldLock implements AutoCloseable {
 	 * as lost and released
 	 */
 	private synchronized boolean extended(Duration newTtl, Answer answer) {
-		boolean anew = answer.status() == Answer.OK && answer.fencingToken() != this.fencingToken;
-		if (anew || (answer.status() == Answer.CONFLICT && answer.problem(Answer.LOCK_HELD))) {
+		boolean grantedAgain = answer.status() == Answer.OK && answer.fencingToken() != this.fencingToken;
+		boolean heldByOther = answer.status() == Answer.CONFLICT && answer.problem(Answer.LOCK_HELD);
+		if (grantedAgain || heldByOther) {
 			if (isHeld()) {
 				lose(Reason.GONE, "the lease was already gone when a longer TTL was requested");
 			}
@@ -329,8 +332,8 @@ public final class HeldLock implements AutoCloseable {
 			return false;
 		}
 		if (answer.status() == Answer.GONE) {
-			boolean revoked = answer.problem(Answer.REVOKED);
-			lose(revoked ? Reason.REVOKED : Reason.GONE, answer.explanation());
+			Reason reason = answer.problem(Answer.REVOKED) ? Reason.REVOKED : Reason.GONE;
+			lose(reason, answer.explanation());
 		}
 		if (answer.status() != Answer.OK) {
 			// Credentials may be corrected before the deadline.
@@ -430,9 +433,15 @@ public final class HeldLock implements AutoCloseable {
 		this.closed = true;
 		if (this.release == null) {
 			boolean isKept = this.keptUntil - this.calls.now() > 0;
-			// In this order, so that a client that is closed now knows of it. A renewal
-			// that comes in between finds this closed.
-			this.release = isKept ? this.calls.endAt(this.fencingToken, this.keptUntil) : this.calls.release();
+			// Start the release before the callbacks unregister this lock, so that a
+			// client that is closed concurrently waits for the release. A renewal that
+			// runs in between finds this lock closed.
+			if (isKept) {
+				this.release = this.calls.endAt(this.fencingToken, this.keptUntil);
+			}
+			else {
+				this.release = this.calls.release();
+			}
 			over();
 		}
 		return this.release;
@@ -458,7 +467,10 @@ public final class HeldLock implements AutoCloseable {
 		if (isHeld()) {
 			lose(Reason.CLIENT_CLOSED, "the client was closed");
 		}
-		return this.calls.options().renewed() ? giveBack() : CompletableFuture.completedFuture(null);
+		if (!this.calls.options().renewed()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return giveBack();
 	}
 
 	@Override

@@ -28,8 +28,11 @@ record Json(@Nullable Object value) {
 	 * @throws IllegalArgumentException if the text is not JSON
 	 */
 	static Json read(String json) {
+		if (json.isBlank()) {
+			return MISSING;
+		}
 		try {
-			return json.isBlank() ? MISSING : new Json(JsonReader.read(json));
+			return new Json(JsonReader.read(json));
 		}
 		catch (StackOverflowError ex) {
 			throw new IllegalArgumentException("this is not JSON: it is nested too deeply for this thread's stack", ex);
@@ -56,7 +59,10 @@ record Json(@Nullable Object value) {
 	 * {@code null}, or if this value is not an object.
 	 */
 	Json field(String name) {
-		Object field = (this.value instanceof Map<?, ?> fields) ? fields.get(name) : null;
+		if (!(this.value instanceof Map<?, ?> fields)) {
+			return MISSING;
+		}
+		Object field = fields.get(name);
 		return (field != null) ? new Json(field) : MISSING;
 	}
 
@@ -64,7 +70,10 @@ record Json(@Nullable Object value) {
 	 * Returns the elements of this array, or an empty list if this value is not an array.
 	 */
 	List<Json> elements() {
-		return (this.value instanceof List<?> array) ? array.stream().map(Json::new).toList() : List.of();
+		if (this.value instanceof List<?> array) {
+			return array.stream().map(Json::new).toList();
+		}
+		return List.of();
 	}
 
 	/**
@@ -83,7 +92,10 @@ record Json(@Nullable Object value) {
 	 * value is not a number.
 	 */
 	long number() {
-		return (this.value instanceof Numeral number) ? (long) Double.parseDouble(number.text()) : 0;
+		if (this.value instanceof Numeral number) {
+			return (long) Double.parseDouble(number.text());
+		}
+		return 0;
 	}
 
 	@Override

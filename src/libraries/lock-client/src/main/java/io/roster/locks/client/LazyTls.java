@@ -47,7 +47,7 @@ final class LazyTls extends SSLContextSpi {
 			return SSLContext.getDefault();
 		}
 		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("the default SSLContext of this application cannot be had", ex);
+			throw new IllegalStateException("the default SSLContext of this application is not available", ex);
 		}
 	}
 

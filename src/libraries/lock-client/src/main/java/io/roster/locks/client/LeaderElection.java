@@ -155,7 +155,7 @@ public final class LeaderElection implements AutoCloseable {
 		}
 		catch (RuntimeException | Error ex) {
 			if (!this.troubled && !this.client.isClosed()) {
-				log.warn("Cannot take part in the election of {}, and tries again: {}", this.lock, ex.getMessage());
+				log.warn("Cannot take part in the election of {}, and will retry: {}", this.lock, ex.getMessage());
 			}
 			this.troubled = true;
 			pause();

@@ -138,7 +138,9 @@ final class LeaseCalls {
 	CompletableFuture<Answer> acquire(long waitUntil, long giveUpAt) {
 		return this.client.replicas().send(() -> {
 			this.acquires.incrementAndGet();
-			return put(this.ttl, shorter(until(waitUntil), shorter(this.ttl.dividedBy(2), LONGEST_CALL)), null);
+			Duration maxWaitPerCall = shorter(this.ttl.dividedBy(2), LONGEST_CALL);
+			Duration wait = shorter(until(waitUntil), maxWaitPerCall);
+			return put(this.ttl, wait, null);
 		}, giveUpAt);
 	}
 
@@ -188,8 +190,10 @@ final class LeaseCalls {
 			body.put("fencingToken", fencingToken);
 		}
 		Duration timeout = wait.plus(this.client.answerTimeout());
-		return this.several ? new Request("POST", SEVERAL, Json.write(body), timeout)
-				: new Request("PUT", path(""), Json.write(body), timeout);
+		if (this.several) {
+			return new Request("POST", SEVERAL, Json.write(body), timeout);
+		}
+		return new Request("PUT", path(""), Json.write(body), timeout);
 	}
 
 	/**
@@ -209,9 +213,11 @@ final class LeaseCalls {
 	 */
 	CompletableFuture<Answer> renew(long fencingToken, long giveUpAt) {
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken)));
-		Duration part = this.ttl.dividedBy(ANSWERS_PER_TTL);
-		Duration timeout = shorter((part.compareTo(SHORTEST_ANSWER) < 0) ? SHORTEST_ANSWER : part,
-				this.client.answerTimeout());
+		Duration timeout = this.ttl.dividedBy(ANSWERS_PER_TTL);
+		if (timeout.compareTo(SHORTEST_ANSWER) < 0) {
+			timeout = SHORTEST_ANSWER;
+		}
+		timeout = shorter(timeout, this.client.answerTimeout());
 		Request renewal = new Request("POST", path("/renew"), body, timeout);
 		return this.client.replicas().send(() -> renewal, giveUpAt);
 	}
@@ -259,15 +265,25 @@ final class LeaseCalls {
 		CompletableFuture<Answer> sent = this.client.replicas().send(() -> lastRenewal(fencingToken, time), time);
 		this.client.releasing(sent);
 		return sent.handle((answer, failure) -> {
-			boolean ends = answer != null && (answer.status() == Answer.OK
-					|| (answer.status() == Answer.GONE && !answer.problem(Answer.REVOKED)));
-			if (!ends) {
+			if (answer == null || !confirmsEnd(answer)) {
 				this.client.after(until(time), () -> {
 					var unused = release();
 				});
 			}
 			return true;
 		});
+	}
+
+	/**
+	 * Returns whether the response to a final renewal shows that no release is needed,
+	 * because the renewal was accepted or the lease no longer exists. A revoked lease
+	 * still exists.
+	 */
+	private static boolean confirmsEnd(Answer answer) {
+		if (answer.status() == Answer.GONE) {
+			return !answer.problem(Answer.REVOKED);
+		}
+		return answer.status() == Answer.OK;
 	}
 
 	/**
@@ -305,7 +321,7 @@ final class LeaseCalls {
 			Thread.currentThread().interrupt();
 		}
 		catch (TimeoutException ex) {
-			log.info("The release of {} goes on in the background", what);
+			log.info("The release of {} continues in the background", what);
 		}
 		catch (ExecutionException ex) {
 			log.debug("The release of {} failed, as was reported", what, ex);
@@ -317,17 +333,29 @@ final class LeaseCalls {
 	 */
 	private void report(@Nullable Answer answer, @Nullable Throwable failure) {
 		if (answer == null || answer.status() != Answer.OK) {
-			String reason = (answer != null) ? answer.refused().getMessage() : String.valueOf(failure);
+			String reason = describeFailure(answer, failure);
 			log.warn("Lease {} of lock {} could not be released, and ends after its TTL of {}: {}", this.lease, lock(),
 					this.ttl, reason);
 		}
 	}
 
 	/**
+	 * Describes an unsuccessful call for the log: the refusal if there is a response, and
+	 * otherwise the exception.
+	 */
+	static String describeFailure(@Nullable Answer answer, @Nullable Throwable failure) {
+		if (answer != null) {
+			return String.valueOf(answer.refused().getMessage());
+		}
+		return String.valueOf(failure);
+	}
+
+	/**
 	 * Returns the URL path of this lease, followed by the given suffix.
 	 */
 	private String path(String action) {
-		return (this.several ? SEVERAL : leasesOf(this.locks.get(0))) + "/" + this.lease + action;
+		String collectionPath = this.several ? SEVERAL : leasesOf(this.locks.get(0));
+		return collectionPath + "/" + this.lease + action;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,9 +103,10 @@ public final class LockClient implements AutoCloseable {
 			.build();
 		Replica.Context context = new Replica.Context(clients.apply(workers()), workers(),
 				new BearerToken(builder.bearerToken), builder.connectTimeout, this.ticker, this::check, this::checkAll);
-		this.replicas = new Replicas(
-				builder.urls.stream().map((url) -> new Replica(url, clients.apply(Runnable::run), context)).toList(),
-				this.ticker, workers());
+		List<Replica> endpoints = builder.urls.stream()
+			.map((url) -> new Replica(url, clients.apply(Runnable::run), context))
+			.toList();
+		this.replicas = new Replicas(endpoints, this.ticker, workers());
 	}
 
 	/**
@@ -309,9 +311,9 @@ public final class LockClient implements AutoCloseable {
 		CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>() {
 			@Override
 			public boolean cancel(boolean interrupt) {
-				if (!super.cancel(interrupt) && !isCompletedExceptionally()) {
-					join().map((lock) -> LockClient.this.held.get(lock.lease().toString()))
-						.ifPresent(LockReference::weaken);
+				boolean cancelled = super.cancel(interrupt);
+				if (!cancelled && !isCompletedExceptionally()) {
+					join().ifPresent(LockClient.this::weakenReference);
 				}
 				return isCancelled();
 			}
@@ -328,6 +330,17 @@ public final class LockClient implements AutoCloseable {
 		// longer waiting.
 		unused = result.whenComplete((granted, failure) -> acquisition.cancel(true));
 		return result;
+	}
+
+	/**
+	 * Drops this client's strong reference to a lock, so that the lock is released if the
+	 * application does not refer to it either.
+	 */
+	private void weakenReference(HeldLock lock) {
+		LockReference reference = this.held.get(lock.lease().toString());
+		if (reference != null) {
+			reference.weaken();
+		}
 	}
 
 	/**
@@ -458,19 +471,26 @@ public final class LockClient implements AutoCloseable {
 		if (this.closed.getAndSet(true)) {
 			return;
 		}
-		// A listener that runs already may wait for the end of this method.
-		boolean areTold = !this.held.isEmpty() && !this.threads.areListening();
-		Stream<CompletableFuture<?>> places = this.acquisitions.stream()
-			.map((acquisition) -> acquisition.abort(closedException()));
-		Stream<CompletableFuture<?>> locks = known().map(HeldLock::closeWithClient);
-		CompletableFuture<?> released = CompletableFuture
-			.allOf(Stream.concat(places, locks).toArray(CompletableFuture[]::new));
-		CompletableFuture<?> told = areTold ? CompletableFuture.runAsync(() -> {
-			// Listeners are called one after another: this comes last.
-		}, this.threads) : released;
+		// A listener that is already running may be waiting for this method to return.
+		boolean awaitListeners = !this.held.isEmpty() && !this.threads.areListening();
+		List<CompletableFuture<?>> pending = new ArrayList<>();
+		for (Acquisition acquisition : this.acquisitions) {
+			pending.add(acquisition.abort(closedException()));
+		}
+		for (LockReference reference : this.held.values()) {
+			HeldLock lock = reference.lock();
+			if (lock != null) {
+				pending.add(lock.closeWithClient());
+			}
+		}
+		if (awaitListeners) {
+			pending.add(CompletableFuture.runAsync(() -> {
+				// Listeners are called sequentially, so this task runs after all of them.
+			}, this.threads));
+		}
 		this.threads.close();
-		CompletableFuture<?> others = CompletableFuture.allOf(this.releases.values().toArray(CompletableFuture[]::new));
-		LeaseCalls.await(CompletableFuture.allOf(released, others, told), "all locks");
+		pending.addAll(this.releases.values());
+		LeaseCalls.await(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)), "all locks");
 		this.replicas.close();
 	}
 
@@ -489,7 +509,14 @@ public final class LockClient implements AutoCloseable {
 	 * ended or revoked. Ignores a lease that this client does not hold.
 	 */
 	private void check(String lease) {
-		Optional.ofNullable(this.held.get(lease)).map(LockReference::lock).ifPresent(HeldLock::check);
+		LockReference reference = this.held.get(lease);
+		if (reference == null) {
+			return;
+		}
+		HeldLock lock = reference.lock();
+		if (lock != null) {
+			lock.check();
+		}
 	}
 
 	/**
@@ -584,8 +611,10 @@ public final class LockClient implements AutoCloseable {
 	 */
 	static RuntimeException known(@Nullable Throwable failure) {
 		Throwable cause = (failure != null) ? Replicas.cause(failure) : null;
-		return (cause instanceof LockException || cause instanceof IllegalStateException) ? (RuntimeException) cause
-				: new LockUnavailableException("the call to the lock service failed: " + cause, cause);
+		if (cause instanceof LockException || cause instanceof IllegalStateException) {
+			return (RuntimeException) cause;
+		}
+		return new LockUnavailableException("the call to the lock service failed: " + cause, cause);
 	}
 
 }

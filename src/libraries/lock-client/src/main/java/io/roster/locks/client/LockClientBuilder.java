@@ -60,7 +60,12 @@ public final class LockClientBuilder {
 			throw new InvalidUrlException(url.toString());
 		}
 		String text = url.toString();
-		this.urls.add(text.endsWith("/") ? URI.create(text.substring(0, text.length() - 1)) : url);
+		if (text.endsWith("/")) {
+			this.urls.add(URI.create(text.substring(0, text.length() - 1)));
+		}
+		else {
+			this.urls.add(url);
+		}
 		return this;
 	}
 

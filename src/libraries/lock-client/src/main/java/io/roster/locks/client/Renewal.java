@@ -158,7 +158,7 @@ final class Renewal {
 		}
 		if (!this.unanswered.getAndSet(true)) {
 			log.warn("Lock {} (lease {}) could not be renewed and is held for {} more: {}", held.lock(), held.lease(),
-					remaining, (answer != null) ? answer.refused().getMessage() : String.valueOf(failure));
+					remaining, LeaseCalls.describeFailure(answer, failure));
 		}
 		renewAfter(this.calls.ttl().dividedBy(RETRIES_PER_TTL));
 	}

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -127,10 +128,20 @@ final class Replica {
 	CompletableFuture<Answer> send(Request request, Replicas.Caller caller) {
 		String shown = this.context.token.header();
 		return onConnection(request, shown, caller)
-			.thenCompose((answer) -> (answer != null) ? CompletableFuture.completedFuture(answer)
-					: onConnection(request, shown, caller))
-			.thenCompose((answer) -> (answer != null) ? CompletableFuture.completedFuture(answer)
-					: byHttpMeanwhile(request, shown, caller));
+			.thenCompose((answer) -> resendIfUnanswered(answer, () -> onConnection(request, shown, caller)))
+			.thenCompose((answer) -> resendIfUnanswered(answer, () -> byHttpMeanwhile(request, shown, caller)));
+	}
+
+	/**
+	 * Returns the given response as a completed future, or makes the next attempt if
+	 * there is no response.
+	 */
+	private static <T extends @Nullable Answer> CompletableFuture<T> resendIfUnanswered(@Nullable T answer,
+			Supplier<CompletableFuture<T>> nextAttempt) {
+		if (answer != null) {
+			return CompletableFuture.completedFuture(answer);
+		}
+		return nextAttempt.get();
 	}
 
 	/**
@@ -141,7 +152,10 @@ final class Replica {
 	private CompletableFuture<Answer> byHttpMeanwhile(Request request, String shown, Replicas.Caller caller) {
 		boolean wasConnected = isConnected();
 		CompletableFuture<Answer> answer = byHttp(request, shown, caller);
-		return wasConnected ? answer : answer.whenComplete((answered, failure) -> tellIfConnected());
+		if (wasConnected) {
+			return answer;
+		}
+		return answer.whenComplete((answered, failure) -> tellIfConnected());
 	}
 
 	/**
@@ -150,7 +164,11 @@ final class Replica {
 	 * Requests that arrive in the meantime are coalesced.
 	 */
 	private void tellIfConnected() {
-		if (isConnected() && this.untold.getAndIncrement() == 0) {
+		if (!isConnected()) {
+			return;
+		}
+		boolean alreadyScheduled = this.untold.getAndIncrement() != 0;
+		if (!alreadyScheduled) {
 			tellSoon();
 		}
 	}
@@ -180,8 +198,12 @@ final class Replica {
 	 * connection could carry the call or the caller has given up
 	 */
 	private CompletableFuture<@Nullable Answer> onConnection(Request request, String shown, Replicas.Caller caller) {
-		return connect(shown).thenCompose((open) -> (open != null && !caller.isDone()) ? open.send(request)
-				: CompletableFuture.completedFuture(null));
+		return connect(shown).thenCompose((open) -> {
+			if (open == null || caller.isDone()) {
+				return CompletableFuture.completedFuture(null);
+			}
+			return open.send(request);
+		});
 	}
 
 	/**
@@ -204,13 +226,17 @@ final class Replica {
 				pause(null);
 			}
 		}
-		if (this.connection.isDone() && !usable && this.sockets != null
-				&& this.context.ticker.getAsLong() - this.pausedUntil >= 0) {
+		boolean needsConnection = this.connection.isDone() && !usable;
+		if (needsConnection && this.sockets != null && !isConnectingSuspended()) {
 			this.connection = open(this.sockets.newWebSocketBuilder(), shown);
 			this.soon = this.connection.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 			CompletableFuture<?> unused = this.connection.thenAccept((open) -> tellIfConnected());
 		}
 		return this.connection.isDone() ? this.connection : this.soon;
+	}
+
+	private synchronized boolean isConnectingSuspended() {
+		return this.context.ticker.getAsLong() - this.pausedUntil < 0;
 	}
 
 	/**
@@ -232,7 +258,8 @@ final class Replica {
 			.thenComposeAsync((to) -> handshake.buildAsync(to, opening), this.context.threads);
 		return socket.thenCompose(opening::opened).handle((pong, failure) -> {
 			if (pong == null) {
-				pause((failure != null) ? failure.getCause() : null);
+				Throwable cause = (failure != null) ? failure.getCause() : null;
+				pause(cause);
 				return null;
 			}
 			return opening;
@@ -246,11 +273,21 @@ final class Replica {
 	 * connection was opened but delivered no messages
 	 */
 	private synchronized void pause(@Nullable Throwable failure) {
-		boolean refused = (failure instanceof WebSocketHandshakeException answered)
-				? answered.getResponse().statusCode() < Answer.SERVER_ERROR : !(failure instanceof IOException);
-		Duration pause = refused ? AFTER_REFUSAL : AFTER_FAILURE;
+		Duration pause = isRefusal(failure) ? AFTER_REFUSAL : AFTER_FAILURE;
 		this.pausedUntil = this.context.ticker.getAsLong() + pause.toNanos();
-		log.debug("{} is asked by HTTP for {}, because it opens no connection", this.url, pause, failure);
+		log.debug("Calls to {} use HTTP for {}, because no WebSocket could be opened", this.url, pause, failure);
+	}
+
+	/**
+	 * Returns whether a failed connection attempt indicates that WebSockets are not
+	 * allowed. Only server errors and I/O errors other than a rejected handshake count as
+	 * temporary.
+	 */
+	private static boolean isRefusal(@Nullable Throwable failure) {
+		if (failure instanceof WebSocketHandshakeException handshakeFailure) {
+			return handshakeFailure.getResponse().statusCode() < Answer.SERVER_ERROR;
+		}
+		return !(failure instanceof IOException);
 	}
 
 	/**
@@ -266,11 +303,14 @@ final class Replica {
 		if (caller.isDone()) {
 			return CompletableFuture.failedFuture(new CancellationException("the caller has given up"));
 		}
+		HttpRequest.BodyPublisher requestBody = BodyPublishers.noBody();
+		if (!request.body().isEmpty()) {
+			requestBody = BodyPublishers.ofString(request.body());
+		}
 		HttpRequest.Builder sent = HttpRequest.newBuilder(URI.create(this.url + request.path()))
 			.header("Content-Type", "application/json")
 			.header("Accept", "application/json, application/problem+json")
-			.method(request.method(),
-					request.body().isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(request.body()));
+			.method(request.method(), requestBody);
 		if (!shown.isEmpty()) {
 			sent.header("Authorization", shown);
 		}

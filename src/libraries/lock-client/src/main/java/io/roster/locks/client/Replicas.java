@@ -113,8 +113,8 @@ final class Replicas {
 	 */
 	private void exchange(Attempt attempt) {
 		int index = this.current.get();
-		Asked asked = new Asked(attempt, index, this.replicas.get(Math.floorMod(index, this.replicas.size())),
-				attempt.call.get());
+		Replica replica = this.replicas.get(Math.floorMod(index, this.replicas.size()));
+		Asked asked = new Asked(attempt, index, replica, attempt.call.get());
 		CompletableFuture<?> unused = asked.replica.send(asked.request, attempt.caller)
 			.whenComplete((answer, failure) -> {
 				try {
@@ -144,16 +144,20 @@ final class Replicas {
 			return;
 		}
 		if (answer.isOutage() || answer.isEmpty()) {
-			failed(asked, "answered " + answer.status() + (answer.isEmpty() ? " without a body" : ""), null,
-					answer.retryAfter());
+			String suffix = answer.isEmpty() ? " without a body" : "";
+			failed(asked, "answered " + answer.status() + suffix, null, answer.retryAfter());
 			return;
 		}
 		if (this.reachable.compareAndSet(false, true)) {
 			log.info("The lock service answers again, at {}", asked.replica.url().getAuthority());
 		}
-		if (!answer.isLater() || !again(asked, answer.retryAfter())) {
-			asked.attempt.caller.complete(answer);
+		if (answer.isLater()) {
+			boolean retryScheduled = again(asked, answer.retryAfter());
+			if (retryScheduled) {
+				return;
+			}
 		}
+		asked.attempt.caller.complete(answer);
 	}
 
 	/**
@@ -161,7 +165,10 @@ final class Replicas {
 	 * exception itself.
 	 */
 	static Throwable cause(Throwable failure) {
-		return (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause() : failure;
+		if (failure instanceof CompletionException && failure.getCause() != null) {
+			return failure.getCause();
+		}
+		return failure;
 	}
 
 	/**
@@ -170,8 +177,10 @@ final class Replicas {
 	 * case.
 	 */
 	static String describe(Throwable failure) {
-		return (failure.getCause() instanceof UnresolvedAddressException) ? "the name of its host cannot be resolved"
-				: failure.toString();
+		if (failure.getCause() instanceof UnresolvedAddressException) {
+			return "the name of its host cannot be resolved";
+		}
+		return failure.toString();
 	}
 
 	/**
@@ -186,7 +195,8 @@ final class Replicas {
 			return;
 		}
 		int next = attempt.number + 1;
-		if (next % this.replicas.size() == 0 && this.reachable.compareAndSet(true, false)) {
+		boolean roundDone = next % this.replicas.size() == 0;
+		if (roundDone && this.reachable.compareAndSet(true, false)) {
 			log.warn("No replica of the lock service answers: {} {}", asked.replica.url().getAuthority(), what);
 		}
 		if (!again(asked, retryAfter)) {
@@ -204,8 +214,11 @@ final class Replicas {
 	 * service, whereas {@code roster.jar} listens on a different port.
 	 */
 	static String advice(URI url, @Nullable Throwable cause) {
-		return (url.toString().equals("http://127.0.0.1:8770") && cause instanceof ConnectException)
-				? ". For roster.jar, set roster.locks.client.urls=http://127.0.0.1:8760" : "";
+		boolean isDefaultUrl = url.toString().equals("http://127.0.0.1:8770");
+		if (isDefaultUrl && cause instanceof ConnectException) {
+			return ". For roster.jar, set roster.locks.client.urls=http://127.0.0.1:8760";
+		}
+		return "";
 	}
 
 	/**
@@ -219,8 +232,12 @@ final class Replicas {
 		this.current.compareAndSet(asked.index, asked.index + 1);
 		int next = asked.attempt.number + 1;
 		boolean roundDone = next % this.replicas.size() == 0;
-		return later(asked.attempt,
-				roundDone ? Backoff.afterRound(next / this.replicas.size() - 1, retryAfter) : Duration.ZERO);
+		Duration delay = Duration.ZERO;
+		if (roundDone) {
+			int round = next / this.replicas.size() - 1;
+			delay = Backoff.afterRound(round, retryAfter);
+		}
+		return later(asked.attempt, delay);
 	}
 
 	/**

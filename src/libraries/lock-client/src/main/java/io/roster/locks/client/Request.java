@@ -18,8 +18,8 @@ record Request(String method, String path, String body, Duration timeout) {
 	 * @param id the id that correlates the response with this request
 	 */
 	String toJson(long id) {
-		return "{\"id\":" + id + ",\"method\":\"" + this.method + "\",\"path\":\"" + this.path + "\""
-				+ (this.body.isEmpty() ? "" : ",\"body\":" + this.body) + "}";
+		String bodyField = this.body.isEmpty() ? "" : ",\"body\":" + this.body;
+		return "{\"id\":" + id + ",\"method\":\"" + this.method + "\",\"path\":\"" + this.path + "\"" + bodyField + "}";
 	}
 
 }

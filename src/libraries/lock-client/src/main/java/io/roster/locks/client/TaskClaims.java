@@ -143,9 +143,7 @@ public final class TaskClaims {
 				add(client, leases + own, due, RETENTION);
 				return read(client, leases, own);
 			});
-			Json winner = claims.stream()
-				.reduce((one, next) -> dueOf(next).isAfter(dueOf(one)) ? next : one)
-				.orElseThrow();
+			Json winner = findWinner(claims);
 			if (leaseOf(winner).equals(own)) {
 				// The service hides the lease ids of other principals, so their claims
 				// are left to expire.
@@ -161,8 +159,24 @@ public final class TaskClaims {
 			return false;
 		}
 		finally {
-			obsolete.forEach((lease) -> client.releasing(send(client, "DELETE", leases + lease, "")));
+			for (String lease : obsolete) {
+				client.releasing(send(client, "DELETE", leases + lease, ""));
+			}
 		}
+	}
+
+	/**
+	 * Returns the first of the claims with the latest due time.
+	 * @param claims at least one claim, in queue order
+	 */
+	private static Json findWinner(List<Json> claims) {
+		Json winner = claims.get(0);
+		for (Json claim : claims.subList(1, claims.size())) {
+			if (dueOf(claim).isAfter(dueOf(winner))) {
+				winner = claim;
+			}
+		}
+		return winner;
 	}
 
 	/**
