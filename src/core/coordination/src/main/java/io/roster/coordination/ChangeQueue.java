@@ -18,15 +18,17 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the events of a mirror that is in sync, in the order of their transactions. An
- * event says that a znode was created or written, the queue reads the znode, and the
- * mirror publishes the change. While an event waits for its read, the events behind it
- * wait too. A deletion needs no read, and neither does any event of a mirror without
- * data. Guarded by the mirror's lock.
+ * Applies watch events, in transaction order, to a mirror that is in sync. Guarded by the
+ * mirror's lock.
  * <p>
- * Events of servers older than 3.9 have no zxid; what it would have been is read from the
- * node, or after a deletion from its parent. Meanwhile a revision that is used only once
- * stands in for it.
+ * When an event reports that a znode was created or written, the queue reads the znode
+ * and the mirror then publishes the change. An event that waits for its read holds back
+ * all later events. Deletions need no read, and neither do the events of a mirror without
+ * data.
+ * <p>
+ * Servers older than 3.9 send events without a zxid. In that case, the zxid is read from
+ * the node, or from its parent after a deletion. Until then, the snapshot has a unique
+ * placeholder revision.
  */
 final class ChangeQueue {
 
@@ -36,16 +38,25 @@ final class ChangeQueue {
 
 	private final Deque<Change> waiting = new ArrayDeque<>();
 
-	/** How many deletions of a path wait. */
+	/**
+	 * The number of queued deletions, by path.
+	 */
 	private final Map<String, Integer> deletions = new HashMap<>();
 
-	/** By path, the changes that wait and have a read of their own. */
+	/**
+	 * The queued changes that require a read of their node's data, by path.
+	 */
 	private final Map<String, List<Change>> reads = new HashMap<>();
 
-	/** The nodes that were written, and deleted before the data could be read. */
+	/**
+	 * The paths of nodes that were written and then deleted before the data could be
+	 * read.
+	 */
 	private final Set<String> finalWrites = new HashSet<>();
 
-	/** Reads that complete what has been published already. */
+	/**
+	 * The number of pending reads that fetch the zxid of an already published change.
+	 */
 	private int completions;
 
 	ChangeQueue(SubtreeWatch watch, SubtreeMirror mirror) {
@@ -53,15 +64,24 @@ final class ChangeQueue {
 		this.mirror = mirror;
 	}
 
+	/**
+	 * Returns whether no change is queued and no zxid lookup is pending.
+	 */
 	boolean idle() {
 		return this.waiting.isEmpty() && this.completions == 0;
 	}
 
-	/** The nodes whose changes wait. */
+	/**
+	 * Returns the paths of the queued changes.
+	 */
 	Stream<String> paths() {
 		return this.waiting.stream().map((change) -> change.path);
 	}
 
+	/**
+	 * Queues a watch event, starts any read that the event requires, and publishes the
+	 * changes that are ready.
+	 */
 	void event(EventType type, String path, long zxid) {
 		boolean readsData = this.watch.reads(path);
 		Change change = new Change(type, path, zxid, readsData, this.mirror.publicationDelays().now());
@@ -92,8 +112,8 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * Runs a step when all changes that wait now are published, or the connection is
-	 * lost.
+	 * Runs the given step once all currently queued changes have been published, or when
+	 * the connection is lost. Runs the step immediately if the queue is empty.
 	 */
 	void afterWaiting(Runnable step) {
 		Change last = this.waiting.peekLast();
@@ -105,7 +125,11 @@ final class ChangeQueue {
 		}
 	}
 
-	/** The connection is lost: perhaps because of a read in flight. */
+	/**
+	 * Handles the loss of the connection. Runs the steps that wait for queued changes,
+	 * and marks the nodes being read as suspects, because an oversized response may have
+	 * caused the loss.
+	 */
 	void lost() {
 		this.waiting.forEach((change) -> change.next.forEach(Runnable::run));
 		List<String> reading = this.waiting.stream().filter((each) -> each.reading).map((each) -> each.path).toList();
@@ -113,8 +137,9 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * What is read of a node whose deletion waits behind is not published, so that the
-	 * deletion need not wait for it. Where the event has no zxid the read tells it.
+	 * Resolves the queued changes of a deleted node without waiting for their reads. The
+	 * data would not be published anyway, so it need not delay the deletion. A change
+	 * without a zxid keeps waiting, because its read supplies the zxid.
 	 */
 	private void overtakeReads(String path) {
 		for (Change change : this.reads.getOrDefault(path, List.of())) {
@@ -125,8 +150,9 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * A deregistration writes and deletes the znode in one transaction. Both events have
-	 * come before this step runs, so the read is spared.
+	 * Reads the changed node, unless a later deletion has already resolved the change.
+	 * This saves the read for a deregistration, which writes and deletes the znode in one
+	 * transaction: both events arrive before this method runs.
 	 */
 	private void readUnlessOvertaken(Change change) {
 		if (!change.resolved) {
@@ -134,6 +160,11 @@ final class ChangeQueue {
 		}
 	}
 
+	/**
+	 * Reads the changed node asynchronously and resolves the change. If the node was too
+	 * large for a response when last seen, checks its size first, and resolves the change
+	 * without data if the node is still too large.
+	 */
 	private void read(Change change) {
 		Stat stat = Node.statOf(this.mirror.snapshot().find(change.path));
 		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.watch.maxAnswerBytes()) {
@@ -150,6 +181,11 @@ final class ChangeQueue {
 		});
 	}
 
+	/**
+	 * Requests the node's data, then resolves the change and publishes the changes that
+	 * are ready. If access is denied, the change resolves to a node without stat and
+	 * data.
+	 */
 	private void readData(Change change) {
 		change.reading = true;
 		this.watch.handle()
@@ -167,6 +203,11 @@ final class ChangeQueue {
 			}, Code.NONODE, Code.NOAUTH), null);
 	}
 
+	/**
+	 * Requests the stat of a node, passes it to the callback, and then publishes the
+	 * changes that are ready. The stat is {@code null} if the node is missing or access
+	 * is denied.
+	 */
 	private void stat(String path, Consumer<@Nullable Stat> then) {
 		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.takeAnswer(rc, () -> {
 			then.accept(stat);
@@ -174,7 +215,10 @@ final class ChangeQueue {
 		}, Code.NONODE, Code.NOAUTH), null);
 	}
 
-	/** Publishes all changes up to the first that waits for its read. */
+	/**
+	 * Removes and publishes all changes up to the first one that still waits for its
+	 * read, then runs the steps that waited for those changes.
+	 */
 	private void publishResolved() {
 		List<NodeChange> changes = new ArrayList<>();
 		List<Runnable> next = new ArrayList<>();
@@ -202,6 +246,9 @@ final class ChangeQueue {
 		next.forEach(Runnable::run);
 	}
 
+	/**
+	 * Removes the given change from {@link #reads}.
+	 */
 	private void forgetRead(Change change) {
 		this.reads.computeIfPresent(change.path, (path, changes) -> {
 			changes.remove(change);
@@ -209,23 +256,30 @@ final class ChangeQueue {
 		});
 	}
 
+	/**
+	 * Returns the revision for the next snapshot: the newest zxid if the events had zxids
+	 * or the queue is idle, and otherwise a unique placeholder.
+	 */
 	private long revision(boolean hasZxid) {
 		return (hasZxid || idle()) ? this.mirror.newestZxid() : this.mirror.standInRevision();
 	}
 
-	/** Puts a change into the snapshot, and notes what the listeners are told. */
+	/**
+	 * Returns the snapshot with the given change applied, and adds the resulting
+	 * notifications for listeners to {@code changes}.
+	 */
 	private TreeSnapshot apply(Change change, TreeSnapshot tree, List<NodeChange> changes) {
 		Node known = tree.find(change.path);
 		if (change.isDeletion()) {
 			return applyDeletion(change, known, tree, changes);
 		}
 		if (!change.readsData && this.watch.reads(change.path)) {
-			// Its part was asked for meanwhile, and the node is read with that.
+			// The node's part has been requested since, and the node is read with it.
 			return tree;
 		}
 		Node now = change.readsData ? change.node : change.named(known);
 		if (now == null || this.deletions.containsKey(change.path)) {
-			// The node is gone again. Its later events follow in this queue.
+			// The node has been deleted since. Its later events follow in this queue.
 			if (change.type == EventType.NodeDataChanged && known != null) {
 				this.finalWrites.add(change.path);
 			}
@@ -233,7 +287,7 @@ final class ChangeQueue {
 		}
 		if (known != null && known.isSameAs(now)) {
 			if (change.readsData && now.stat() == null) {
-				// Refused, which is no news of a node: SubtreeReader keeps it, too.
+				// Access was denied. Keep the last known state, as SubtreeReader does.
 				this.mirror.retry().keepsOldData(known);
 				return tree;
 			}
@@ -251,6 +305,11 @@ final class ChangeQueue {
 		return tree.with(now);
 	}
 
+	/**
+	 * Returns the snapshot without the deleted node, and adds the deletion to
+	 * {@code changes}. Ignores the deletion if the node is unknown or was created after
+	 * the deletion.
+	 */
 	private TreeSnapshot applyDeletion(Change change, @Nullable Node known, TreeSnapshot tree,
 			List<NodeChange> changes) {
 		this.deletions.computeIfPresent(change.path, (path, count) -> (count > 1) ? count - 1 : null);
@@ -263,7 +322,11 @@ final class ChangeQueue {
 		return tree.without(change.path);
 	}
 
-	/** Learns after its publication what the event of an old server did not say. */
+	/**
+	 * Looks up the zxid that is missing from an old server's event, without delaying the
+	 * publication of the change. Reads the stat of the node, or of its parent after a
+	 * deletion, and then publishes the updated node and revision.
+	 */
 	private void complete(Change change) {
 		this.completions++;
 		String path = change.isDeletion() ? Paths.parent(change.path) : change.path;
@@ -284,11 +347,18 @@ final class ChangeQueue {
 		});
 	}
 
-	/** The next reading of everything sees no write of a node that it leaves out. */
+	/**
+	 * Returns the node's zxid that counts for the mirror's revision. This is the mzxid,
+	 * or the czxid if only the node's name is kept, because the next full read would not
+	 * see the writes to such a node.
+	 */
 	private long newest(String path, Stat stat) {
 		return this.watch.keepsOnlyName(path) ? stat.getCzxid() : stat.getMzxid();
 	}
 
+	/**
+	 * A queued watch event. The change is resolved once it no longer waits for a read.
+	 */
 	private static final class Change {
 
 		private final EventType type;
@@ -301,7 +371,9 @@ final class ChangeQueue {
 
 		private final long receivedAt;
 
-		/** What waits until this change is published. */
+		/**
+		 * The steps to run once this change has been published.
+		 */
 		private final List<Runnable> next = new ArrayList<>(0);
 
 		private long zxid;
@@ -325,16 +397,28 @@ final class ChangeQueue {
 			return this.type == EventType.NodeDeleted;
 		}
 
+		/**
+		 * Returns the event's zxid if the event is a creation and has a zxid, and
+		 * otherwise {@link Node#UNKNOWN}.
+		 */
 		long createdAt() {
 			return (this.type == EventType.NodeCreated && this.hasZxid) ? this.zxid : Node.UNKNOWN;
 		}
 
-		/** The node as the event alone tells it. */
+		/**
+		 * Creates a node without stat and data from the event alone. For a write, the
+		 * czxid comes from the known node.
+		 */
 		Node named(@Nullable Node known) {
 			long czxid = (this.type == EventType.NodeDataChanged && known != null) ? known.czxid() : createdAt();
 			return new Node(this.path, czxid, null, null);
 		}
 
+		/**
+		 * Marks this change as ready to publish. If the event had no zxid, takes the zxid
+		 * from the node's stat.
+		 * @param node the node that was read, or {@code null} if it no longer exists
+		 */
 		void resolve(@Nullable Node node) {
 			Stat stat = Node.statOf(node);
 			long learned = 0;
@@ -344,6 +428,10 @@ final class ChangeQueue {
 			resolve(node, learned);
 		}
 
+		/**
+		 * Marks this change as ready to publish, using the given zxid only if the event
+		 * had none.
+		 */
 		void resolve(@Nullable Node node, long learned) {
 			this.node = node;
 			this.zxid = this.hasZxid ? this.zxid : learned;

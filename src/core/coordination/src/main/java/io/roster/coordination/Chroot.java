@@ -13,9 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The path behind the addresses of a connect string, such as {@code /team-a} in
- * {@code host:2181/team-a}. As long as it does not exist the ensemble answers every
- * request with NoNode, so it is created, by a client that does not have it.
+ * The chroot path at the end of a connect string, such as {@code /team-a} in
+ * {@code host:2181/team-a}. While that path does not exist, every request fails with
+ * {@code NoNode}. This class therefore creates the path, using a temporary client without
+ * the chroot.
  */
 final class Chroot {
 
@@ -26,14 +27,17 @@ final class Chroot {
 	private final Coordination coordination;
 
 	/**
-	 * Does nothing yet.
-	 * @param coordination gives the connect string, the users and the settings for TLS
+	 * Creates an instance for the given connection.
+	 * @param coordination the source of the connect string, credentials and TLS settings
 	 */
 	Chroot(Coordination coordination) {
 		this.coordination = coordination;
 	}
 
-	/** What the ensemble puts in front of the client's paths: empty for nothing. */
+	/**
+	 * Returns the chroot path that prefixes all of the client's paths, or an empty string
+	 * if there is none.
+	 */
 	String path() {
 		String chroot = new ConnectStringParser(connectString()).getChrootPath();
 		return (chroot != null) ? chroot : "";
@@ -44,21 +48,25 @@ final class Chroot {
 	}
 
 	/**
-	 * Creates the path, persistent and with its parents, if the ensemble does not have
-	 * it. Does not block.
+	 * Creates the chroot and its parents as persistent nodes if the chroot is missing.
+	 * Does not block.
 	 */
 	void ensure() {
 		ZooKeeper handle = path().isEmpty() ? null : this.coordination.currentHandle();
 		if (handle != null) {
 			handle.exists("/", false, (rc, path, context, stat) -> {
 				if (Code.get(rc) == Code.NONODE) {
-					// On a thread of its own, because it waits for answers.
+					// Use a separate thread, because the creation blocks.
 					new DaemonThreads("roster-chroot").newThread(this::create).start();
 				}
 			}, null);
 		}
 	}
 
+	/**
+	 * Creates the chroot through a temporary client, blocking until done. Logs a failure
+	 * instead of throwing it.
+	 */
 	private void create() {
 		String connectString = connectString();
 		int end = connectString.indexOf('/');

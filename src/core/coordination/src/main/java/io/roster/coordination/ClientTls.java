@@ -12,22 +12,21 @@ import org.apache.zookeeper.Version;
 import org.apache.zookeeper.common.X509Util;
 
 /**
- * Encrypts the connections of a client of ZooKeeper. The client checks that the
- * certificate of the server names the host of the connect string. Other clients of the
- * process are not changed.
+ * TLS settings for a ZooKeeper client. The client verifies that the server's certificate
+ * matches the host in the connect string. Other clients in the process are not affected.
  *
- * @param contexts gives the keys and the trusted certificates. It is asked for each new
- * connection, on a thread of the client, and so may return newer ones: the session goes
- * on. Mutual TLS needs a key
- * @param protocols the TLS versions that are allowed; empty for those of the JVM
- * @param ciphers the cipher suites that are allowed; empty for those of the JVM
- * @param setting where the operator finds these settings, for messages such as "Correct
- * the trusted certificates of …"
+ * @param contexts the supplier of the keys and trusted certificates. It is called on a
+ * client thread for each new connection, so certificates can be renewed without ending
+ * the session. Mutual TLS requires a key
+ * @param protocols the allowed TLS versions, or an empty list for the JVM's defaults
+ * @param ciphers the allowed cipher suites, or an empty list for the JVM's defaults
+ * @param setting a description of where these settings are configured, for messages such
+ * as "Correct the trusted certificates of …"
  */
 public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, List<String> ciphers, String setting) {
 
 	/**
-	 * Copies the lists.
+	 * Creates settings with immutable copies of the given lists.
 	 */
 	public ClientTls {
 		Objects.requireNonNull(contexts);
@@ -36,8 +35,9 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	}
 
 	/**
-	 * With the protocols and cipher suites of the JVM.
-	 * @param contexts gives the keys and the trusted certificates for each connection
+	 * Creates settings that use the JVM's default protocols and cipher suites.
+	 * @param contexts the supplier of the keys and trusted certificates for each
+	 * connection
 	 * @return the settings
 	 */
 	public static ClientTls of(Supplier<SSLContext> contexts) {
@@ -45,18 +45,22 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	}
 
 	/**
-	 * Lets a client connect by TLS. Keeps the other settings of the builder's
-	 * {@code ZKClientConfig}, if it has one.
-	 * @param builder a client that has not been built
-	 * @throws IllegalStateException if the version of ZooKeeper's client takes no
-	 * {@code SSLContext}
+	 * Configures a client to connect over TLS. If the builder already has a
+	 * {@code ZKClientConfig}, its other settings are retained.
+	 * @param builder the builder of the client
+	 * @throws IllegalStateException if this version of ZooKeeper's client does not accept
+	 * an {@code SSLContext}
 	 */
 	public void applyTo(CuratorFrameworkFactory.Builder builder) {
 		requireSupport();
 		builder.zkClientConfig(new TlsClientConfig(this, builder.getZkClientConfig()));
 	}
 
-	/** Older clients would ignore the context, and trust the JVM's certificates. */
+	/**
+	 * Throws an exception if ZooKeeper's client is too old to accept an
+	 * {@code SSLContext}. Such a client would ignore the context and trust the JVM's
+	 * certificates.
+	 */
 	private static void requireSupport() {
 		if (Stream.of(X509Util.class.getDeclaredMethods())
 			.noneMatch((method) -> method.getName().equals("loadSuppliedSSLContext"))) {

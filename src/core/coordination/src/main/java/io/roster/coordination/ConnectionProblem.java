@@ -24,9 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out why a client gets no connection although servers listen: TLS on one side
- * alone, or a certificate. ZooKeeper's client does not tell. So this opens a connection
- * of its own to each server, and blocks for some seconds if the servers are silent.
+ * Diagnoses why a client cannot connect although the servers are listening: only one side
+ * uses TLS, or a certificate is rejected.
+ * <p>
+ * ZooKeeper's client does not report the cause, so this class opens its own connection to
+ * each server. The diagnosis blocks for several seconds if the servers do not respond.
  */
 public final class ConnectionProblem {
 
@@ -34,7 +36,10 @@ public final class ConnectionProblem {
 
 	private static final int TIMEOUT = 2_000;
 
-	/** "This ZooKeeper instance is not currently serving requests". */
+	/**
+	 * The first character of the response "This ZooKeeper instance is not currently
+	 * serving requests".
+	 */
 	private static final char NOT_SERVING = 'T';
 
 	private static final String SETTING = "roster.zookeeper.ssl.bundle";
@@ -49,11 +54,11 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Asks the servers one after the other, until one has a problem with TLS.
-	 * @param connectString the servers
-	 * @param tls how the client encrypts its connections; {@code null} if it does not
-	 * @return what is wrong, and which setting to correct, without a full stop;
-	 * {@code null} if no server has a problem with TLS
+	 * Probes the servers in turn and describes the first TLS problem found.
+	 * @param connectString the addresses of the servers
+	 * @param tls the client's TLS settings, or {@code null} if it does not use TLS
+	 * @return a description of the problem and the setting to correct, without a final
+	 * period, or {@code null} if no server has a TLS problem
 	 */
 	public static @Nullable String find(String connectString, @Nullable ClientTls tls) {
 		return new ConnectStringParser(connectString).getServerAddresses()
@@ -64,6 +69,10 @@ public final class ConnectionProblem {
 			.orElse(null);
 	}
 
+	/**
+	 * Probes this server and describes its TLS problem, or returns {@code null} if there
+	 * is none.
+	 */
 	private @Nullable String find() {
 		if (this.tls != null) {
 			return findWithTls(this.tls);
@@ -72,6 +81,10 @@ public final class ConnectionProblem {
 				+ " to the name of an SSL bundle that trusts ZooKeeper's certificate") : null;
 	}
 
+	/**
+	 * Attempts a TLS handshake with the given settings and describes the problem, or
+	 * returns {@code null} if there is no TLS problem.
+	 */
 	private @Nullable String findWithTls(ClientTls settings) {
 		SSLContext context;
 		try {
@@ -90,6 +103,10 @@ public final class ConnectionProblem {
 		}
 	}
 
+	/**
+	 * Translates a failed handshake into advice for the operator, or returns {@code null}
+	 * if TLS is not the cause. May probe the server again in plain text.
+	 */
 	private @Nullable String explain(IOException failure, ClientTls settings) {
 		String message = String.valueOf(failure.getMessage());
 		if (has(failure, CertificateExpiredException.class) || has(failure, CertificateNotYetValidException.class)) {
@@ -118,10 +135,16 @@ public final class ConnectionProblem {
 				: null;
 	}
 
+	/**
+	 * Prefixes the given text with "ZooKeeper at host:port".
+	 */
 	private String at(String what) {
 		return "ZooKeeper at " + this.server.getHostString() + ":" + this.server.getPort() + " " + what;
 	}
 
+	/**
+	 * Returns whether the failure or any of its causes has the given type.
+	 */
 	private static boolean has(@Nullable Throwable failure, Class<? extends Throwable> type) {
 		return failure != null && (type.isInstance(failure) || has(failure.getCause(), type));
 	}
@@ -131,7 +154,11 @@ public final class ConnectionProblem {
 		return (cause != null) ? deepest(cause) : String.valueOf(failure.getMessage());
 	}
 
-	/** Connects as the client does. With TLS 1.3, a refusal comes after the handshake. */
+	/**
+	 * Performs a TLS handshake as ZooKeeper's client would, then closes the connection.
+	 * Waits briefly before closing, because with TLS 1.3 a rejection arrives after the
+	 * handshake.
+	 */
 	private void greet(SSLContext context, @Nullable ClientTls settings) throws IOException {
 		try (Socket plain = open();
 				SSLSocket socket = (SSLSocket) context.getSocketFactory()
@@ -150,6 +177,10 @@ public final class ConnectionProblem {
 		}
 	}
 
+	/**
+	 * Reads from the socket so that a late rejection by the server is thrown as an
+	 * exception. Returns normally if the read times out.
+	 */
 	private static void awaitRefusal(Socket socket) throws IOException {
 		try {
 			// The server waits for a request, or ends the connection without a reason.
@@ -161,7 +192,10 @@ public final class ConnectionProblem {
 		}
 	}
 
-	/** Whether there is TLS, trusted or not. */
+	/**
+	 * Returns whether the server uses TLS, regardless of whether its certificate is
+	 * trusted.
+	 */
 	private boolean speaksTls() {
 		try {
 			greet(SSLContext.getDefault(), null);
@@ -175,20 +209,26 @@ public final class ConnectionProblem {
 		}
 	}
 
-	/** Whether somebody listens who does not answer without TLS. */
+	/**
+	 * Returns whether the server accepts a connection but sends no text in response to a
+	 * plain-text command.
+	 */
 	private boolean isSilent() {
 		return answersWith((first) -> first < ' ');
 	}
 
 	/**
-	 * Whether the server serves without TLS. One without a quorum ends connections for
-	 * this reason alone.
+	 * Returns whether the server serves requests without TLS. A server without a quorum
+	 * does not count, because it closes connections regardless of TLS.
 	 */
 	private boolean servesPlainText() {
 		return answersWith((first) -> first >= ' ' && first != NOT_SERVING);
 	}
 
-	/** Returns {@code false} if nobody listens. */
+	/**
+	 * Sends a plain-text command and tests the first byte of the response. Returns
+	 * {@code false} if the server is not listening.
+	 */
 	private boolean answersWith(IntPredicate first) {
 		try (Socket socket = open()) {
 			return first.test(firstLetter(socket));
@@ -198,7 +238,11 @@ public final class ConnectionProblem {
 		}
 	}
 
-	/** A server without TLS answers each four-letter word, allowed or not. */
+	/**
+	 * Sends the {@code srvr} command and returns the first byte of the response, or -1 if
+	 * there is none. A server without TLS responds to every four-letter word, even if the
+	 * word is not allowed.
+	 */
 	private static int firstLetter(Socket socket) {
 		try {
 			socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));

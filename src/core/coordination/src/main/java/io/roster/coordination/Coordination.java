@@ -37,11 +37,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process's connection to its ensemble: one per process. Opens mirrors, and logs once
- * when the ensemble is lost and once when it is back.
+ * The connection of a process to its ZooKeeper ensemble. A process needs only one
+ * instance. Opens {@linkplain Mirror mirrors}, and logs once when the connection is lost
+ * and once when it is restored.
  * <p>
- * Safe for use by many threads. It has one daemon thread of its own, which asks for the
- * client's handle and sends the heartbeats of its mirrors.
+ * This class is thread-safe. It runs one daemon thread, which obtains the client's handle
+ * and sends the heartbeats of the mirrors.
  */
 public final class Coordination implements AutoCloseable {
 
@@ -49,7 +50,10 @@ public final class Coordination implements AutoCloseable {
 
 	private static final int TICKS_PER_HEARTBEAT = 4;
 
-	/** ZooKeeper's client gives up a silent server long before. */
+	/**
+	 * The time without any response after which the event thread is considered blocked.
+	 * ZooKeeper's client disconnects from an unresponsive server much earlier.
+	 */
 	static final Duration BLOCKED = Duration.ofMinutes(2);
 
 	private final CuratorFramework client;
@@ -94,20 +98,21 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * As {@link #over(CuratorFramework, CoordinationOptions)}, by the JVM's clock.
+	 * Wraps an existing client, using the default options.
 	 * @param client a started client
 	 * @return the connection
+	 * @see #over(CuratorFramework, CoordinationOptions)
 	 */
 	public static Coordination over(CuratorFramework client) {
 		return over(client, CoordinationOptions.defaults());
 	}
 
 	/**
-	 * Wraps a client that somebody else has started and closes.
+	 * Wraps an existing client. The caller remains responsible for closing the client.
 	 * @param client a started client
-	 * @param options how time is measured, and who the client is, which is not changed
-	 * here
-	 * @return the connection; closing it closes its mirrors and leaves the client alone
+	 * @param options the timing options and the client's credentials. The client is not
+	 * reconfigured
+	 * @return the connection. Closing it closes its mirrors, but not the client
 	 */
 	public static Coordination over(CuratorFramework client, CoordinationOptions options) {
 		Coordination coordination = new Coordination(client, false, options);
@@ -116,23 +121,24 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * As {@link #connect(String, Duration, CoordinationOptions)}, by the JVM's clock.
-	 * @param connectString {@code host:port} pairs, separated by commas
-	 * @param sessionTimeout the session timeout asked for
+	 * Creates and starts a new client, using the default options.
+	 * @param connectString comma-separated {@code host:port} pairs
+	 * @param sessionTimeout the requested session timeout
 	 * @return the connection
+	 * @see #connect(String, Duration, CoordinationOptions)
 	 */
 	public static Coordination connect(String connectString, Duration sessionTimeout) {
 		return connect(connectString, sessionTimeout, CoordinationOptions.defaults());
 	}
 
 	/**
-	 * Creates and starts a client of its own. Returns at once, connected or not.
-	 * @param connectString {@code host:port} pairs, separated by commas, with an optional
+	 * Creates and starts a new client. Returns without waiting for the client to connect.
+	 * @param connectString comma-separated {@code host:port} pairs, with an optional
 	 * chroot
-	 * @param sessionTimeout the session timeout asked for; the server bounds it to 2 to
-	 * 20 of its ticks
-	 * @param options how time is measured, and who this process is
-	 * @return the connection; closing it closes its mirrors and the client
+	 * @param sessionTimeout the requested session timeout, which the server limits to
+	 * between 2 and 20 ticks
+	 * @param options the timing options, credentials and TLS settings
+	 * @return the connection. Closing it closes its mirrors and the client
 	 */
 	public static Coordination connect(String connectString, Duration sessionTimeout, CoordinationOptions options) {
 		CuratorFramework client = ownClient(connectString, sessionTimeout, options.access(), options.tls());
@@ -142,7 +148,9 @@ public final class Coordination implements AutoCloseable {
 		return coordination;
 	}
 
-	/** The client of a process that brings none, not started yet. */
+	/**
+	 * Builds a Curator client with the given settings, without starting it.
+	 */
 	static CuratorFramework ownClient(String connectString, Duration sessionTimeout, ZnodeAccess access,
 			@Nullable ClientTls tls) {
 		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
@@ -150,7 +158,7 @@ public final class Coordination implements AutoCloseable {
 			.sessionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))
 			.connectionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))
 			.retryPolicy(new BoundedExponentialBackoffRetry(100, 2_000, 10))
-			// The members' own idea of their addresses need not be reachable from here.
+			// The addresses that the members advertise may be unreachable from here.
 			.ensembleTracker(false)
 			.dontUseContainerParents();
 		access.applyTo(builder);
@@ -160,6 +168,10 @@ public final class Coordination implements AutoCloseable {
 		return builder.build();
 	}
 
+	/**
+	 * Starts observing the connection state, ensures that the chroot exists if already
+	 * connected, and schedules the periodic {@link #tick}.
+	 */
 	private void start() {
 		this.client.getConnectionStateListenable().addListener(this.connectionListener);
 		boolean connected = this.client.getZookeeperClient().isConnected();
@@ -173,8 +185,8 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * The client underneath. Never keep the handle that it gives across a connection
-	 * event.
+	 * Returns the underlying Curator client. Never keep the client's ZooKeeper handle
+	 * across a connection event.
 	 * @return the client
 	 */
 	public CuratorFramework client() {
@@ -182,27 +194,28 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Who this process is to the ensemble: what all must use that create znodes with the
-	 * client's handle.
-	 * @return the access
+	 * Returns the credentials and ACL settings of this process. All code that creates
+	 * znodes through the client's handle must use these ACLs.
+	 * @return the access settings
 	 */
 	public ZnodeAccess access() {
 		return this.options.access();
 	}
 
 	/**
-	 * How the connections are encrypted: what further clients of this process must use.
-	 * @return the settings; {@code null} for plain connections
+	 * Returns the TLS settings, which additional clients in this process must also use.
+	 * @return the settings, or {@code null} for unencrypted connections
 	 */
 	public @Nullable ClientTls tls() {
 		return this.options.tls();
 	}
 
 	/**
-	 * Why there is no connection although servers listen, if TLS, a certificate or a JAAS
-	 * login is the cause. Known some seconds after the loss of the connection.
-	 * @return a sentence for a person, without a full stop; {@code null} if there is a
-	 * connection or no such cause
+	 * Returns why the client cannot connect to listening servers, if the cause is TLS, a
+	 * certificate or a JAAS login. The cause is available a few seconds after the
+	 * connection is lost.
+	 * @return a human-readable description without a final period, or {@code null} if the
+	 * client is connected or no such cause was found
 	 */
 	public @Nullable String connectionProblem() {
 		String refusal = this.login.found();
@@ -210,12 +223,12 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Opens a mirror of a subtree, which starts to read at once. The root need not exist.
-	 * @param root an absolute path; the client's namespace, if it has one, is not put in
-	 * front of it
-	 * @param options what it keeps
-	 * @return the mirror; close it, or this connection, when it is no longer needed
-	 * @throws IllegalArgumentException if the root is no valid path
+	 * Opens a mirror of a subtree. The mirror starts reading immediately. The root does
+	 * not have to exist.
+	 * @param root an absolute path, to which the client's namespace is not applied
+	 * @param options the options that select the content of the mirror
+	 * @return the mirror. Close the mirror or this connection when it is no longer needed
+	 * @throws IllegalArgumentException if the root is not a valid path
 	 * @throws IllegalStateException if this connection is closed
 	 */
 	public Mirror mirror(String root, MirrorOptions options) {
@@ -231,9 +244,9 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Waits for the connection.
-	 * @param bound the longest wait
-	 * @return whether the connection is there
+	 * Waits until the client is connected.
+	 * @param bound the maximum time to wait
+	 * @return whether the client is connected
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public boolean awaitConnected(Duration bound) throws InterruptedException {
@@ -241,10 +254,10 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * The session of this process: what its ephemeral nodes have as their owner. Does not
-	 * wait for a connection. A session that is here now may be gone when its answer is
-	 * used.
-	 * @return the id, or empty while there is no connection
+	 * Returns the id of the current session, which owns the ephemeral nodes of this
+	 * process. Does not wait for a connection. The session may have ended by the time the
+	 * caller uses the id.
+	 * @return the session id, or empty while disconnected
 	 */
 	public OptionalLong sessionId() {
 		ZooKeeper handle = currentHandle();
@@ -253,8 +266,8 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * How the connection stands. Asks nobody.
-	 * @return the state, and counts since the start
+	 * Returns the status of the connection without sending a request.
+	 * @return the current state and the counters since startup
 	 */
 	public Status status() {
 		ConnectionLog.Summary now = this.log.summary();
@@ -263,10 +276,12 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Checks whether ZooKeeper's event thread runs. If a listener blocks this thread, all
-	 * mirrors stand still although the connection is there, and only a restart of the
-	 * process helps. A lost connection, or an ensemble that refuses this process, is no
-	 * such case. Logs once where the thread is blocked.
+	 * Checks whether ZooKeeper's event thread is making progress, and logs its stack
+	 * trace once if it is blocked.
+	 * <p>
+	 * If a listener blocks that thread, all mirrors stop updating although the client is
+	 * connected, and the process must be restarted. A lost connection or denied access
+	 * does not fail this check.
 	 * @return {@code false} if the thread has been blocked for two minutes
 	 */
 	public boolean checkEventThread() {
@@ -293,7 +308,9 @@ public final class Coordination implements AutoCloseable {
 			.collect(Collectors.joining("\n\tat "));
 	}
 
-	/** Counts the calls of {@link Mirror#announceOwnNodes()}. */
+	/**
+	 * Returns the counter of calls to {@link Mirror#announceOwnNodes()}.
+	 */
 	AtomicLong announcements() {
 		return this.announcements;
 	}
@@ -303,13 +320,12 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Makes sure that a node is there: creates it and its parents, persistent, empty and
-	 * {@link ZnodeGrant#SHARED}, where they are missing, and leaves those alone that
-	 * exist. Does not block; tries again while the connection is lost for as long as the
-	 * client's retry policy says.
-	 * @param path an absolute path; the client's namespace is not put in front of it
-	 * @return completes when the node is there, exceptionally when it could not be
-	 * created; on a thread of the client, which must not be blocked
+	 * Creates a node and its parents if they are missing. New nodes are persistent, empty
+	 * and {@link ZnodeGrant#SHARED}, and existing nodes are not changed. Does not block.
+	 * While disconnected, retries according to the client's retry policy.
+	 * @param path an absolute path, to which the client's namespace is not applied
+	 * @return a future that completes when the node exists, or fails if the node could
+	 * not be created. It completes on a client thread, which must not be blocked
 	 */
 	public CompletableFuture<Void> ensurePath(String path) {
 		CompletableFuture<Void> done = new CompletableFuture<>();
@@ -337,7 +353,8 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Closes the mirrors, and the client if it was made here. Closing twice does nothing.
+	 * Closes the mirrors, and also the client if this instance created it. Further calls
+	 * have no effect.
 	 */
 	@Override
 	public void close() {
@@ -354,6 +371,10 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Records a new connection state. Once connected, ensures that the chroot exists and
+	 * schedules all mirrors to be attached.
+	 */
 	private void connectionChanged(CuratorFramework source, ConnectionState state) {
 		this.log.changed(state);
 		this.problems.changed(state.isConnected());
@@ -363,6 +384,10 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Schedules {@link #attach} on this connection's thread. Does nothing after this
+	 * connection has been closed.
+	 */
 	void attachSoon(SubtreeMirror mirror) {
 		try {
 			this.thread.execute(() -> attach(mirror));
@@ -376,11 +401,18 @@ public final class Coordination implements AutoCloseable {
 		this.mirrors.remove(mirror);
 	}
 
-	/** Whether no open mirror, and nobody else with this client, may watch a path. */
+	/**
+	 * Returns whether no other watcher can be using the given path. This requires that
+	 * this instance owns the client, and that no open mirror has the path as its root.
+	 */
 	boolean hasNoOtherWatchOf(String root) {
 		return this.ownsClient && this.mirrors.stream().noneMatch((mirror) -> mirror.root().equals(root));
 	}
 
+	/**
+	 * Attaches the mirror to the client's current handle, if there is one, so that the
+	 * mirror starts or continues watching.
+	 */
 	private void attach(SubtreeMirror mirror) {
 		ZooKeeper handle = currentHandle();
 		if (handle != null) {
@@ -388,6 +420,10 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Runs the periodic work: checks for connection and login problems, attaches all
+	 * mirrors, and sends a heartbeat if one is due.
+	 */
 	private void tick() {
 		this.problems.tick();
 		ZooKeeper handle = currentHandle();
@@ -397,7 +433,7 @@ public final class Coordination implements AutoCloseable {
 				attach(mirror);
 			}
 			catch (RuntimeException | Error ex) {
-				// One that fails must not end the ticks of the others.
+				// One failing mirror must not stop the ticks for the others.
 				logger.error("The mirror of {} could not be kept", mirror.root(), ex);
 			}
 		});
@@ -415,7 +451,12 @@ public final class Coordination implements AutoCloseable {
 		return this.chroot.path();
 	}
 
-	/** The client's current handle, asked for each time. */
+	/**
+	 * Returns the current ZooKeeper handle, which is obtained from the client on every
+	 * call.
+	 * @return the handle, or {@code null} if the client is not running or cannot provide
+	 * one
+	 */
 	public @Nullable ZooKeeper currentHandle() {
 		if (this.client.getState() != CuratorFrameworkState.STARTED) {
 			return null;
@@ -428,29 +469,28 @@ public final class Coordination implements AutoCloseable {
 			return null;
 		}
 		catch (Exception ex) {
-			// Such as an address that cannot be resolved now; the next tick asks again.
+			// For example, an address cannot be resolved. The next tick retries.
 			logger.debug("The client has no handle now", ex);
 			return null;
 		}
 	}
 
 	/**
-	 * How the connection to the ensemble stands, and what it has been through.
+	 * The state and history of the connection to the ensemble.
 	 *
-	 * @param connected whether there is a connection. A server that went silent is still
-	 * connected until two thirds of the session timeout have passed; what that means for
-	 * the data is said by {@link Mirror#stale()}
-	 * @param since for how long that has been so, on this machine's monotonic clock;
-	 * before the first connection it counts from the start
-	 * @param reconnects how often a lost connection came back, with the same session or
-	 * with a new one
-	 * @param sessionsLost how many sessions have ended without being closed: with each of
-	 * them all ephemeral nodes of this process
-	 * @param elections how many changes of leader were noticed. ZooKeeper tells clients
-	 * of none: a change shows with the next transaction, so it may be noticed late, and
-	 * two that nothing was written between are noticed as one
-	 * @param epoch the epoch of the newest zxid that was seen; {@code -1} before the
-	 * first
+	 * @param connected whether the client is connected. An unresponsive server counts as
+	 * connected for two thirds of the session timeout. Use {@link Mirror#stale()} to find
+	 * out whether data is current
+	 * @param since the time since {@code connected} last changed, or since startup before
+	 * the first connection, on the local monotonic clock
+	 * @param reconnects the number of times a lost connection was restored, with the same
+	 * or a new session
+	 * @param sessionsLost the number of sessions that ended without being closed. Each
+	 * such loss deletes all ephemeral nodes of this process
+	 * @param elections the number of detected leader changes. ZooKeeper does not notify
+	 * clients of elections, so a change only shows with the next transaction. It may be
+	 * detected late, and two changes with no write between them count as one
+	 * @param epoch the epoch of the newest zxid seen, or {@code -1} if none has been seen
 	 */
 	public record Status(boolean connected, Duration since, long reconnects, long sessionsLost, long elections,
 			long epoch) {

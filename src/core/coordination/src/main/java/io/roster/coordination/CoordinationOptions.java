@@ -7,21 +7,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link Coordination} measures time, and who it is to the ensemble.
+ * The timing options, credentials and TLS settings of a {@link Coordination}.
  *
- * @param ticker nanoseconds of a monotonic clock, for the age of mirrors and for the
- * pauses between attempts
- * @param heartbeat how long a mirror may hear nothing before it asks; a mirror that got
- * no answer for three heartbeats is stale
- * @param access who this process is, and who may use the znodes that it creates
- * @param tls how the connections are encrypted; {@code null} for plain ones. A client
- * that somebody else has made is not changed by this: see {@link ClientTls#applyTo}
+ * @param ticker a monotonic clock in nanoseconds, used for the age of mirrors and for
+ * retry delays
+ * @param heartbeat the idle time after which a mirror checks the server. A mirror becomes
+ * stale after three heartbeats without a response
+ * @param access the credentials of this process and the ACLs of the znodes it creates
+ * @param tls the TLS settings, or {@code null} for unencrypted connections. For a client
+ * that is created elsewhere, also call {@link ClientTls#applyTo}
  */
 public record CoordinationOptions(LongSupplier ticker, Duration heartbeat, ZnodeAccess access,
 		@Nullable ClientTls tls) {
 
 	/**
-	 * Checks the values.
+	 * Creates options, validating the given values.
 	 * @throws IllegalArgumentException if the heartbeat is not positive
 	 */
 	public CoordinationOptions {
@@ -32,45 +32,46 @@ public record CoordinationOptions(LongSupplier ticker, Duration heartbeat, Znode
 	}
 
 	/**
-	 * Without TLS.
-	 * @param ticker nanoseconds of a monotonic clock
-	 * @param heartbeat how long a mirror may hear nothing before it asks
-	 * @param access who this process is, and who may use the znodes that it creates
+	 * Creates options without TLS.
+	 * @param ticker a monotonic clock in nanoseconds
+	 * @param heartbeat the idle time after which a mirror checks the server
+	 * @param access the credentials of this process and the ACLs of the znodes it creates
 	 */
 	public CoordinationOptions(LongSupplier ticker, Duration heartbeat, ZnodeAccess access) {
 		this(ticker, heartbeat, access, null);
 	}
 
 	/**
-	 * How time is measured, for an ensemble that is open to everybody.
-	 * @param ticker nanoseconds of a monotonic clock
-	 * @param heartbeat how long a mirror may hear nothing before it asks
+	 * Creates options without credentials or TLS.
+	 * @param ticker a monotonic clock in nanoseconds
+	 * @param heartbeat the idle time after which a mirror checks the server
 	 */
 	public CoordinationOptions(LongSupplier ticker, Duration heartbeat) {
 		this(ticker, heartbeat, ZnodeAccess.open());
 	}
 
 	/**
-	 * The JVM's monotonic clock and a heartbeat of one second, without credentials.
-	 * @return the options
+	 * Returns the default options: the JVM's monotonic clock, a heartbeat of one second,
+	 * and no credentials or TLS.
+	 * @return the default options
 	 */
 	public static CoordinationOptions defaults() {
 		return new CoordinationOptions(System::nanoTime, Duration.ofSeconds(1));
 	}
 
 	/**
-	 * The same with credentials.
-	 * @param access who this process is, and who may use the znodes that it creates
-	 * @return the options
+	 * Returns a copy of these options with the given access settings.
+	 * @param access the credentials of this process and the ACLs of the znodes it creates
+	 * @return the new options
 	 */
 	public CoordinationOptions withAccess(ZnodeAccess access) {
 		return new CoordinationOptions(this.ticker, this.heartbeat, access, this.tls);
 	}
 
 	/**
-	 * The same with encrypted connections.
-	 * @param tls how the connections are encrypted; {@code null} for plain ones
-	 * @return the options
+	 * Returns a copy of these options with the given TLS settings.
+	 * @param tls the TLS settings, or {@code null} for unencrypted connections
+	 * @return the new options
 	 */
 	public CoordinationOptions withTls(@Nullable ClientTls tls) {
 		return new CoordinationOptions(this.ticker, this.heartbeat, this.access, tls);

@@ -10,26 +10,27 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /**
- * A user of the ensemble, by ZooKeeper's {@code digest} scheme. The ensemble keeps no
- * list of users: it accepts any name with any password, and only the ACL of a znode tells
- * them apart. So a wrong password shows as NoAuth at the first znode, and not before.
+ * The credentials of a ZooKeeper user in the {@code digest} scheme. The ensemble has no
+ * list of users and accepts any name with any password. Only ACLs distinguish users, so a
+ * wrong password first shows as {@code NoAuth} when a znode is accessed.
  * <p>
- * Without a password, the name is the subject of the certificate with which the process
- * connects, as in {@code CN=roster}.
+ * If the password is empty, the name is the subject of the client certificate, such as
+ * {@code CN=roster}.
  *
- * @param username the name, without a colon
- * @param password the password; make it long and random, because the hash in the ACLs is
- * a single round, unsalted but for the name, and is sent in the clear unless the
- * connection is encrypted. Empty for a certificate
+ * @param username the user name, which must not contain a colon
+ * @param password the password, or an empty string for a certificate. Use a long, random
+ * password: the hash in ACLs has a single round and is salted only with the name. The
+ * password is sent in clear text unless the connection is encrypted
  */
 public record DigestCredentials(String username, String password) {
 
 	private static final String SCHEME = "digest";
 
 	/**
-	 * Checks the values.
-	 * @throws IllegalArgumentException if one is empty, or the name has a colon; the
-	 * message never names the password
+	 * Creates credentials, validating the values and normalizing a certificate subject.
+	 * @throws IllegalArgumentException if the name is blank or contains a colon, or if
+	 * the password is empty and the name is not a certificate subject. The message never
+	 * contains the password
 	 */
 	public DigestCredentials {
 		if (username.isBlank() || username.indexOf(':') >= 0) {
@@ -41,7 +42,10 @@ public record DigestCredentials(String username, String password) {
 		}
 	}
 
-	/** As ZooKeeper writes it. */
+	/**
+	 * Normalizes a certificate subject to the form that ZooKeeper uses.
+	 * @throws IllegalArgumentException if the name is not a valid subject
+	 */
 	private static String subject(String username) {
 		try {
 			return new X500Principal(username).getName();
@@ -53,7 +57,7 @@ public record DigestCredentials(String username, String password) {
 	}
 
 	/**
-	 * Whether this is the subject of a certificate.
+	 * Returns whether the user name is the subject of a certificate.
 	 * @return {@code false} for a user with a password
 	 */
 	public boolean isCertificate() {
@@ -61,9 +65,11 @@ public record DigestCredentials(String username, String password) {
 	}
 
 	/**
-	 * This user as ACLs name it. Hashed as this JVM's property
-	 * {@code zookeeper.DigestAuthenticationProvider.digestAlg} says, SHA-1 by default,
-	 * which must be that of the servers.
+	 * Returns the identity of this user in ACLs. A password is hashed with the algorithm
+	 * in the system property {@code zookeeper.DigestAuthenticationProvider.digestAlg}
+	 * (SHA-1 by default), which must match the servers' algorithm.
+	 * @return an {@code x509} identity for a certificate, otherwise a {@code digest}
+	 * identity
 	 */
 	public Id id() {
 		if (isCertificate()) {
@@ -77,12 +83,16 @@ public record DigestCredentials(String username, String password) {
 		}
 	}
 
-	/** What a user with a password sends. */
+	/**
+	 * Returns the authentication data that a client sends for a user with a password.
+	 */
 	AuthInfo authInfo() {
 		return new AuthInfo(SCHEME, (this.username + ":" + this.password).getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** Without the password. */
+	/**
+	 * Returns a description that omits the password.
+	 */
 	@Override
 	public String toString() {
 		return "DigestCredentials[username=" + this.username + "]";

@@ -12,17 +12,25 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Checks all mirrors of a connection with one request, as soon as one of them has heard
- * nothing for a heartbeat. A mirror without a {@link SubtreeWatch#probe probe} asks by
- * itself. Used by the thread of the {@link Coordination}.
+ * Checks all mirrors of a connection with a single request as soon as one mirror has been
+ * idle for a heartbeat interval. A mirror that offers no {@linkplain SubtreeWatch#probe
+ * probe} sends its own request. Called on the thread of the {@link Coordination}.
  */
 final class Heartbeat {
 
+	/**
+	 * The handles that have a heartbeat request in flight.
+	 */
 	private final Set<ZooKeeper> unanswered = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Sends the combined probes of the mirrors that are in sync on the given handle, if
+	 * one of them is due and no heartbeat is in flight. Makes each due mirror without a
+	 * probe check the server separately.
+	 */
 	void tick(List<SubtreeMirror> mirrors, ZooKeeper handle) {
 		Map<SubtreeWatch, List<Op>> probes = new LinkedHashMap<>();
-		// Before the ages are read: an answer may be on its way through the mirrors.
+		// Check this before the ages: a response may still be updating the mirrors.
 		boolean isAnswered = !this.unanswered.contains(handle);
 		boolean due = false;
 		for (SubtreeMirror mirror : mirrors) {
@@ -50,6 +58,11 @@ final class Heartbeat {
 		}
 	}
 
+	/**
+	 * Sends all probes in one request and passes each result to its watch. If results are
+	 * missing, each watch ends on an error code and otherwise checks the server
+	 * separately.
+	 */
 	private void send(Map<SubtreeWatch, List<Op>> probes, ZooKeeper handle) {
 		List<Op> all = probes.values().stream().flatMap(List::stream).toList();
 		handle.multi(all, (rc, path, context, results) -> {

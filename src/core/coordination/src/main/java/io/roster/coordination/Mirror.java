@@ -8,171 +8,183 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory copy of one subtree of the ensemble, kept by one persistent recursive
- * watch. It is read in bulk at the start and after every reconnect; in between an event
- * names its path, so that the cost of a change does not depend on how many nodes there
- * are. {@link MirrorOptions#subtreesOnDemand()} sets one watch for each part, and
- * {@link MirrorOptions#ownNodes()} one for each own node.
+ * An in-memory copy of a subtree of znodes, kept up to date by one persistent recursive
+ * watch. The subtree is read in bulk at startup and after every reconnect. In between,
+ * each event identifies the changed path, so the cost of a change does not depend on the
+ * number of nodes. {@link MirrorOptions#subtreesOnDemand()} instead sets one watch per
+ * part, and {@link MirrorOptions#ownNodes()} one per node of the session.
  * <p>
- * Losing the connection never empties a mirror: the last good snapshot stays,
- * {@link #stale()}, with its {@link #age()}.
+ * Losing the connection never empties a mirror. The last good snapshot remains available,
+ * and {@link #stale()} and {@link #age()} show how current it is.
  * <p>
- * The root is a node of the snapshot like the others: its own creation, change and
- * deletion are told too. It need not exist; while it does not, the snapshot is empty.
+ * The root is part of the snapshot, and its creation, update and deletion are reported
+ * like those of any other node. The snapshot is empty while the root does not exist.
  * <p>
- * All methods are safe for use by many threads and none of them blocks.
+ * All methods are thread-safe and non-blocking.
  */
 public interface Mirror extends AutoCloseable {
 
 	/**
-	 * The root of the mirrored subtree.
+	 * Returns the root of the mirrored subtree.
 	 * @return an absolute path
 	 */
 	String root();
 
 	/**
-	 * What this mirror keeps.
-	 * @return the options with which it was opened
+	 * Returns the options that select the content of this mirror.
+	 * @return the options with which the mirror was opened
 	 */
 	MirrorOptions options();
 
 	/**
-	 * Reads a part, and keeps it from now on. The listeners are told by a
-	 * {@link MirrorEvent.PartsRead}, also if the part has no nodes. Does nothing if the
-	 * part was asked for before, or if this mirror is not
-	 * {@linkplain MirrorOptions#onDemand on demand}.
-	 * @param part the part
+	 * Starts reading the given part and keeps it up to date from now on. Listeners
+	 * receive a {@link MirrorEvent.PartsRead}, even if the part has no nodes. Does
+	 * nothing if the part has already been requested, or if this is not an
+	 * {@linkplain MirrorOptions#onDemand on-demand} mirror.
+	 * @param part the name of the part
 	 */
 	void read(String part);
 
 	/**
-	 * Announces that this session may have created ephemeral nodes. All mirrors of its
-	 * {@linkplain MirrorOptions#ownNodes() own nodes} look for them at the next
-	 * heartbeat. From the first call on, this mirror looks for new nodes only after an
-	 * announcement or a reconnect, which saves a request in each heartbeat.
+	 * Announces that this session may have created ephemeral nodes. All mirrors of the
+	 * session's {@linkplain MirrorOptions#ownNodes() own nodes} look for new nodes at the
+	 * next heartbeat. After the first call, this mirror only looks for new nodes after an
+	 * announcement or a reconnect, which saves one request per heartbeat.
 	 */
 	default void announceOwnNodes() {
 	}
 
 	/**
-	 * Names a znode directly below the root.
-	 * @param name the name of the znode
-	 * @return its path
+	 * Returns the path of a direct child of the root.
+	 * @param name the name of the child
+	 * @return the absolute path
 	 */
 	default String child(String name) {
 		return Paths.child(root(), name);
 	}
 
 	/**
-	 * Who this process is to the ensemble: what whoever creates znodes with this mirror's
-	 * handle must use.
-	 * @return the access of the connection
+	 * Returns the credentials and ACL settings of this process. All code that creates
+	 * znodes through this mirror's handle must use these ACLs.
+	 * @return the access settings of the connection
 	 */
 	ZnodeAccess access();
 
 	/**
-	 * The last good snapshot.
-	 * @return an immutable snapshot; one that is not {@link Snapshot#loaded()} before the
-	 * first read
+	 * Returns the last good snapshot.
+	 * @return an immutable snapshot, which is not {@linkplain Snapshot#loaded() loaded}
+	 * before the first read
 	 */
 	Snapshot snapshot();
 
 	/**
-	 * Completes with the first snapshot, on the event thread of the handle, when the
-	 * listeners have been told.
-	 * @return a future that completes exceptionally only when the mirror is closed before
+	 * Returns a future for the first snapshot. The future completes on the handle's event
+	 * thread after the listeners have been notified.
+	 * @return a future that fails only if the mirror is closed first
 	 */
 	CompletableFuture<Snapshot> firstSnapshot();
 
 	/**
-	 * How long ago the ensemble was last heard of, by an answer or an event; a mirror
-	 * that hears nothing asks once a second (see
-	 * {@link CoordinationOptions#heartbeat()}). Before the first answer it counts from
-	 * the opening of the mirror.
-	 * @return the age, on this machine's monotonic clock
+	 * Returns the time since the last response or event from the ensemble, or since the
+	 * mirror was opened if there has been none. An idle mirror checks the server once per
+	 * {@linkplain CoordinationOptions#heartbeat() heartbeat}, by default every second.
+	 * @return the age, measured on the local monotonic clock
 	 */
 	Duration age();
 
 	/**
-	 * Whether the snapshot may be behind: the mirror is not connected, is still reading
-	 * after a reconnect, is closed, or its server has been silent for three heartbeats
-	 * (three seconds by default; ZooKeeper's client gives a silent server up only after
-	 * two thirds of the session timeout).
+	 * Returns whether the snapshot may be out of date. This is the case if the mirror is
+	 * disconnected, still reading after a reconnect, or closed, or if the server has not
+	 * responded for three heartbeats (three seconds by default). ZooKeeper's client only
+	 * disconnects from an unresponsive server after two thirds of the session timeout.
 	 * @return {@code true} if the snapshot is not known to be current
 	 */
 	boolean stale();
 
 	/**
-	 * Whether this process is connected to the ensemble. A connected mirror is
-	 * {@link #stale()} while it reads, and while the ensemble refuses the root.
-	 * @return {@code false} from the loss of the connection until the next one
+	 * Returns whether this process is connected to the ensemble. A connected mirror is
+	 * still {@link #stale()} while it is reading, and while access to the root is denied.
+	 * @return {@code false} from the loss of a connection until the next connection
 	 */
 	boolean connected();
 
 	/**
-	 * Why the ensemble does not let this process read the root, if it does not: a wrong
-	 * password, an ACL without this process, or a problem with TLS. The last good
-	 * snapshot stays, and is {@link #stale()}; the mirror tries again every few seconds.
-	 * @return a sentence for a person, without a password; {@code null} if the root was
-	 * not refused since it was read last
+	 * Returns why this process is not allowed to read the root: a wrong password, an ACL
+	 * that excludes this process, or a TLS problem. Meanwhile, the mirror keeps its last
+	 * good snapshot, is {@link #stale()}, and retries every few seconds.
+	 * @return a human-readable description that contains no password, or {@code null} if
+	 * access has not been denied since the root was last read
 	 */
 	@Nullable String refusal();
 
 	/**
-	 * The handle on which this mirror is in sync. For asynchronous calls on this handle
-	 * alone it holds that their callback runs on the thread on which the mirror is
-	 * updated, in the order of the transactions: when the answer to a create arrives, the
-	 * mirror contains the created node, unless it is one of the own nodes alone. (After a
-	 * {@code multi} it contains all of them, and stands at the zxid that they share.) A
-	 * synchronous create may return before the mirror contains its node. Do not keep the
-	 * handle: ask again for each call.
-	 * @return the handle, or {@code null} while the mirror is not connected, reads, or is
-	 * closed. A silent server, which makes the mirror {@link #stale()}, does not take the
-	 * handle away: calls are answered when it is heard again, or fail with the connection
+	 * Returns the ZooKeeper handle on which this mirror is in sync. Do not keep the
+	 * handle; obtain it again for each call.
+	 * <p>
+	 * Only for asynchronous calls on this handle do callbacks run on the thread that
+	 * updates the mirror, in transaction order. When the response to a create arrives,
+	 * the mirror contains the new node, unless it only mirrors the session's own nodes.
+	 * After a {@code multi}, the mirror contains all new nodes and its revision is their
+	 * shared zxid. A mirror with data first reads the nodes (see {@link #caughtUp()}). A
+	 * synchronous create may return before the mirror contains the node.
+	 * <p>
+	 * An unresponsive server makes the mirror {@link #stale()}, but the handle remains
+	 * available. Calls then complete when the server responds again, or fail when the
+	 * connection is lost.
+	 * @return the handle, or {@code null} while the mirror is disconnected, reading or
+	 * closed
 	 */
 	@Nullable ZooKeeper handle();
 
 	/**
-	 * Waits until this mirror shows what the ensemble has told this process before this
-	 * call. A mirror with data reads the data of a change first. So after the answer to a
-	 * write on the same handle, wait for this, and then the snapshot and the listeners
-	 * have the write. Sends no request.
-	 * @return completes on the event thread of the handle; also if the mirror is not in
-	 * sync, or loses the connection. It may never complete if the mirror is closed
-	 * meanwhile
+	 * Returns a future that completes once this mirror reflects everything that the
+	 * process received from the ensemble before this call. Sends no request.
+	 * <p>
+	 * A mirror with data must read a changed node before publishing the change. After the
+	 * response to a write on the same handle, wait for this future to be sure that the
+	 * snapshot and the listeners have seen the write.
+	 * @return a future that completes on the handle's event thread. It also completes if
+	 * the mirror is not in sync or loses the connection, but may never complete if the
+	 * mirror is closed in the meantime
 	 */
 	default CompletableFuture<Void> caughtUp() {
 		return CompletableFuture.completedFuture(null);
 	}
 
 	/**
-	 * Follows this mirror. A listener that comes late is told the current snapshot first,
-	 * as a {@link MirrorEvent.Synced} with every node as created, and, if the mirror is
-	 * not connected then, a {@link MirrorEvent.Disconnected}. That first call comes on
-	 * the calling thread before this method returns, or, if the mirror is telling
-	 * something to its listeners just then, on that other thread soon after. No event is
-	 * lost or told twice. Never waits for a listener, so it may be called under any lock.
-	 * @param listener called on the event thread of the handle, but for the first call
-	 * @return ends the subscription when it is closed
+	 * Subscribes a listener to this mirror. No event is lost or delivered twice. This
+	 * method never waits for a listener, so it may be called while holding any lock.
+	 * <p>
+	 * If the subtree has already been read, the listener first receives the current
+	 * snapshot as a {@link MirrorEvent.Synced} that reports every node as created. A
+	 * {@link MirrorEvent.Disconnected} follows if the mirror is disconnected. These
+	 * initial events are delivered on the calling thread before this method returns. If
+	 * another thread is notifying listeners at that moment, that thread delivers them
+	 * shortly afterwards.
+	 * @param listener the listener, which is called on the handle's event thread except
+	 * for the initial events
+	 * @return a subscription that removes the listener when closed
 	 */
 	Subscription subscribe(MirrorListener listener);
 
 	/**
-	 * Measures how long changes take through this mirror: from the moment when the
-	 * client's event thread hands an event over, over the read of the node where the
-	 * mirror has {@link MirrorOptions#data() data}, to the moment when all listeners have
-	 * been told. Of events that are published together the oldest counts. What is found
-	 * by reading everything, at the start and after a reconnect, is not measured.
-	 * @param observer takes nanoseconds, on the event thread of the handle; it must
-	 * neither block nor do I/O
-	 * @return ends the measuring when it is closed
+	 * Registers an observer of the time that this mirror takes to publish changes. The
+	 * time runs from the delivery of an event by the client's event thread until all
+	 * listeners have been notified. For a mirror with {@linkplain MirrorOptions#data()
+	 * data}, it includes reading the node.
+	 * <p>
+	 * If several events are published together, the oldest is measured. Changes found by
+	 * a full read, at startup or after a reconnect, are not measured.
+	 * @param observer the callback that receives each delay in nanoseconds. It runs on
+	 * the handle's event thread and must not block or perform I/O
+	 * @return a subscription that removes the observer when closed
 	 */
 	Subscription observePublications(LongConsumer observer);
 
 	/**
-	 * Stops, and removes the watch as far as that is possible now. The last snapshot
-	 * stays readable. A listener that is being told something hears it to its end, and
-	 * then nothing more. Closing twice does nothing.
+	 * Stops this mirror and removes its watch if that is currently possible. The last
+	 * snapshot remains readable. A notification in progress runs to completion, and no
+	 * further events are delivered. Further calls have no effect.
 	 */
 	@Override
 	void close();

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a {@link Mirror} tells its listeners, in the order of the ensemble's transactions.
+ * An event that a {@link Mirror} delivers to its listeners, in transaction order.
  */
 public sealed interface MirrorEvent {
 
 	/**
-	 * The snapshot that includes this event.
+	 * Returns the snapshot that includes this event.
 	 * @return an immutable snapshot
 	 */
 	Snapshot snapshot();
 
 	/**
-	 * What it changes in the snapshot.
-	 * @return the changes in their order, none for a {@link PartsRead} and a
+	 * Returns the changes that this event makes to the snapshot.
+	 * @return the changes in order, or an empty list for {@link PartsRead} and
 	 * {@link Disconnected}
 	 */
 	default List<NodeChange> changes() {
@@ -24,36 +24,38 @@ public sealed interface MirrorEvent {
 	}
 
 	/**
-	 * The mirror was read as a whole: the first time, after every reconnect, and once for
-	 * each listener that subscribes to a mirror that has been read before.
+	 * Signals that the whole subtree has been read, at startup or after a reconnect. Also
+	 * delivered once to each listener that subscribes after the first read.
 	 *
-	 * @param snapshot what stands in the subtree
-	 * @param changes how it differs from the snapshot before, or from an empty one for a
-	 * listener that comes late: the deletions, children before their parents, then the
-	 * rest, ordered by path. A node that was made again is deleted and created
-	 * @param rebuilt whether the ensemble stands at an older transaction than before, so
-	 * that it lost its data or was restored: timers, grants and revisions start over
+	 * @param snapshot the content of the subtree
+	 * @param changes the differences from the previous snapshot, or from an empty
+	 * snapshot for a new subscriber. Deletions come first, children before their parents,
+	 * followed by the other changes in path order. A recreated node is reported as
+	 * deleted and created
+	 * @param rebuilt whether the ensemble is at an older transaction than before, which
+	 * means that it lost its data or was restored. Timers, grants and revisions then
+	 * start over
 	 */
 	record Synced(Snapshot snapshot, List<NodeChange> changes, boolean rebuilt) implements MirrorEvent {
 	}
 
 	/**
-	 * Parts were read that a mirror {@linkplain MirrorOptions#onDemand on demand} had
-	 * left out. Take their nodes from the snapshot: no {@link Changed} follows for them.
-	 * After a reading of the whole mirror, {@link Synced} has them too. Also told once
-	 * for each listener that subscribes later.
+	 * Signals that an {@linkplain MirrorOptions#onDemand on-demand} mirror has read
+	 * additional parts. Take their nodes from the snapshot, because no {@link Changed}
+	 * events follow for them. After a full read, the {@link Synced} event also contains
+	 * those nodes. Also delivered once to each listener that subscribes later.
 	 *
-	 * @param snapshot the subtree with these parts
-	 * @param parts the parts
+	 * @param snapshot the subtree including these parts
+	 * @param parts the names of the parts
 	 */
 	record PartsRead(Snapshot snapshot, Set<String> parts) implements MirrorEvent {
 	}
 
 	/**
-	 * One node changed.
+	 * Signals that one node has changed.
 	 *
-	 * @param snapshot the subtree with the change, and with those that were read together
-	 * with it and are told next
+	 * @param snapshot the subtree including this change, and including any changes that
+	 * were read together with it and are delivered next
 	 * @param change the change
 	 */
 	record Changed(Snapshot snapshot, NodeChange change) implements MirrorEvent {
@@ -66,8 +68,8 @@ public sealed interface MirrorEvent {
 	}
 
 	/**
-	 * The connection is no longer good. The snapshot stays what it was, and is stale
-	 * until the next {@link Synced}.
+	 * Signals that the mirror is no longer in sync with the ensemble. The snapshot is
+	 * unchanged, and is stale until the next {@link Synced}.
 	 *
 	 * @param snapshot the last good snapshot
 	 */

@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listeners of one mirror. If one throws, the others are told nevertheless.
+ * The listeners of one mirror. If a listener throws an exception, the others are still
+ * notified.
  */
 final class MirrorListeners {
 
@@ -19,6 +20,10 @@ final class MirrorListeners {
 
 	private final Queue<Entry> newSubscribers = new ConcurrentLinkedQueue<>();
 
+	/**
+	 * Adds a listener, which receives no events until {@link #tellNewSubscribers} is
+	 * called. Closing the returned subscription removes the listener.
+	 */
 	Subscription add(MirrorListener listener) {
 		Entry entry = new Entry(listener);
 		this.newSubscribers.add(entry);
@@ -38,7 +43,10 @@ final class MirrorListeners {
 		return !this.newSubscribers.isEmpty();
 	}
 
-	/** Tells new subscribers the state. From now on they get what the others get. */
+	/**
+	 * Delivers the initial events to each new subscriber, and includes the subscriber in
+	 * all later notifications.
+	 */
 	void tellNewSubscribers(List<MirrorEvent> initialEvents) {
 		for (Entry entry = this.newSubscribers.poll(); entry != null; entry = this.newSubscribers.poll()) {
 			this.entries.add(entry);
@@ -46,6 +54,10 @@ final class MirrorListeners {
 		}
 	}
 
+	/**
+	 * Delivers the event to all listeners except those still waiting for their initial
+	 * events.
+	 */
 	void tell(MirrorEvent event) {
 		this.entries.forEach((entry) -> entry.tell(event));
 	}
@@ -60,6 +72,9 @@ final class MirrorListeners {
 			this.listener = listener;
 		}
 
+		/**
+		 * Calls the listener unless it has unsubscribed, and logs any failure.
+		 */
 		void tell(MirrorEvent event) {
 			if (this.ended) {
 				return;

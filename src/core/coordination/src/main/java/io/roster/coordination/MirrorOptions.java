@@ -5,39 +5,46 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a mirror keeps.
+ * Options that select which nodes and data a {@link Mirror} keeps.
  *
- * @param data whether the data and the stat of every node are read. A mirror with data
- * publishes a created node when its data is there; one without publishes it at its event,
- * without a read.
- * @param ownSessionOnly whether only the nodes of this process's own session are kept
- * @param partOf for a mirror {@linkplain #onDemand on demand}, the part to which a node
- * directly below the root belongs, by its name; {@code null} for a mirror that reads
- * everything
- * @param watchesParts whether each part has a watch of its own, see
- * {@link #subtreesOnDemand()}
+ * @param data whether to read the data and stat of every node. A mirror with data
+ * publishes a new node after reading it. A mirror without data publishes the node as soon
+ * as the event arrives
+ * @param ownSessionOnly whether to keep only the nodes of this process's session
+ * @param partOf for an {@linkplain #onDemand on-demand} mirror, the function that maps
+ * the name of a child of the root to its part, or {@code null} to read everything
+ * @param watchesParts whether each part has its own watch (see
+ * {@link #subtreesOnDemand()})
  * @param maxDataBytes the size above which a node is kept without its data
  */
 public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable UnaryOperator<String> partOf,
 		boolean watchesParts, int maxDataBytes) {
 
 	/**
-	 * A mirror that reads everything.
-	 * @param data whether the data and the stat of every node are read
-	 * @param ownSessionOnly whether only the nodes of this process's own session are kept
+	 * Creates options for a mirror that reads everything up front, rather than on demand.
+	 * @param data whether to read the data and stat of every node
+	 * @param ownSessionOnly whether to keep only the nodes of this process's session
 	 */
 	public MirrorOptions(boolean data, boolean ownSessionOnly) {
 		this(data, ownSessionOnly, null, false);
 	}
 
-	/** Creates options without a limit for the size of the data. */
+	/**
+	 * Creates options without a limit on the size of the data.
+	 * @param data whether to read the data and stat of every node
+	 * @param ownSessionOnly whether to keep only the nodes of this process's session
+	 * @param partOf the function that maps the name of a child of the root to its part,
+	 * or {@code null} to read everything
+	 * @param watchesParts whether each part has its own watch
+	 */
 	public MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable UnaryOperator<String> partOf,
 			boolean watchesParts) {
 		this(data, ownSessionOnly, partOf, watchesParts, Integer.MAX_VALUE);
 	}
 
 	/**
-	 * Names, czxids and data: one read for each created or changed node.
+	 * Returns options for a mirror of names, czxids and data. Each created or changed
+	 * node costs one read.
 	 * @return the options
 	 */
 	public static MirrorOptions withData() {
@@ -54,7 +61,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	}
 
 	/**
-	 * Names and czxids only: no read for any change.
+	 * Returns options for a mirror of names and czxids only. Changes cost no reads.
 	 * @return the options
 	 */
 	public static MirrorOptions namesOnly() {
@@ -62,11 +69,12 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	}
 
 	/**
-	 * Names, czxids and data of the parts that somebody {@linkplain Mirror#read asks
-	 * for}. Of the others the mirror has the names directly below the root: their nodes
-	 * have no stat and no data, and a change of them costs no read.
-	 * @param partOf the part to which a node directly below the root belongs, by its
-	 * name. What stands below the node belongs to the same part
+	 * Returns options for a mirror that keeps names, czxids and data only for the parts
+	 * that have been {@linkplain Mirror#read requested}. For other parts, the mirror
+	 * keeps only the names of the root's children. Those nodes have no stat or data, and
+	 * their changes cost no reads.
+	 * @param partOf the function that maps the name of a child of the root to its part.
+	 * The child's descendants belong to the same part
 	 * @return the options
 	 */
 	public static MirrorOptions onDemand(UnaryOperator<String> partOf) {
@@ -74,10 +82,10 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	}
 
 	/**
-	 * The same where each node directly below the root is a part, with all that stands
-	 * below it. Changes below the other nodes cost neither the ensemble nor this process
-	 * anything, as nothing is watched there. When a node directly below the root comes or
-	 * goes, the mirror lists their names.
+	 * Returns options for an {@linkplain #onDemand on-demand} mirror in which each child
+	 * of the root, with its descendants, is one part. Only requested parts are watched,
+	 * so changes within other parts cause no load on the ensemble or this process. When a
+	 * child of the root is created or deleted, the mirror lists the children again.
 	 * @return the options
 	 */
 	public static MirrorOptions subtreesOnDemand() {
@@ -85,13 +93,16 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	}
 
 	/**
-	 * The ephemeral nodes of this process's own session, and nobody else's: for those who
-	 * only write. Other sessions' changes cost neither the ensemble nor this process
-	 * anything, as nothing is watched but the own nodes. The mirror asks for their names
-	 * once a {@link CoordinationOptions#heartbeat() heartbeat}: a created node is there a
-	 * heartbeat later, and not at the answer to its creation. From then on, what others
-	 * do to the node is told at once, without the zxid. The root is not among the nodes.
-	 * {@link Mirror#announceOwnNodes()} saves these requests.
+	 * Returns options for a mirror of only the ephemeral nodes of this process's session,
+	 * intended for processes that only write. No other nodes are watched, so changes to
+	 * the nodes of other sessions cause no load on the ensemble or this process. The
+	 * snapshot does not contain the root.
+	 * <p>
+	 * The mirror lists the session's nodes once per
+	 * {@linkplain CoordinationOptions#heartbeat() heartbeat};
+	 * {@link Mirror#announceOwnNodes()} avoids these requests. A new node therefore
+	 * appears a heartbeat later, rather than with the response to its creation. From then
+	 * on, changes to the node are reported immediately, without their zxid.
 	 * @return the options
 	 */
 	public static MirrorOptions ownNodes() {

@@ -7,14 +7,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the name that somebody has probably mistyped.
+ * Suggests the intended name for a name that was probably mistyped.
  */
 public final class NearestName {
 
 	private NearestName() {
 	}
 
-	/** Returns {@code null} if more than a third of the name would have to change. */
+	/**
+	 * Returns the candidate with the smallest edit distance to the given name, ignoring
+	 * case. The distance may be up to a third of the name's length or two edits,
+	 * whichever is more, and must be less than the name's length.
+	 * @param name the possibly mistyped name
+	 * @param candidates the known names. A candidate that equals the name is skipped
+	 * @return the nearest candidate, or {@code null} if none is close enough
+	 */
 	public static @Nullable String of(String name, Collection<String> candidates) {
 		int best = Math.min(Math.max(2, name.length() / 3), name.length() - 1) + 1;
 		String nearest = null;
@@ -30,7 +37,9 @@ public final class NearestName {
 		return nearest;
 	}
 
-	/** Levenshtein's. */
+	/**
+	 * Returns the Levenshtein distance between the two strings.
+	 */
 	private static int distance(String one, String other) {
 		int[] row = IntStream.rangeClosed(0, other.length()).toArray();
 		for (int i = 1; i <= one.length(); i++) {

@@ -4,19 +4,18 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One znode as a {@link Mirror} knows it. A node's identity is its {@code czxid}, not its
- * path: a node that was deleted and created again under the same path is another node.
+ * A znode as last seen by a {@link Mirror}. A node is identified by its {@code czxid}
+ * rather than its path: deleting and recreating a path yields a different node.
  *
  * @param path the absolute path
- * @param czxid the transaction that created the node, or {@link #UNKNOWN} for the moment
- * between the event of a server older than 3.9 (whose events carry no zxid) and the read
- * that follows it
- * @param stat the node's stat when it was read last, {@code null} where the mirror has
- * not read it
- * @param data the node's data when it was read last, {@code null} where the mirror does
- * not read data, or where the answer would be larger than the client's
- * {@code jute.maxbuffer}, or the data larger than {@link MirrorOptions#maxDataBytes()};
- * never modify the array
+ * @param czxid the transaction that created the node, or {@link #UNKNOWN}, for example
+ * between an event from a server older than 3.9 (which carries no zxid) and the
+ * subsequent read
+ * @param stat the stat from the last read, or {@code null} if the mirror has not read the
+ * node
+ * @param data the data from the last read, which must not be modified. It is {@code null}
+ * if the mirror does not read data, if the response would exceed the client's
+ * {@code jute.maxbuffer}, or if the data exceeds {@link MirrorOptions#maxDataBytes()}
  */
 @SuppressWarnings("ArrayRecordComponent") // shared by all snapshots and readers
 public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable [] data) {
@@ -25,8 +24,8 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 	public static final long UNKNOWN = -1;
 
 	/**
-	 * The last part of the path.
-	 * @return the name below the parent
+	 * Returns the last segment of the path.
+	 * @return the name of the node within its parent
 	 */
 	public String name() {
 		return Paths.name(this.path);
@@ -38,17 +37,25 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 		return isTooLarge ? new Node(this.path, this.czxid, this.stat, null) : this;
 	}
 
-	/** The stat of a node that may be absent. */
+	/**
+	 * Returns the stat of the given node, or {@code null} if there is no node or no stat.
+	 */
 	static @Nullable Stat statOf(@Nullable Node node) {
 		return (node != null) ? node.stat : null;
 	}
 
-	/** Whether both have the same czxid, as far as it is known. */
+	/**
+	 * Returns whether both nodes have the same czxid. An unknown czxid matches any czxid.
+	 */
 	boolean isSameAs(Node other) {
 		return this.czxid == other.czxid || this.czxid == UNKNOWN || other.czxid == UNKNOWN;
 	}
 
-	/** Whether the data of this node has been written since. */
+	/**
+	 * Returns whether this node's data has been written since the given earlier state. If
+	 * only one state has a stat, the node counts as changed. If neither has a stat, the
+	 * czxids are compared.
+	 */
 	boolean isChangedSince(Node before) {
 		Stat old = before.stat;
 		if (old == null || this.stat == null) {

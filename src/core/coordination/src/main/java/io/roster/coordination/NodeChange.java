@@ -1,53 +1,53 @@
 package io.roster.coordination;
 
 /**
- * What happened to one node of a mirrored subtree.
+ * A change to one node of a mirrored subtree.
  */
 public sealed interface NodeChange {
 
 	/**
-	 * The node that has changed.
-	 * @return the node as it is, or as it was known last if it is gone
+	 * Returns the node that has changed.
+	 * @return the current state of the node, or its last known state if it was deleted
 	 */
 	default Node node() {
-		// The other changes have a component of this name.
+		// Created and Deleted override this method with a record component.
 		return ((Updated) this).after();
 	}
 
 	/**
-	 * A node that was not there before.
+	 * The creation of a node.
 	 *
-	 * @param node the node
+	 * @param node the new node
 	 */
 	record Created(Node node) implements NodeChange {
 	}
 
 	/**
-	 * The same node (the same czxid) with another version of its data, or with its stat
-	 * read for the first time.
+	 * An update of an existing node (with the same czxid): its data has a new version, or
+	 * its stat has been read for the first time.
 	 *
-	 * @param before the node as it was
-	 * @param after the node as it is; without data and stat where the mirror does not
-	 * read them
+	 * @param before the previous state
+	 * @param after the current state, without data and stat if the mirror does not read
+	 * them
 	 */
 	record Updated(Node before, Node after) implements NodeChange {
 	}
 
 	/**
-	 * A node that is gone.
+	 * The deletion of a node.
 	 *
-	 * @param node the node as it was known last
-	 * @param finalWrite whether its data was written once more in the transaction of the
-	 * deletion, or so shortly before that there was no {@link Updated}. Known for a
-	 * mirror with data that was in sync, and not for a node that was gone after a resync
-	 * @param zxid the transaction that deleted it, or {@link Node#UNKNOWN} where that was
-	 * not seen: after a resync, and for a moment with a server older than 3.9
+	 * @param node the last known state of the node
+	 * @param finalWrite whether the data was written in the deleting transaction, or so
+	 * shortly before that no {@link Updated} was reported. Only a mirror with data that
+	 * is in sync detects this, so it is {@code false} for a deletion found by a resync
+	 * @param zxid the deleting transaction, or {@link Node#UNKNOWN} if it was not
+	 * observed: after a resync, or temporarily with a server older than 3.9
 	 */
 	record Deleted(Node node, boolean finalWrite, long zxid) implements NodeChange {
 
 		/**
-		 * A node that is gone, nobody saw how.
-		 * @param node the node as it was known last
+		 * Creates a deletion whose transaction was not observed.
+		 * @param node the last known state of the node
 		 */
 		public Deleted(Node node) {
 			this(node, false, Node.UNKNOWN);

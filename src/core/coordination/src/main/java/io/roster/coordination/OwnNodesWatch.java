@@ -17,59 +17,83 @@ import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Follows the {@linkplain MirrorOptions#ownNodes() nodes of the own session} over one
- * connection. It has no {@link ChangeQueue}: when a node has changed, it asks for the
- * names of the session's nodes, and reads the nodes that are new or changed. The names
- * also reveal what has no event: a new node, and the deletion of an unreadable node.
- * Guarded by the mirror's lock.
+ * Watches the {@linkplain MirrorOptions#ownNodes() ephemeral nodes of this session} for
+ * the duration of one connection. Guarded by the mirror's lock.
+ * <p>
+ * This watch uses no {@link ChangeQueue}. When a node changes, it lists the session's
+ * nodes and reads those that are new or changed. The listing also reveals changes that
+ * produce no event: a new node, and the deletion of an unreadable node.
  */
 final class OwnNodesWatch extends SubtreeWatch {
 
-	/** The nodes whose changes this connection reports. */
+	/**
+	 * The paths for which a watch has been set on this connection.
+	 */
 	private final Set<String> watched = new HashSet<>();
 
-	/** The nodes that had an event since the last reading began. */
+	/**
+	 * The paths that have had an event since the last read began.
+	 */
 	private final Set<String> changed = new HashSet<>();
 
-	/** The nodes that the current reading takes from the last snapshot. */
+	/**
+	 * The nodes that the current read reuses from the last snapshot.
+	 */
 	private final List<Node> unchanged = new ArrayList<>();
 
-	/** Whether the names are being asked for, or the nodes are being read. */
+	/**
+	 * Whether the session's nodes are currently being listed or read.
+	 */
 	private boolean checking = true;
 
-	/** The nodes that the session had at the last answer. */
+	/**
+	 * The paths of the session's nodes in the last listing.
+	 */
 	private volatile List<String> paths = List.of();
 
-	/** How many announcements there were when the names were last asked for. */
+	/**
+	 * The value of the announcement counter when the last listing was requested.
+	 */
 	private volatile long announcements;
 
 	OwnNodesWatch(SubtreeMirror mirror, ZooKeeper handle) {
 		super(mirror, handle);
 	}
 
+	/**
+	 * Checks that access to the root is not denied, then continues with
+	 * {@link #watchConnection}.
+	 */
 	@Override
 	void start() {
 		handle().exists(root(), false, (rc, path, context, stat) -> takeAnswer(rc, this::watchConnection, Code.NONODE),
 				null);
 	}
 
-	/** So that the watcher is told of the connection. */
+	/**
+	 * Sets a watch on {@link #connectionPath} so that the watcher receives connection
+	 * events, then syncs and reads the nodes.
+	 */
 	private void watchConnection() {
 		handle().exists(connectionPath(), watcher(),
 				(rc, path, context, stat) -> takeAnswer(rc, this::sync, Code.NONODE), null);
 	}
 
 	/**
-	 * A znode that nobody creates. Servers older than 3.9 keep one kind of watch for each
-	 * path and session: a second watch of the root would end that of another mirror.
+	 * Returns the path of a znode that is never created and only serves to register the
+	 * watcher. The root cannot be used: servers older than 3.9 keep one kind of watch per
+	 * path and session, so a second watch on the root would replace the watch of another
+	 * mirror.
 	 */
 	private String connectionPath() {
 		return Paths.child(root(), ".connection");
 	}
 
 	/**
-	 * Looks which nodes the session has, and reads them if that is necessary. This call
-	 * alone knows no chroot, neither in its path nor in those of its answer.
+	 * Lists the session's ephemeral nodes below the root, and reads them unless the
+	 * snapshot is up to date. Unlike other requests, {@code getEphemerals} ignores the
+	 * chroot, so this method adds the chroot to the request and strips it from the
+	 * results.
 	 */
 	@Override
 	void readAll() {
@@ -92,7 +116,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}), null);
 	}
 
-	/** Reads the nodes that the snapshot may not have in their current state. */
+	/**
+	 * Sets a watch on each new node, and starts reading the nodes that may be missing or
+	 * outdated in the snapshot. The other nodes are reused from the snapshot.
+	 */
 	private void readChanged(List<String> own, TreeSnapshot known) {
 		List<String> outdated = new ArrayList<>();
 		for (String path : own) {
@@ -117,6 +144,11 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}, null);
 	}
 
+	/**
+	 * Publishes the nodes just read together with the unchanged nodes: as a full sync the
+	 * first time, and as differences afterwards. Lists the nodes again if events arrived
+	 * during the read.
+	 */
 	@Override
 	void finishReading(Collection<Node> read, long newest) {
 		List<Node> nodes = new ArrayList<>(read);
@@ -129,7 +161,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 			this.mirror.publishDifferences(nodes, lastZxid);
 		}
 		else {
-			// the newest of the own nodes says nothing of the others
+			// The zxids of this session's nodes do not reflect changes to other nodes.
 			this.mirror.publishSynced(this, nodes, Math.max(newest, lastZxid), Set.of());
 		}
 		if (!this.changed.isEmpty()) {
@@ -137,12 +169,19 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}
 	}
 
+	/**
+	 * Marks the event's node as changed and triggers a new listing.
+	 */
 	@Override
 	void nodeEvent(WatchedEvent event) {
 		this.changed.add(event.getPath());
 		checkServer();
 	}
 
+	/**
+	 * Lists the session's nodes and reads the changed ones, unless this is already in
+	 * progress.
+	 */
 	@Override
 	void checkServer() {
 		if (!this.checking) {
@@ -152,8 +191,11 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * A node that this process may not read goes without an event. Its list of children
-	 * is the smallest read.
+	 * Returns one read per known node, because the deletion of an unreadable node
+	 * produces no event. Each read lists the node's children, which yields the smallest
+	 * response. Without known nodes, reads {@link #connectionPath}.
+	 * @return an empty list if the session's nodes must be listed instead: the mirror
+	 * does not use announcements, has too many nodes, or has a new announcement
 	 */
 	@Override
 	List<Op> probe(int room) {
@@ -165,6 +207,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 		return (known.isEmpty() ? List.of(connectionPath()) : known).stream().map(Op::getChildren).toList();
 	}
 
+	/**
+	 * Handles the result of one probe read, and lists the session's nodes again if a
+	 * known node is missing.
+	 */
 	@Override
 	void probed(OpResult result) {
 		takeAnswer(codeOf(result), () -> {
@@ -175,6 +221,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}, Code.NONODE, Code.NOAUTH);
 	}
 
+	/**
+	 * Removes the watch on {@link #connectionPath} if the client is connected.
+	 */
 	@Override
 	void remove() {
 		if (handle().getState().isConnected()) {

@@ -2,7 +2,9 @@ package io.roster.coordination;
 
 import org.apache.zookeeper.common.PathUtils;
 
-/** Parts of absolute znode paths. */
+/**
+ * Utility methods for absolute znode paths.
+ */
 final class Paths {
 
 	private Paths() {
@@ -17,30 +19,41 @@ final class Paths {
 		return path.substring(path.lastIndexOf('/') + 1);
 	}
 
-	/** A path as the ensemble has it, of a client that sees the chroot as its root. */
+	/**
+	 * Converts a client's path to the server's path by prepending the chroot.
+	 */
 	static String under(String chroot, String path) {
 		return (path.equals("/") && !chroot.isEmpty()) ? chroot : chroot + path;
 	}
 
+	/**
+	 * Returns whether the path is a descendant of the root, at any depth. The root itself
+	 * does not count.
+	 */
 	static boolean isBelow(String root, String path) {
 		return path.startsWith(root.equals("/") ? root : root + '/') && path.length() > root.length();
 	}
 
-	/** The name directly below a root on the way to a path below that. */
+	/**
+	 * Returns the first segment of the path below the root, such as {@code b} for the
+	 * root {@code /a} and the path {@code /a/b/c}.
+	 */
 	static String first(String root, String path) {
 		int start = root.equals("/") ? 1 : root.length() + 1;
 		int end = path.indexOf('/', start);
 		return (end < 0) ? path.substring(start) : path.substring(start, end);
 	}
 
-	/** Whether a znode may have this name. */
+	/**
+	 * Returns whether the given string is a valid name for a single znode.
+	 */
 	static boolean isName(String name) {
 		try {
 			PathUtils.validatePath("/" + name);
 			return !name.isEmpty() && name.indexOf('/') < 0;
 		}
 		catch (IllegalArgumentException ex) {
-			// Anybody may ask for anything.
+			// Callers may request arbitrary names, so this is not an error.
 			return false;
 		}
 	}

@@ -8,7 +8,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures how long events take through one mirror, and reports it to observers. */
+/**
+ * Measures how long a mirror takes to publish events, and reports the delays to
+ * observers.
+ */
 final class PublicationDelays {
 
 	private static final Logger logger = LoggerFactory.getLogger(PublicationDelays.class);
@@ -26,11 +29,17 @@ final class PublicationDelays {
 		return () -> this.observers.remove(observer);
 	}
 
-	/** The time at which an event comes. */
+	/**
+	 * Returns the current ticker time in nanoseconds, for timestamping a received event.
+	 */
 	long now() {
 		return this.ticker.getAsLong();
 	}
 
+	/**
+	 * Reports the nanoseconds elapsed since the given time to all observers, and logs any
+	 * observer's failure.
+	 */
 	void published(long receivedAt) {
 		long nanos = Math.max(0, now() - receivedAt);
 		for (LongConsumer each : this.observers) {

@@ -12,48 +12,67 @@ import java.util.function.ToIntFunction;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * How many paths may travel in one read. An answer larger than the client's
- * {@code jute.maxbuffer} costs the connection, of the whole process, so a mirror
- * estimates the sizes from what it has learned in all its attempts. Guarded by the
- * mirror's lock.
+ * Decides how many paths to read in one request. A response larger than the client's
+ * {@code jute.maxbuffer} breaks the connection for the whole process, so response sizes
+ * are estimated from all earlier attempts of the mirror. Guarded by the mirror's lock.
  *
- * @param nodes the reads of nodes
- * @param lists the reads of the names of children
+ * @param nodes the batching state for reading node data
+ * @param lists the batching state for listing children
  */
 record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 
-	/** Checked with 20,000 nodes: larger batches are not faster. */
+	/**
+	 * The maximum number of paths per batch. In a test with 20,000 nodes, larger batches
+	 * were not faster.
+	 */
 	static final int MOST = 500;
 
-	/** The first answers tell how large nodes are here. */
+	/**
+	 * The batch size until enough responses have arrived to estimate the size of nodes.
+	 */
 	private static final int FIRST = 64;
 
 	/**
-	 * The reply header (16), the length of the data (4) and the stat (68), as
-	 * {@code GetDataResponse} is written.
+	 * The bytes that a {@code GetDataResponse} adds to the data: the reply header (16),
+	 * the data length (4) and the stat (68).
 	 */
 	private static final int AROUND_DATA = 88;
 
-	/** A guess at a name and its length, where only the number of children is known. */
+	/**
+	 * The estimated bytes of a child's name and length prefix, used when only the number
+	 * of children is known.
+	 */
 	private static final int NAME = 64;
 
 	ReadBatches() {
 		this(new OfOneKind(), new OfOneKind());
 	}
 
+	/**
+	 * Returns the size in bytes of the response to a read of the node's data.
+	 */
 	static int sizeOfNode(Stat stat) {
 		return stat.getDataLength() + AROUND_DATA;
 	}
 
+	/**
+	 * Estimates the size in bytes of the response to a listing of the node's children.
+	 */
 	static int sizeOfList(Stat stat) {
 		return stat.getNumChildren() * NAME;
 	}
 
+	/**
+	 * Returns the approximate serialized size of the names in bytes.
+	 */
 	static int sizeOfNames(List<String> names) {
 		return names.stream().mapToInt((name) -> name.length() + 4).sum();
 	}
 
-	/** Everything has been read: what is large is known by its stat from now on. */
+	/**
+	 * Clears the suspects and oversized listings after a complete read. From then on,
+	 * large nodes are recognized by their stat.
+	 */
 	void succeeded() {
 		this.nodes.suspects.clear();
 		this.lists.suspects.clear();
@@ -61,15 +80,17 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 	}
 
 	/**
-	 * The reads of one kind. The paths of an answer that did cost the connection are
-	 * {@link #suspect}, and nobody reads them together again before their sizes are
-	 * known.
+	 * The batching state for one kind of read. Paths that were being read when the
+	 * connection was lost become {@linkplain #suspect suspects}, and are not read
+	 * together again until their sizes are known.
 	 */
 	static final class OfOneKind {
 
 		private final Set<String> suspects = new HashSet<>();
 
-		/** By path, how many children were too many. */
+		/**
+		 * The number of children at which a listing was too large, by path.
+		 */
 		private final Map<String, Integer> tooLong = new HashMap<>();
 
 		private long answers;
@@ -77,11 +98,13 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 		private long bytes;
 
 		/**
-		 * Takes the next batch, at least one path, from the head of those waiting. A
-		 * suspect is alone in its batch.
-		 * @param waiting the paths, not empty
-		 * @param known the bytes of a path's answer where they are known, else negative
-		 * @param buffer the most bytes that an answer may have
+		 * Returns the next batch from the start of the waiting paths, without removing
+		 * them. A batch has at least one path and is sized to fill at most half of the
+		 * buffer. A suspect is always alone in its batch.
+		 * @param waiting the paths to read, which must not be empty
+		 * @param known a function that returns a path's response size in bytes, or a
+		 * negative number if it is unknown
+		 * @param buffer the maximum response size in bytes
 		 */
 		List<String> next(Collection<String> waiting, ToIntFunction<String> known, int buffer) {
 			List<String> batch = new ArrayList<>();
@@ -101,6 +124,10 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 			return batch;
 		}
 
+		/**
+		 * Adds a response to the statistics from which the mean size per path is
+		 * calculated.
+		 */
 		void answered(int paths, int bytes) {
 			this.answers += paths;
 			this.bytes += bytes;
@@ -110,7 +137,10 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 			return (this.answers > 0) ? this.bytes / this.answers : 0;
 		}
 
-		/** The connection was lost while these were read. */
+		/**
+		 * Marks the given paths as suspects, because the connection was lost while they
+		 * were being read.
+		 */
 		void lost(Collection<String> batch) {
 			this.suspects.addAll(batch);
 		}
@@ -119,18 +149,27 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 			return this.suspects.contains(path);
 		}
 
-		/** The connection was lost while nothing but these children was listed. */
+		/**
+		 * Records that listing this path alone, with the given number of children, broke
+		 * the connection.
+		 */
 		void tooLong(String path, int children) {
 			this.tooLong.put(path, children);
 		}
 
-		/** Whether the list is hardly shorter than the one that was too long. */
+		/**
+		 * Returns whether listing the path has broken the connection before, and the
+		 * number of children has dropped by less than a tenth since.
+		 */
 		boolean isTooLong(String path, int children) {
 			Integer known = this.tooLong.get(path);
 			return known != null && children > known - known / 10;
 		}
 
-		/** The path has been read, or its size is known. */
+		/**
+		 * Removes a path from the suspects after it has been read or its size has become
+		 * known.
+		 */
 		void acquit(String path) {
 			this.suspects.remove(path);
 		}

@@ -9,21 +9,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When a mirror that could not read its subtree may try again. Logs the reason once, and
- * not at each attempt. Guarded by the mirror's lock, but for {@link #refusal()}.
+ * Decides when a mirror may retry after failing to read its subtree, and logs the reason
+ * once rather than on every attempt. Guarded by the mirror's lock, except for
+ * {@link #refusal()}.
  */
 final class ReadRetry {
 
 	private static final Logger logger = LoggerFactory.getLogger(SubtreeMirror.class);
 
-	/** More than that, and what was learned of the sizes is not the cure. */
+	/**
+	 * The number of retries without a delay after a lost connection. Beyond this number,
+	 * better size estimates are unlikely to help.
+	 */
 	private static final int QUICK_ATTEMPTS = 20;
 
 	private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
 
 	private static final int MOST_DOUBLINGS = 7;
 
-	/** A refusal ends when somebody corrects an ACL, and waits for this. */
+	/**
+	 * The lower backoff limit for denied access, because an operator who has corrected an
+	 * ACL waits for the next attempt.
+	 */
 	private static final int MOST_DOUBLINGS_OF_A_REFUSAL = 4;
 
 	private final String root;
@@ -56,12 +63,17 @@ final class ReadRetry {
 		return this.ticker.getAsLong() - this.dueAt >= 0;
 	}
 
-	/** As {@link Mirror#refusal()}. */
+	/**
+	 * Returns why access to the root is denied, or {@code null} if it is not.
+	 * @see Mirror#refusal()
+	 */
 	@Nullable String refusal() {
 		return this.refusal;
 	}
 
-	/** The subtree has been read. */
+	/**
+	 * Resets the backoff and clears any refusal after the subtree has been read.
+	 */
 	void succeeded() {
 		this.failures = 0;
 		this.pauses = 0;
@@ -73,8 +85,9 @@ final class ReadRetry {
 	}
 
 	/**
-	 * The connection was lost during the read. The next attempt follows the next
-	 * connection at once, for as long as smaller reads may be the cure.
+	 * Records that the connection was lost during a read. The first
+	 * {@link #QUICK_ATTEMPTS} retries start right after reconnecting, because smaller
+	 * reads may solve the problem. Later retries are delayed.
 	 */
 	void connectionLost() {
 		this.failures++;
@@ -83,7 +96,9 @@ final class ReadRetry {
 		}
 	}
 
-	/** The ensemble answered with an error. */
+	/**
+	 * Records an error response and delays the next attempt. Logs only the first failure.
+	 */
 	void failed(Code code) {
 		this.failures++;
 		if (code == Code.NOAUTH) {
@@ -94,6 +109,10 @@ final class ReadRetry {
 		}
 	}
 
+	/**
+	 * Delays the next attempt after access to the root was denied. Stores and logs the
+	 * reason the first time.
+	 */
 	private void refused() {
 		pause(MOST_DOUBLINGS_OF_A_REFUSAL);
 		if (this.refusal == null) {
@@ -102,7 +121,10 @@ final class ReadRetry {
 		}
 	}
 
-	/** A znode is refused, and the mirror keeps what it knows of the znode. */
+	/**
+	 * Logs a warning, once per mirror, that access to a znode is denied and its last
+	 * known data is kept. Does nothing for a node without data.
+	 */
 	void keepsOldData(Node known) {
 		if (known.data() != null && !this.oldDataLogged) {
 			this.oldDataLogged = true;
@@ -113,7 +135,10 @@ final class ReadRetry {
 		}
 	}
 
-	/** A znode is refused, and the mirror has never read it. */
+	/**
+	 * Logs a warning, once per mirror, that access is denied to a znode that has never
+	 * been read.
+	 */
 	void misses(String path) {
 		if (!this.missingLogged) {
 			this.missingLogged = true;
@@ -124,7 +149,10 @@ final class ReadRetry {
 		}
 	}
 
-	/** The next attempt would fail as well, unless somebody does something. */
+	/**
+	 * Delays the next attempt because a node has too many children to list, and logs an
+	 * error the first time. Without intervention, the next attempt would fail as well.
+	 */
 	void tooManyChildren(String path, int children, int maxAnswerBytes) {
 		if (pause(MOST_DOUBLINGS)) {
 			logger.error("The {} children of {} cannot be listed: the answer seems to be larger than this client's "
@@ -134,8 +162,10 @@ final class ReadRetry {
 	}
 
 	/**
-	 * Each pause is twice as long as the one before.
-	 * @return whether this is the first pause since the last success: the one to log
+	 * Delays the next attempt. The delay doubles on each call, up to the given number of
+	 * times.
+	 * @return whether this is the first delay since the last success, in which case the
+	 * caller should log the cause
 	 */
 	private boolean pause(int mostDoublings) {
 		this.dueAt = this.ticker.getAsLong() + (FIRST_PAUSE.toNanos() << Math.min(this.pauses, mostDoublings));

@@ -6,14 +6,17 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Names that people can tell apart. ZooKeeper takes names that look alike and are two:
- * one with an invisible character in it, or with the accents of its letters written
- * apart. What registers or locks under a name that another one only seems to use is found
- * by nobody, or excludes nobody.
+ * Validates that names can be distinguished by eye. ZooKeeper accepts different names
+ * that look identical, for example because one contains an invisible character or a
+ * decomposed accent. An instance registered under such a look-alike name would not be
+ * found, and a lock with such a name would not exclude other holders.
  */
 public final class ReadableNames {
 
-	/** Letters, marks and symbols that show nothing: Unicode has no category for them. */
+	/**
+	 * Letters, marks and symbols that are rendered as blank. Unicode has no category for
+	 * them.
+	 */
 	private static final Set<Integer> BLANK = Set.of(0x034F, 0x115F, 0x1160, 0x17B4, 0x17B5, 0x180B, 0x180C, 0x180D,
 			0x180F, 0x2065, 0x2800, 0x3164, 0xFFA0);
 
@@ -25,11 +28,13 @@ public final class ReadableNames {
 	}
 
 	/**
-	 * Checks a name: no invisible character, no space at an end, and Unicode's
-	 * normalization form C, so that a letter with an accent has one spelling.
-	 * @param what what the name is, the subject of the refusal
-	 * @param name the name
-	 * @throws IllegalArgumentException with a sentence that names the character
+	 * Checks that a name has no invisible characters and no leading or trailing space.
+	 * The name must also be in Unicode normalization form C, so that each accented letter
+	 * has only one spelling.
+	 * @param what a description of the name, used as the subject of the error message
+	 * @param name the name to check
+	 * @throws IllegalArgumentException if the name is invalid. The message identifies the
+	 * offending character
 	 */
 	public static void check(String what, String name) {
 		if (isPlain(name)) {
@@ -51,16 +56,19 @@ public final class ReadableNames {
 		}
 	}
 
-	/** Nearly all names are, and Unicode's tables take longer. */
+	/**
+	 * Returns whether the name consists only of visible ASCII characters. Nearly all
+	 * names do, which avoids the slower Unicode lookups.
+	 */
 	private static boolean isPlain(String name) {
 		return name.chars().allMatch((character) -> character > ' ' && character < 0x7F);
 	}
 
 	/**
-	 * Whether a character can be seen. A space cannot, nor what changes the direction of
-	 * the text around it.
+	 * Returns whether a character is visible. For example, spaces and characters that
+	 * change the text direction are not.
 	 * @param character a code point
-	 * @return whether it shows something
+	 * @return {@code true} if the character is visible
 	 */
 	public static boolean isVisible(int character) {
 		return switch (Character.getType(character)) {
@@ -71,6 +79,10 @@ public final class ReadableNames {
 		};
 	}
 
+	/**
+	 * Returns the code and Unicode name of the character at the given index, or "nothing"
+	 * if the index is past the end.
+	 */
 	private static String describe(String name, int at) {
 		return (at < name.length()) ? describe(name.codePointAt(at)) : "nothing";
 	}

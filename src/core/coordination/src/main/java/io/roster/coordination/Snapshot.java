@@ -4,44 +4,45 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * The mirrored subtree at one moment; immutable.
+ * An immutable view of a mirrored subtree at one point in time.
  */
 public interface Snapshot {
 
 	/**
-	 * Names this state. Revisions are compared for equality only: a rebuilt ensemble
-	 * starts low. Two mirrors of one subtree give the same revision to the same state. A
-	 * transaction of several nodes is told node by node, all with its zxid.
-	 * @return the zxid of the newest change in the subtree that the mirror has seen. With
-	 * a server older than 3.9, whose events carry no zxid, a negative number that is used
-	 * once may stand in for it until it has been read
+	 * Returns the revision that identifies this state. Compare revisions only for
+	 * equality, because a rebuilt ensemble starts again at a low zxid. Two mirrors of the
+	 * same subtree assign the same revision to the same state. A transaction that affects
+	 * several nodes is reported node by node, each time with the same zxid.
+	 * @return the zxid of the newest change that the mirror has seen in the subtree.
+	 * Events from servers older than 3.9 carry no zxid, so a unique negative placeholder
+	 * may be returned until the zxid has been read
 	 */
 	long revision();
 
 	/**
-	 * Whether the subtree has been read at all.
-	 * @return {@code false} before the first read, where the snapshot is empty because
-	 * nothing is known
+	 * Returns whether the subtree has been read at least once.
+	 * @return {@code false} before the first read, when the snapshot is empty because
+	 * nothing is known yet
 	 */
 	boolean loaded();
 
 	/**
-	 * Looks up a node.
+	 * Returns the node at the given path.
 	 * @param path an absolute path
-	 * @return the node, if it is there
+	 * @return the node, or empty if the snapshot does not contain it
 	 */
 	Optional<Node> node(String path);
 
 	/**
-	 * The nodes directly below a path.
-	 * @param path an absolute path, the root's for the first level
-	 * @return the children, ordered by name; empty where there are none
+	 * Returns the direct children of the given path.
+	 * @param path an absolute path, such as the root's path for the first level
+	 * @return the children ordered by name, or an empty collection if there are none
 	 */
 	Collection<Node> children(String path);
 
 	/**
-	 * Counts the nodes below the root.
-	 * @return how many nodes there are, the root not counted
+	 * Returns the number of nodes below the root.
+	 * @return the number of nodes, excluding the root
 	 */
 	int size();
 

@@ -1,7 +1,8 @@
 package io.roster.coordination;
 
 /**
- * Ends a listener's subscription when it is closed. Closing twice does nothing.
+ * The registration of a listener. Closing the subscription removes the listener, and
+ * closing it again has no effect.
  */
 @FunctionalInterface
 public interface Subscription extends AutoCloseable {

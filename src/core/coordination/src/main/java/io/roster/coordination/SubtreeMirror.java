@@ -22,20 +22,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The mirror: its snapshot, its listeners, and the {@link SubtreeWatch} that follows the
- * subtree over the current connection. An event goes from the {@link SubtreeWatch} to its
- * {@link ChangeQueue}, and from there to {@link #publish}, which tells the listeners: for
- * discovery the {@code Directory}, for the locks the {@code LockStore}.
+ * The {@link Mirror} implementation. Holds the snapshot, the listeners, and the
+ * {@link SubtreeWatch} for the current connection. An event passes from the
+ * {@link SubtreeWatch} through its {@link ChangeQueue} to {@link #publish}, which
+ * notifies the listeners: the {@code Directory} for discovery, and the {@code LockStore}
+ * for locks.
  * <p>
- * All changes happen under one lock, and the handle's event thread waits for it: so when
- * the event thread goes on to the next answer, the mirror and its listeners have seen
- * every event before it. Other threads hold the lock for moments only.
+ * All changes are made under one lock, for which the handle's event thread waits. So by
+ * the time the event thread processes a response, the mirror and its listeners have seen
+ * all earlier events. Other threads hold the lock only briefly.
  */
 final class SubtreeMirror implements Mirror {
 
 	private static final Logger logger = LoggerFactory.getLogger(SubtreeMirror.class);
 
-	/** A mirror that got no answer for so many heartbeats is stale. */
+	/**
+	 * The number of heartbeats without a response after which a mirror is stale.
+	 */
 	private static final int SILENT_HEARTBEATS = 3;
 
 	private final Coordination coordination;
@@ -70,15 +73,21 @@ final class SubtreeMirror implements Mirror {
 
 	private volatile boolean getsAnnouncements;
 
-	/** The parts that somebody has asked for. */
+	/**
+	 * The parts that have been requested through {@link #read}.
+	 */
 	private final Set<String> parts = ConcurrentHashMap.newKeySet();
 
-	/** Those of them that the snapshot has. */
+	/**
+	 * The requested parts that the snapshot already contains.
+	 */
 	private final Set<String> partsRead = new HashSet<>();
 
 	private long newestZxid;
 
-	/** Below zero, where no zxid is. */
+	/**
+	 * The next placeholder revision. Negative, so that it never equals a zxid.
+	 */
 	private long standIn = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE / 2, Node.UNKNOWN);
 
 	SubtreeMirror(Coordination coordination, String root, MirrorOptions options, CoordinationOptions time) {
@@ -117,11 +126,16 @@ final class SubtreeMirror implements Mirror {
 		this.coordination.announcements().incrementAndGet();
 	}
 
+	/**
+	 * Returns whether {@link #announceOwnNodes()} has ever been called on this mirror.
+	 */
 	boolean getsAnnouncements() {
 		return this.getsAnnouncements;
 	}
 
-	/** What somebody has asked for. */
+	/**
+	 * Returns a copy of the set of requested parts.
+	 */
 	Set<String> parts() {
 		return Set.copyOf(this.parts);
 	}
@@ -175,7 +189,7 @@ final class SubtreeMirror implements Mirror {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> caughtUp = new CompletableFuture<>();
-		// Whoever waits goes on without the lock.
+		// Complete the future outside the lock, so that its callbacks do not hold it.
 		Runnable end = () -> current.afterAll(() -> caughtUp.complete(null));
 		current.afterAll(() -> {
 			runIfCurrent(current, () -> current.afterWaiting(end));
@@ -215,9 +229,12 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Starts to follow, unless it does so already on this handle. Called when the
-	 * connection has come, after each {@link #read}, when it reads only the new parts,
-	 * and again and again in case that an attempt has failed.
+	 * Starts watching on the given handle, provided that it is connected and no retry
+	 * delay is pending. Drops any watch on a previous handle. If the mirror already
+	 * watches on this handle, only reads newly requested parts.
+	 * <p>
+	 * Called after connecting, after each {@link #read}, and periodically in case an
+	 * attempt has failed.
 	 * @param handle the client's current handle
 	 */
 	void attach(ZooKeeper handle) {
@@ -237,7 +254,7 @@ final class SubtreeMirror implements Mirror {
 				this.watch = next;
 				next.start();
 				if (this.closed) {
-					// Closed meanwhile, when there was nothing to remove yet.
+					// A concurrent close() may have found no watch to remove.
 					this.watch = null;
 					next.remove();
 				}
@@ -249,13 +266,17 @@ final class SubtreeMirror implements Mirror {
 		tellNewSubscribers();
 	}
 
-	/** Whether it is time to ask the server. */
+	/**
+	 * Returns whether no response or event has arrived for a heartbeat interval.
+	 */
 	boolean isSilent() {
 		return this.ticker.getAsLong() - this.lastHeard >= this.heartbeatNanos;
 	}
 
 	/**
-	 * Runs a step of a watch under the lock, or drops the step if the watch has ended.
+	 * Runs a step under the lock, unless the given watch is no longer the current one. If
+	 * the step throws an exception, logs it and detaches the watch so that the subtree is
+	 * read again.
 	 */
 	void runIfCurrent(SubtreeWatch from, Runnable step) {
 		this.lock.lock();
@@ -290,10 +311,17 @@ final class SubtreeMirror implements Mirror {
 		return this.retry;
 	}
 
+	/**
+	 * Records that a response or event has just arrived, which resets the {@link #age()}.
+	 */
 	void heard() {
 		this.lastHeard = this.ticker.getAsLong();
 	}
 
+	/**
+	 * Advances the newest known zxid if the given one is higher, and passes it on for the
+	 * detection of elections.
+	 */
 	void saw(long zxid) {
 		this.newestZxid = Math.max(this.newestZxid, zxid);
 		this.coordination.elections().saw(zxid);
@@ -307,12 +335,18 @@ final class SubtreeMirror implements Mirror {
 		return this.newestZxid;
 	}
 
-	/** A revision that no other snapshot has, while the zxid is not known. */
+	/**
+	 * Returns a new, unique negative revision for a snapshot whose zxid is not known yet.
+	 */
 	long standInRevision() {
 		return this.standIn--;
 	}
 
-	/** The whole subtree has been read. */
+	/**
+	 * Replaces the snapshot after a full read, marks the watch as in sync, notifies the
+	 * listeners, and completes {@link #firstSnapshot()}. If the given zxid is lower than
+	 * the newest one seen before, reports the ensemble as rebuilt.
+	 */
 	void publishSynced(SubtreeWatch from, Collection<Node> nodes, long newest, Set<String> read) {
 		TreeSnapshot before = this.snapshot;
 		boolean rebuilt = newest < this.newestZxid;
@@ -332,7 +366,11 @@ final class SubtreeMirror implements Mirror {
 		this.first.complete(after);
 	}
 
-	/** Parts have been read. What is not among the nodes is gone. */
+	/**
+	 * Updates the snapshot with the nodes of newly read parts, and notifies the
+	 * listeners. Children of the root that belong to these parts but are not among the
+	 * given nodes are removed.
+	 */
 	void publishParts(Collection<Node> nodes, Set<String> read) {
 		TreeSnapshot after = this.snapshot;
 		for (String path : after.children(this.root).stream().map(Node::path).toList()) {
@@ -348,8 +386,8 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * The names below the root have been listed once more. Those of parts that are
-	 * watched are told by their own events.
+	 * Publishes the creations and deletions revealed by a new listing of the root's
+	 * children. Skips the children in watched parts, because they have their own events.
 	 */
 	void publishNames(SubtreeWatch from, Collection<String> names) {
 		TreeSnapshot after = this.snapshot;
@@ -370,13 +408,19 @@ final class SubtreeMirror implements Mirror {
 		publish(after.at(this.newestZxid), changes);
 	}
 
-	/** Whether a node belongs to one of some parts. */
+	/**
+	 * Returns whether the path belongs to one of the given parts.
+	 */
 	boolean isPartOf(String path, Set<String> some) {
 		UnaryOperator<String> partOf = this.options.partOf();
 		return partOf != null && Paths.isBelow(this.root, path)
 				&& some.contains(partOf.apply(Paths.first(this.root, path)));
 	}
 
+	/**
+	 * Sends a {@link MirrorEvent.PartsRead} for those of the given parts that have not
+	 * been reported before, if any.
+	 */
 	private void tellPartsRead(Set<String> read) {
 		Set<String> news = new HashSet<>(read);
 		news.removeAll(this.partsRead);
@@ -386,7 +430,8 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * The nodes of the own session have been read once more on the same connection.
+	 * Publishes any differences between the snapshot and the given nodes. Called when the
+	 * session's own nodes have been read again on the same connection.
 	 */
 	void publishDifferences(Collection<Node> nodes, long zxid) {
 		TreeSnapshot after = TreeSnapshot.of(this.root, zxid, nodes);
@@ -396,13 +441,20 @@ final class SubtreeMirror implements Mirror {
 		}
 	}
 
-	/** Publishes changes that were applied together, each with the snapshot of all. */
+	/**
+	 * Replaces the snapshot and notifies the listeners of each change. Every event
+	 * carries the snapshot that includes all of the changes.
+	 */
 	void publish(TreeSnapshot after, List<NodeChange> changes) {
 		this.snapshot = after;
 		changes.forEach((change) -> this.mirrorListeners.tell(new MirrorEvent.Changed(after, change)));
 	}
 
-	/** The connection is lost, or the ensemble refuses a read: a later tick attaches. */
+	/**
+	 * Ends the given watch after a lost connection or a failed read, if it is still
+	 * current. Updates the retry backoff, and notifies the listeners if the mirror was in
+	 * sync. A later tick attaches the mirror again.
+	 */
 	void detach(SubtreeWatch ended, Code code) {
 		if (this.watch != ended) {
 			return;
@@ -418,14 +470,21 @@ final class SubtreeMirror implements Mirror {
 		tellOfTheLoss(wasInSync);
 	}
 
-	/** Something was missed: reads everything again at once. */
+	/**
+	 * Ends the given watch and schedules an immediate full read, because events may have
+	 * been missed.
+	 */
 	void restart(SubtreeWatch ended, String reason) {
 		logger.info("{} is read again: {}", this.root, reason);
 		tellOfTheLoss(drop(ended));
 		this.coordination.attachSoon(this);
 	}
 
-	/** From here on the mirror is stale: whoever reads a refusal finds it so. */
+	/**
+	 * Ends the watch, which makes the mirror stale. Called before a refusal is recorded,
+	 * so that a thread that sees the refusal also sees a stale mirror.
+	 * @return whether the watch was in sync
+	 */
 	private boolean drop(SubtreeWatch ended) {
 		boolean wasInSync = ended.inSync();
 		ended.lost();
@@ -433,15 +492,22 @@ final class SubtreeMirror implements Mirror {
 		return wasInSync;
 	}
 
+	/**
+	 * Sends a {@link MirrorEvent.Disconnected} if the mirror was in sync.
+	 */
 	private void tellOfTheLoss(boolean wasInSync) {
 		if (wasInSync) {
 			this.mirrorListeners.tell(new MirrorEvent.Disconnected(this.snapshot));
 		}
 	}
 
+	/**
+	 * Delivers the initial events to new subscribers, unless another thread holds the
+	 * lock.
+	 */
 	private void tellNewSubscribers() {
-		// If another thread holds the lock, it tells the new subscriber after its unlock.
-		// So subscribe() never waits for a listener.
+		// If another thread holds the lock, it notifies new subscribers after unlocking.
+		// This way, subscribe() never waits for a listener.
 		while (this.mirrorListeners.hasNewSubscribers() && this.lock.tryLock()) {
 			try {
 				this.mirrorListeners.tellNewSubscribers(initialEvents());
@@ -452,6 +518,10 @@ final class SubtreeMirror implements Mirror {
 		}
 	}
 
+	/**
+	 * Returns the events that bring a new subscriber up to date, or an empty list before
+	 * the first read.
+	 */
 	private List<MirrorEvent> initialEvents() {
 		TreeSnapshot now = this.snapshot;
 		List<MirrorEvent> events = new ArrayList<>();

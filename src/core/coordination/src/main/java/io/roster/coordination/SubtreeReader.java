@@ -16,13 +16,13 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a whole subtree in batches, while its events come in: nodes first, then the
- * children of those that have some, level by level.
+ * Reads a subtree in batches while watch events continue to arrive. Works level by level,
+ * first reading the nodes and then listing their children. Guarded by the mirror's lock.
  * <p>
- * A client sees the event of a change before an answer that shows the change (ZooKeeper's
- * programmer's guide, "What ZooKeeper guarantees about watches"), so an answer is never
- * older than the events before it. The zxids are compared nevertheless. Guarded by the
- * mirror's lock.
+ * A client receives the event for a change before any response that reflects the change
+ * (see "What ZooKeeper guarantees about watches" in the ZooKeeper Programmer's Guide). A
+ * response is therefore never older than the preceding events. The zxids are still
+ * compared as a precaution.
  */
 final class SubtreeReader {
 
@@ -34,11 +34,13 @@ final class SubtreeReader {
 
 	private final ReadBatches batches;
 
-	/** How far the reading reaches. */
 	private final Scope scope;
 
 	private final Map<String, Node> nodes = new HashMap<>();
 
+	/**
+	 * The paths whose size must be checked before their data is read.
+	 */
 	private final Set<String> toCheck = new LinkedHashSet<>();
 
 	private final Set<String> toRead = new LinkedHashSet<>();
@@ -47,10 +49,14 @@ final class SubtreeReader {
 
 	private final Set<String> listed = new HashSet<>();
 
-	/** Nodes deleted meanwhile, with the zxid of the deletion. */
+	/**
+	 * The zxids of the deletions that occurred during this read, by path.
+	 */
 	private final Map<String, Long> deleted = new HashMap<>();
 
-	/** Sizes that were asked for in this attempt. */
+	/**
+	 * The response sizes in bytes that were checked during this read, by path.
+	 */
 	private final Map<String, Integer> measured = new HashMap<>();
 
 	private int unanswered;
@@ -59,7 +65,9 @@ final class SubtreeReader {
 
 	private boolean listing;
 
-	/** Where the root is absent: the newest change of those around it, once read. */
+	/**
+	 * The pzxid of the nearest existing ancestor. Only read if the root does not exist.
+	 */
 	private long ancestorZxid = Node.UNKNOWN;
 
 	private long newest;
@@ -73,7 +81,11 @@ final class SubtreeReader {
 		paths.forEach(this::want);
 	}
 
-	/** Sends the next read, or ends. One read is in flight at a time. */
+	/**
+	 * Sends the next batch of size checks, data reads or listings, in that order of
+	 * priority. When nothing is left, passes the nodes to the watch. Only one batch is in
+	 * flight at a time.
+	 */
 	void proceed() {
 		this.inFlight = List.of();
 		if (!this.toCheck.isEmpty()) {
@@ -96,6 +108,10 @@ final class SubtreeReader {
 		}
 	}
 
+	/**
+	 * Handles a watch event that arrives during the read. Discards a deleted node, and
+	 * passes any other node to {@link #enter(String)}.
+	 */
 	void event(EventType type, String path, long zxid) {
 		saw(zxid);
 		if (type == EventType.NodeDeleted) {
@@ -111,7 +127,11 @@ final class SubtreeReader {
 		}
 	}
 
-	/** The connection is lost: perhaps because of the read in flight. */
+	/**
+	 * Handles the loss of the connection by marking the paths in flight as suspects,
+	 * because an oversized response may have caused the loss. If a suspect was being
+	 * listed alone, records that it has too many children.
+	 */
 	void lost() {
 		if (this.inFlight.isEmpty()) {
 			return;
@@ -128,11 +148,18 @@ final class SubtreeReader {
 		this.batches.lists().lost(this.inFlight);
 	}
 
+	/**
+	 * Returns the number of children according to the node's stat, or 0 if it is unknown.
+	 */
 	private int children(String path) {
 		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? stat.getNumChildren() : 0;
 	}
 
+	/**
+	 * Queues the node for reading, or adds it directly to the result if only its name is
+	 * kept.
+	 */
 	private void enter(String path) {
 		if (this.watch.keepsOnlyName(path)) {
 			Node known = this.before.find(path);
@@ -143,6 +170,10 @@ final class SubtreeReader {
 		}
 	}
 
+	/**
+	 * Queues the node for reading, or for a size check first if it may be too large for a
+	 * response.
+	 */
 	private void want(String path) {
 		if (this.batches.nodes().suspect(path) || knownSize(path) > this.watch.maxAnswerBytes()) {
 			this.toCheck.add(path);
@@ -152,7 +183,11 @@ final class SubtreeReader {
 		}
 	}
 
-	/** Asks how large nodes are before they are read: an answer without data is small. */
+	/**
+	 * Requests the stats of the given nodes to learn their sizes, and proceeds once all
+	 * responses have arrived. This is safe for large nodes, because the responses contain
+	 * no data.
+	 */
 	private void check(List<String> batch) {
 		batch.forEach(this.toCheck::remove);
 		this.unanswered = batch.size();
@@ -167,6 +202,10 @@ final class SubtreeReader {
 		}
 	}
 
+	/**
+	 * Handles the result of a size check. Keeps an oversized node without its data, skips
+	 * a missing node, and queues any other node for reading.
+	 */
 	private void checked(String path, Code code, @Nullable Stat stat) {
 		this.batches.nodes().acquit(path);
 		if (stat != null) {
@@ -180,7 +219,10 @@ final class SubtreeReader {
 		}
 	}
 
-	/** Without the few bytes that a multi adds. */
+	/**
+	 * Reads a single node and then proceeds. Uses a plain request to avoid the few bytes
+	 * that a {@code multi} adds to the response.
+	 */
 	private void readAlone(String path) {
 		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.takeAnswer(rc, () -> {
 			if (stat != null) {
@@ -194,6 +236,9 @@ final class SubtreeReader {
 		}, Code.NONODE, Code.NOAUTH), null);
 	}
 
+	/**
+	 * Reads the given nodes in one request, adds them to the result, and then proceeds.
+	 */
 	private void read(List<String> batch) {
 		this.inFlight = batch;
 		this.listing = false;
@@ -218,10 +263,15 @@ final class SubtreeReader {
 		});
 	}
 
+	/**
+	 * Lists the children of the given nodes in one request, includes them in the read,
+	 * and then proceeds. Aborts the attempt instead if the listing is known to be too
+	 * large.
+	 */
 	private void list(List<String> batch) {
 		String first = batch.get(0);
 		if (this.batches.lists().isTooLong(first, children(first))) {
-			// To ask again would cost the connection of the whole process again.
+			// Another request would again break the connection for the whole process.
 			this.mirror.retry().tooManyChildren(first, children(first), this.watch.maxAnswerBytes());
 			this.mirror.detach(this.watch, Code.CONNECTIONLOSS);
 			return;
@@ -245,6 +295,9 @@ final class SubtreeReader {
 		});
 	}
 
+	/**
+	 * Passes each child that is not yet in the result to {@link #enter(String)}.
+	 */
 	private void enter(String parent, Collection<String> names) {
 		for (String name : names) {
 			String path = Paths.child(parent, name);
@@ -255,8 +308,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * An absent root says nothing of when it went; its parent's pzxid does, where it may
-	 * be read.
+	 * Reads the pzxid of the nearest existing ancestor and then proceeds. A missing root
+	 * has no stat, so only that pzxid shows when the root was deleted. If access is
+	 * denied, uses the mirror's newest zxid.
 	 */
 	private void readAncestor(String path) {
 		String parent = Paths.parent(path);
@@ -272,6 +326,11 @@ final class SubtreeReader {
 		}, Code.NONODE, Code.NOAUTH), null);
 	}
 
+	/**
+	 * Adds a node to the result unless it has since been deleted, and queues the listing
+	 * of its children if the scope includes them. Drops any data that the mirror does not
+	 * keep.
+	 */
 	private void keep(Node node) {
 		String path = node.path();
 		Stat stat = node.stat();
@@ -292,18 +351,28 @@ final class SubtreeReader {
 		this.newest = Math.max(this.newest, zxid);
 	}
 
+	/**
+	 * Returns the response size in bytes for the node's data, from a size check or else
+	 * from the previous snapshot, or -1 if it is unknown.
+	 */
 	private int knownSize(String path) {
 		Stat stat = Node.statOf(this.before.find(path));
 		return this.measured.getOrDefault(path, (stat != null) ? ReadBatches.sizeOfNode(stat) : -1);
 	}
 
+	/**
+	 * Returns the estimated response size in bytes for listing the node's children, or -1
+	 * if it is unknown.
+	 */
 	private int listSize(String path) {
 		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? ReadBatches.sizeOfList(stat) : -1;
 	}
 
 	/**
-	 * Absent, or there without the right to read it; any other error ends the attempt.
+	 * Handles a failed read of a node. A missing node is skipped, and an unreadable node
+	 * other than the root keeps its previous state. Any other error aborts the attempt.
+	 * @return whether reading can continue
 	 */
 	private boolean withoutData(String path, Code code) {
 		if (code == Code.NOAUTH && !path.equals(this.watch.root())) {
@@ -316,7 +385,11 @@ final class SubtreeReader {
 		return true;
 	}
 
-	/** The ACL was changed between the read of a node and of its children. */
+	/**
+	 * Handles a denied listing, which means that the ACL changed after the node was read.
+	 * Keeps the previously known children, or aborts the attempt if the node is the root.
+	 * @return whether reading can continue
+	 */
 	private boolean keepChildren(String path) {
 		if (path.equals(this.watch.root())) {
 			this.mirror.detach(this.watch, Code.NOAUTH);
@@ -326,7 +399,11 @@ final class SubtreeReader {
 		return true;
 	}
 
-	/** A refusal is no news of a node: what was known of it stays. */
+	/**
+	 * Copies an unreadable node and its descendants from the previous snapshot, because
+	 * denied access does not mean that they have changed. An unknown node is added with
+	 * only its path. Skips nodes that were already read or deleted during this read.
+	 */
 	private void keepAsBefore(String path) {
 		if (this.nodes.containsKey(path) || this.deleted.containsKey(path)) {
 			return;
@@ -334,7 +411,7 @@ final class SubtreeReader {
 		Node known = this.before.find(path);
 		if (known != null) {
 			this.mirror.retry().keepsOldData(known);
-			// It may be the newest of all.
+			// The unreadable node may hold the newest zxid of the subtree.
 			saw(this.mirror.newestZxid());
 		}
 		else if (this.watch.keepsData()) {
@@ -344,13 +421,17 @@ final class SubtreeReader {
 		this.before.children(path).forEach((child) -> keepAsBefore(child.path()));
 	}
 
+	/**
+	 * Returns the error code of a result, or {@code MARSHALLINGERROR} if the result is
+	 * unexpectedly not an error.
+	 */
 	private static Code codeOf(OpResult result) {
 		return (result instanceof OpResult.ErrorResult error) ? Code.get(error.getErr()) : Code.MARSHALLINGERROR;
 	}
 
 	/**
-	 * What is read: the whole subtree, some nodes with all below them, or only some
-	 * nodes.
+	 * The extent of a read: the whole subtree ({@code ALL}), the given nodes with their
+	 * descendants ({@code PARTS}), or only the given nodes ({@code NODES}).
 	 */
 	enum Scope {
 

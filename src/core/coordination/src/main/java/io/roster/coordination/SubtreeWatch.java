@@ -25,22 +25,25 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the subtree over one connection: sets the watch, lets a {@link SubtreeReader}
- * read everything, and from then on hands each event to a {@link ChangeQueue}. A mirror
- * of the own session's nodes has an {@link OwnNodesWatch} instead.
+ * Watches a subtree for the duration of one connection. Sets the watch, has a
+ * {@link SubtreeReader} read the subtree, and then passes each event to a
+ * {@link ChangeQueue}. A mirror of the session's own nodes uses an {@link OwnNodesWatch}
+ * instead.
  * <p>
- * An event of ZooKeeper comes to the {@link HandleWatcher}. From there it goes by
+ * A ZooKeeper event arrives at the {@link HandleWatcher} and passes through
  * {@link #nodeEvent} and {@link #change} to the {@link ChangeQueue}, which reads the
  * znode.
  * <p>
- * A handle is ZooKeeper's client object. It connects again after a lost connection, as
- * long as its session lives. A {@code SubtreeWatch} ends with the connection, and the
- * next connection gets a new one. Answers and events that come after its end are dropped
- * by {@link SubtreeMirror#runIfCurrent}. Guarded by the mirror's lock.
+ * A handle is ZooKeeper's client object, which reconnects for as long as its session is
+ * alive. A {@code SubtreeWatch} ends with the connection, and the next connection gets a
+ * new instance. {@link SubtreeMirror#runIfCurrent} drops responses and events that arrive
+ * after the end. Guarded by the mirror's lock.
  */
 class SubtreeWatch {
 
-	/** A larger root is not worth reading in each heartbeat. */
+	/**
+	 * The size above which the root is too expensive to read in every heartbeat.
+	 */
 	private static final int MOST_PROBED_BYTES = 4096;
 
 	private static final Set<KeeperState> CONNECTION_LOST = EnumSet.of(KeeperState.Disconnected, KeeperState.Expired,
@@ -57,26 +60,35 @@ class SubtreeWatch {
 	private @Nullable ChangeQueue queue;
 
 	/**
-	 * The parts that this connection keeps, of a mirror on demand. In discovery, a part
-	 * is a service. Below {@code /servers}, a part is all znodes with the same service
-	 * name before the number. In Curator's layout each service has a znode directly below
-	 * the root, and each part has a watch of its own:
-	 * {@link MirrorOptions#watchesParts()}.
+	 * The parts of an on-demand mirror that are kept on this connection. In discovery, a
+	 * part is a service. Below {@code /servers}, a part consists of all znodes with the
+	 * same service name before the sequence number. In Curator's layout, each service is
+	 * a child of the root and has its own watch (see
+	 * {@link MirrorOptions#watchesParts()}).
 	 */
 	private Set<String> parts = Set.of();
 
-	/** Those of them that are being read. */
+	/**
+	 * The parts that are currently being read.
+	 */
 	private Set<String> partsInReading = Set.of();
 
-	/** Whether the names below the root are being listed once more. */
+	/**
+	 * Whether a listing of the root's children is in flight.
+	 */
 	private boolean listing;
 
-	/** Whether they have changed since. */
+	/**
+	 * Whether the root's children have changed since the last listing was requested.
+	 */
 	private boolean namesChanged;
 
 	private boolean checking;
 
-	/** As of the last check. Before it, and after a write, the root may have any size. */
+	/**
+	 * The response size for the root as of the last check. Before the first check and
+	 * after a write, the size is unknown and the maximum is assumed.
+	 */
 	private volatile int rootBytes = Integer.MAX_VALUE;
 
 	private volatile boolean inSync;
@@ -100,18 +112,26 @@ class SubtreeWatch {
 		return this.mirror.options().data();
 	}
 
-	/** Whether no more than the name of a node is kept: nobody asked for its part. */
+	/**
+	 * Returns whether only the name of the node is kept, because its part has not been
+	 * requested.
+	 */
 	boolean keepsOnlyName(String path) {
 		return this.mirror.options().partOf() != null && Paths.isBelow(root(), path)
 				&& !this.mirror.isPartOf(path, this.parts);
 	}
 
-	/** Whether the data of a node is read. */
+	/**
+	 * Returns whether the mirror reads the data of the given node.
+	 */
 	boolean reads(String path) {
 		return keepsData() && !keepsOnlyName(path);
 	}
 
-	/** The most bytes that an answer may have. */
+	/**
+	 * Returns the maximum response size in bytes, which is the client's
+	 * {@code jute.maxbuffer}.
+	 */
 	int maxAnswerBytes() {
 		return this.maxAnswerBytes;
 	}
@@ -120,7 +140,10 @@ class SubtreeWatch {
 		return this.inSync;
 	}
 
-	/** Starts. The watch is set for each connection, see {@link HandleWatcher}. */
+	/**
+	 * Sets the watches, then syncs and reads the subtree asynchronously. The watches are
+	 * set again for each connection (see {@link HandleWatcher}).
+	 */
 	void start() {
 		this.parts = this.mirror.parts();
 		this.partsInReading = this.parts;
@@ -131,8 +154,9 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * The server sets the watches before it answers any read that is sent later. A part
-	 * that is refused does no harm to the others.
+	 * Sets a recursive watch on each given part, if parts are watched separately. The
+	 * server sets these watches before it responds to any later read. Denied access to
+	 * one part does not affect the others.
 	 */
 	private void watchParts(Set<String> asked) {
 		if (this.mirror.options().watchesParts()) {
@@ -142,12 +166,17 @@ class SubtreeWatch {
 		}
 	}
 
-	/** Without it a follower that lags would show an older state, or an empty one. */
+	/**
+	 * Makes the server catch up with the leader, then calls {@link #readAll}. A lagging
+	 * follower would otherwise return an old or empty state.
+	 */
 	void sync() {
 		this.handle.sync(root(), (rc, path, context) -> takeAnswer(rc, this::readAll), null);
 	}
 
-	/** Reads all that the mirror keeps. */
+	/**
+	 * Starts reading all nodes that the mirror keeps.
+	 */
 	void readAll() {
 		startReading(Scope.ALL, List.of(root()));
 	}
@@ -157,7 +186,10 @@ class SubtreeWatch {
 		this.reader.proceed();
 	}
 
-	/** Reads the parts that were asked for since the last reading. */
+	/**
+	 * Starts watching and reading the parts that have been requested since the last read.
+	 * Does nothing while another read is in progress.
+	 */
 	void readParts() {
 		ChangeQueue current = this.queue;
 		Set<String> wanted = this.mirror.parts();
@@ -176,11 +208,15 @@ class SubtreeWatch {
 				: known.filter((path) -> this.mirror.isPartOf(path, asked));
 		SubtreeReader started = new SubtreeReader(this.mirror, this, Scope.PARTS, paths.toList());
 		this.reader = started;
-		// The listeners are told on the event thread, also if there is nothing to read.
+		// Listeners must be notified on the event thread, even if nothing is read.
 		afterReceived(started::proceed);
 	}
 
-	/** The reader has read all that it was to read. */
+	/**
+	 * Publishes the result of a completed read: as a full sync the first time, and as
+	 * additional parts afterwards. Then starts any part read or listing that has become
+	 * necessary in the meantime.
+	 */
 	void finishReading(Collection<Node> nodes, long newest) {
 		Set<String> read = this.partsInReading;
 		this.partsInReading = Set.of();
@@ -196,16 +232,26 @@ class SubtreeWatch {
 		listNames();
 	}
 
+	/**
+	 * Discards the reader and clears the paths suspected of oversized responses.
+	 */
 	void endReading() {
 		this.reader = null;
 		this.mirror.batches().succeeded();
 	}
 
-	/** The mirror has the snapshot: from now on the handle may be used. */
+	/**
+	 * Marks this watch as in sync once the mirror has its snapshot. From then on,
+	 * {@link Mirror#handle()} returns the handle.
+	 */
 	void enterSync() {
 		this.inSync = true;
 	}
 
+	/**
+	 * Passes a node event to {@link #nodeEvent}, or ends this watch if the event reports
+	 * a lost connection.
+	 */
 	private void event(WatchedEvent event) {
 		if (event.getType() != EventType.None) {
 			this.mirror.heard();
@@ -216,13 +262,17 @@ class SubtreeWatch {
 		}
 	}
 
-	/** Takes the event of a znode. */
+	/**
+	 * Handles the event of a znode. Forwards a creation, write or deletion to
+	 * {@link #change}, lists the root again if its children changed and parts are watched
+	 * separately, and restarts the mirror if the watch was removed.
+	 */
 	void nodeEvent(WatchedEvent event) {
 		switch (event.getType()) {
 			case NodeCreated, NodeDataChanged, NodeDeleted -> change(event.getType(), event.getPath(), event.getZxid());
 			case NodeChildrenChanged -> {
 				if (this.mirror.options().watchesParts() && event.getPath().equals(root())) {
-					// The list tells the zxid. A reading that goes on may end before it.
+					// Take the zxid from the listing: a running read may finish first.
 					this.namesChanged = true;
 					listNames();
 				}
@@ -233,6 +283,11 @@ class SubtreeWatch {
 		}
 	}
 
+	/**
+	 * Forwards a change to the queue, and to the active reader if that reader covers the
+	 * path. In parts that have not been requested, ignores everything except the creation
+	 * and deletion of the root's children.
+	 */
 	private void change(EventType type, String path, long zxid) {
 		if (path.equals(root())) {
 			this.rootBytes = Integer.MAX_VALUE;
@@ -249,6 +304,11 @@ class SubtreeWatch {
 		}
 	}
 
+	/**
+	 * Lists the root's children and publishes the differences, if the children have
+	 * changed. Does nothing before the first read has finished or while a listing is in
+	 * flight.
+	 */
 	private void listNames() {
 		if (this.queue == null || this.listing || !this.namesChanged) {
 			return;
@@ -266,9 +326,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Checks that the server answers, and that no event of the root is missing: a server
-	 * that refuses the root sends none. Only the zxids of the root itself are compared,
-	 * and not those of the znodes below it.
+	 * Requests the root's stat to check that the server responds and that no event was
+	 * missed. A server that denies access to the root sends no events. Only the root's
+	 * own zxids are compared, not those of its descendants. Does nothing while a check is
+	 * in flight.
 	 */
 	void checkServer() {
 		if (this.checking) {
@@ -282,16 +343,20 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * The reads that do the work of {@link #checkServer} in the request of the
-	 * {@link Heartbeat}. Such a request gets no stat without the data. Needs no lock.
-	 * @param room the most bytes of their answers
-	 * @return none if this watch must ask by itself
+	 * Returns the reads that replace {@link #checkServer} in the combined
+	 * {@link Heartbeat} request. That request can only fetch the root's stat together
+	 * with its data, so the root must be known to be small. Does not require the lock.
+	 * @param room the maximum size of the responses in bytes
+	 * @return the reads, or an empty list if this watch must send its own request
 	 */
 	List<Op> probe(int room) {
 		return (this.rootBytes <= Math.min(room, MOST_PROBED_BYTES)) ? List.of(Op.getData(root())) : List.of();
 	}
 
-	/** Takes the answer to one read of the {@link #probe}. */
+	/**
+	 * Handles the result of one {@link #probe} read by passing the root's stat to
+	 * {@link #checked}.
+	 */
 	void probed(OpResult result) {
 		Stat stat = (result instanceof OpResult.GetDataResult read) ? read.getStat() : null;
 		takeAnswer(codeOf(result), () -> checked(stat), Code.NONODE);
@@ -301,6 +366,11 @@ class SubtreeWatch {
 		return (result instanceof OpResult.ErrorResult error) ? error.getErr() : Code.OK.intValue();
 	}
 
+	/**
+	 * Records the root's size and the server's last zxid, and restarts the mirror if the
+	 * stat reveals a missed event.
+	 * @param stat the root's stat, or {@code null} if the root does not exist
+	 */
 	private void checked(@Nullable Stat stat) {
 		this.rootBytes = (stat != null) ? ReadBatches.sizeOfNode(stat) : 0;
 		this.mirror.coordination().elections().answered(this.handle);
@@ -309,7 +379,11 @@ class SubtreeWatch {
 		}
 	}
 
-	/** The event of what an answer shows has come before the answer. */
+	/**
+	 * Returns whether the root's stat shows a change that the mirror has not seen. An
+	 * event always precedes a response that reflects it, so that event was missed.
+	 * Returns {@code false} while changes are still being processed.
+	 */
 	private boolean missed(@Nullable Stat stat) {
 		if (this.queue == null || !this.queue.idle() || this.listing) {
 			return false;
@@ -319,8 +393,9 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Takes an answer on the event thread: drops it if this watch has ended, and ends the
-	 * watch if the answer is a failure.
+	 * Handles a response on the event thread. Runs the step under the mirror's lock if
+	 * the result code is {@code OK} or one of the accepted codes, and otherwise ends this
+	 * watch. Ignores the response if this watch has already ended.
 	 */
 	void takeAnswer(int rc, Runnable step, Code... accepted) {
 		this.mirror.runIfCurrent(this, () -> {
@@ -336,25 +411,25 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Runs a step after all events that the client has received so far, unless this watch
-	 * has ended.
+	 * Runs a step under the mirror's lock after all events that the client has received
+	 * so far, unless this watch has ended by then.
 	 */
 	void afterReceived(Runnable step) {
 		afterAll(() -> this.mirror.runIfCurrent(this, step));
 	}
 
 	/**
-	 * Runs a step after all events that the client has received so far, without the
-	 * mirror's lock. The client answers an empty transaction by itself, after everything
-	 * that is queued.
+	 * Runs a step without the mirror's lock after all events that the client has received
+	 * so far. Uses an empty transaction, which the client completes locally after
+	 * everything already queued.
 	 */
 	void afterAll(Runnable step) {
 		this.handle.multi(List.of(), (rc, path, context, results) -> step.run(), null);
 	}
 
 	/**
-	 * Runs a step when the changes that wait for a read are published, or the connection
-	 * is lost.
+	 * Runs a step once the currently queued changes have been published, or when the
+	 * connection is lost.
 	 */
 	void afterWaiting(Runnable step) {
 		if (this.queue != null) {
@@ -365,7 +440,10 @@ class SubtreeWatch {
 		}
 	}
 
-	/** Reads in one request. The error of one operation is no failure. */
+	/**
+	 * Sends the given reads in one request and passes the results to the step. An error
+	 * in an individual operation does not end this watch.
+	 */
 	void multi(List<Op> operations, Consumer<List<OpResult>> step) {
 		this.handle.multi(operations, (rc, path, context, results) -> {
 			boolean answered = results != null && results.size() == operations.size();
@@ -373,7 +451,10 @@ class SubtreeWatch {
 		}, null);
 	}
 
-	/** The connection is lost. */
+	/**
+	 * Marks this watch as out of sync, and notifies the reader and the queue that the
+	 * connection is lost.
+	 */
 	void lost() {
 		this.inSync = false;
 		if (this.reader != null) {
@@ -385,9 +466,8 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Removes the watches as far as that harms nobody. The client can only tell the
-	 * server to forget the watch of all its watchers of a path; what is left on the
-	 * server goes with the session, and its events are dropped by the client.
+	 * Removes this mirror's watches without affecting other watchers. Does nothing while
+	 * disconnected.
 	 */
 	void remove() {
 		if (!this.handle.getState().isConnected()) {
@@ -402,6 +482,12 @@ class SubtreeWatch {
 		}
 	}
 
+	/**
+	 * Removes one watch. A server-side watch can only be removed for all of the client's
+	 * watchers of a path. So if other watchers may exist, only this mirror's watcher is
+	 * removed from the client. The server-side watch then ends with the session, and the
+	 * client drops its events.
+	 */
 	void remove(String watched, WatcherType type) {
 		if (this.mirror.coordination().hasNoOtherWatchOf(root())) {
 			this.handle.removeAllWatches(watched, type, true, (rc, path, context) -> {
@@ -418,12 +504,16 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Takes all events of one handle, on its event thread. The watchers of one mirror on
-	 * one handle are equal, so neither the client nor the server keeps a second one when
-	 * the handle has a new connection.
+	 * The watcher that receives a mirror's events from one handle, on the handle's event
+	 * thread. Instances for the same mirror and handle are equal, so neither the client
+	 * nor the server keeps a duplicate after a reconnect.
 	 */
 	private record HandleWatcher(SubtreeMirror mirror, ZooKeeper handle) implements Watcher {
 
+		/**
+		 * Schedules the mirror to be attached when the handle connects. Passes any other
+		 * event to the current watch if that watch uses this handle.
+		 */
 		@Override
 		public void process(WatchedEvent event) {
 			SubtreeWatch current = this.mirror.watch();

@@ -8,22 +8,32 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives ZooKeeper's client the keys and the trusted certificates for one connection. Only
- * public because ZooKeeper makes the object: use {@link ClientTls}.
+ * Supplies ZooKeeper's client with the keys and trusted certificates for one connection.
+ * This class is only public because ZooKeeper instantiates it. Use {@link ClientTls}
+ * instead.
  */
 public final class SuppliedContext implements Supplier<SSLContext> {
 
 	private static final ThreadLocal<@Nullable Supplier<SSLContext>> expected = new ThreadLocal<>();
 
-	/** Called by ZooKeeper. */
+	/**
+	 * Creates an instance. Called reflectively by ZooKeeper.
+	 */
 	public SuppliedContext() {
 	}
 
-	/** Says what the next object of this thread gives. */
+	/**
+	 * Sets the supplier to which the next {@link #get()} call on the current thread
+	 * delegates.
+	 */
 	static void expect(Supplier<SSLContext> contexts) {
 		expected.set(contexts);
 	}
 
+	/**
+	 * Returns a context from the supplier that was set for the current thread, and clears
+	 * that supplier.
+	 */
 	@Override
 	public SSLContext get() {
 		Supplier<SSLContext> contexts = Objects.requireNonNull(expected.get(), "Use ClientTls for a client with TLS");

@@ -12,10 +12,12 @@ import org.apache.zookeeper.common.ClientX509Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of one client that uses TLS. ZooKeeper's client takes an
- * {@code SSLContext} only from a class that it finds by name, and makes an object of that
- * class for each connection. It asks for the name on the same thread immediately before:
- * this is when {@link SuppliedContext} learns to which client the connection belongs.
+ * The configuration of a ZooKeeper client that uses TLS.
+ * <p>
+ * ZooKeeper only accepts an {@code SSLContext} from a supplier class, which it
+ * instantiates by name for each connection. Immediately before, it reads the class name
+ * from this configuration on the same thread. That lookup is used to pass this client's
+ * contexts to {@link SuppliedContext}.
  */
 final class TlsClientConfig extends ZKClientConfig {
 
@@ -47,14 +49,19 @@ final class TlsClientConfig extends ZKClientConfig {
 	}
 
 	/**
-	 * For SASL, ZooKeeper's client 3.9 looks up the name of an IP address, also without a
-	 * login. It then expects that name in the certificate, in place of the address.
+	 * Returns whether SASL is enabled and a usable JAAS login is configured. With SASL
+	 * enabled, ZooKeeper's client 3.9 resolves an IP address to a host name even if there
+	 * is no login. It then expects that name in the certificate instead of the address.
 	 */
 	@Override
 	public boolean isSaslClientEnabled() {
 		return super.isSaslClientEnabled() && hasLogin() && !JaasLogin.isUnusable(this);
 	}
 
+	/**
+	 * Returns whether the JAAS configuration has a section for this client, or cannot be
+	 * read.
+	 */
 	private boolean hasLogin() {
 		try {
 			return Configuration.getConfiguration()
@@ -66,9 +73,14 @@ final class TlsClientConfig extends ZKClientConfig {
 		}
 	}
 
+	/**
+	 * Returns the TLS property with the given key, falling back to the original
+	 * configuration or the defaults. Looking up the supplier class also prepares
+	 * {@link SuppliedContext} for the current thread.
+	 */
 	@Override
 	public @Nullable String getProperty(String key) {
-		// ZooKeeper's constructor asks, too.
+		// The superclass constructor calls this before the fields are initialized.
 		if (this.own == null) {
 			return super.getProperty(key);
 		}

@@ -10,8 +10,8 @@ import org.apache.zookeeper.OpResult.ErrorResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which operation of a transaction has failed. ZooKeeper's own exception has no
- * path.
+ * Creates exceptions that identify the failed operation of a transaction. ZooKeeper's own
+ * exception does not contain a path.
  */
 public final class TransactionFailure {
 
@@ -19,12 +19,13 @@ public final class TransactionFailure {
 	}
 
 	/**
-	 * The failure of an asynchronous transaction.
-	 * @param operations the operations as they were sent
+	 * Creates the exception for a failed asynchronous transaction.
+	 * @param operations the operations that were sent
 	 * @param rc the result code of the transaction
-	 * @param results the results of the operations; {@code null} without an answer
-	 * @return an exception with the path of the operation that has failed, and without a
-	 * path if none has, for example because the connection was lost
+	 * @param results the results of the operations, or {@code null} if there was no
+	 * response
+	 * @return an exception with the path of the failed operation, or without a path if no
+	 * single operation failed, for example after a lost connection
 	 */
 	public static KeeperException of(List<Op> operations, int rc, @Nullable List<OpResult> results) {
 		for (int i = 0; results != null && i < results.size(); i++) {
@@ -36,10 +37,10 @@ public final class TransactionFailure {
 	}
 
 	/**
-	 * The failure of a synchronous transaction.
-	 * @param operations the operations as they were sent
-	 * @param failure what ZooKeeper's client has thrown
-	 * @return as {@link #of(List, int, List)}
+	 * Creates the exception for a failed synchronous transaction.
+	 * @param operations the operations that were sent
+	 * @param failure the exception thrown by ZooKeeper's client, which becomes the cause
+	 * @return an exception as described for {@link #of(List, int, List)}
 	 */
 	public static KeeperException of(List<Op> operations, KeeperException failure) {
 		KeeperException named = of(operations, failure.code().intValue(), failure.getResults());

@@ -17,19 +17,23 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 
 /**
- * A snapshot in persistent maps: the next one shares all but the changed path with this
- * one, so that a change costs O(log n).
+ * A {@link Snapshot} backed by persistent maps. A modified copy shares everything except
+ * the changed path with the original, so a change costs O(log n).
  *
  * @param root the path of the subtree
- * @param loaded whether the subtree was read
- * @param revision see {@link Snapshot#revision()}
- * @param rootNode {@code null} if the root does not exist
- * @param byParent the children by name, for the path of each parent. Holds no empty map
+ * @param loaded whether the subtree has been read
+ * @param revision the {@linkplain Snapshot#revision() revision}
+ * @param rootNode the root node, or {@code null} if the root does not exist
+ * @param byParent a map from each parent's path to its children by name. Never contains
+ * an empty map
  * @param size the number of nodes below the root
  */
 record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node rootNode,
 		HashPMap<String, TreePMap<String, Node>> byParent, int size) implements Snapshot {
 
+	/**
+	 * Creates the empty snapshot of a subtree that has not been read yet.
+	 */
 	static TreeSnapshot unread(String root) {
 		return new TreeSnapshot(root, false, 0, null, HashTreePMap.empty(), 0);
 	}
@@ -74,12 +78,17 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return this.byParent.getOrDefault(parent, TreePMap.empty());
 	}
 
-	/** All nodes, the root included, in no order. */
+	/**
+	 * Returns all nodes, including the root, in no particular order.
+	 */
 	private Stream<Node> all() {
 		return Stream.concat(Stream.ofNullable(this.rootNode),
 				this.byParent.values().stream().flatMap((siblings) -> siblings.values().stream()));
 	}
 
+	/**
+	 * Returns a copy in which the given node is added or replaced.
+	 */
 	TreeSnapshot with(Node node) {
 		if (node.path().equals(this.root)) {
 			return new TreeSnapshot(this.root, this.loaded, this.revision, node, this.byParent, this.size);
@@ -88,6 +97,10 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return withChildren(parent, below(parent).plus(node.name(), node));
 	}
 
+	/**
+	 * Returns a copy without the node at the given path. Does not remove the node's
+	 * descendants.
+	 */
 	TreeSnapshot without(String path) {
 		if (path.equals(this.root)) {
 			return new TreeSnapshot(this.root, this.loaded, this.revision, null, this.byParent, this.size);
@@ -103,9 +116,9 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 	}
 
 	/**
-	 * What leads from an earlier snapshot to this one: first the deletions, children
-	 * before their parents, then the rest, parents before their children. A node is the
-	 * same if its czxid is.
+	 * Returns the changes that turn the given earlier snapshot into this one. Deletions
+	 * come first, children before their parents, followed by the other changes, parents
+	 * before their children. A node with a different czxid counts as deleted and created.
 	 */
 	List<NodeChange> changesSince(TreeSnapshot before) {
 		List<NodeChange> changes = new ArrayList<>();

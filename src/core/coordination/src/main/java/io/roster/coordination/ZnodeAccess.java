@@ -14,17 +14,20 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
 /**
- * Who this process is to the ensemble, and who may do what with the znodes that it
- * creates. ZooKeeper's ACLs are not inherited: each creator chooses them, znode by znode.
+ * The ZooKeeper credentials of this process, and the ACLs of the znodes it creates.
+ * ZooKeeper ACLs are not inherited, so the creator chooses the ACL of each znode.
  * <p>
- * There are two kinds of users. Roster's services are one, and may do everything;
- * applications and foreign clients are the other. A service is authenticated as both, so
- * that it can read and change what an application has created for its own user alone.
+ * There are two kinds of users: the user of Roster's services, which has all permissions,
+ * and the users of applications and foreign clients. A service authenticates as both, so
+ * that it can read and change znodes that an application has restricted to its own user.
  *
- * @param own who this process is; none leaves everything open to everybody. More than one
- * while a password is replaced: what is created belongs to all of them
- * @param clients the users of applications, in one of Roster's services; else none
- * @param others entries that every created znode gets besides, for a backup or a monitor
+ * @param own the users of this process, or an empty list to leave all znodes open to
+ * everyone. There are several users while a password is being rotated, and new znodes
+ * belong to all of them
+ * @param clients the users of applications if this process is one of Roster's services,
+ * and otherwise an empty list
+ * @param others additional ACL entries for every new znode, for example for backup or
+ * monitoring tools
  * @see <a href=
  * "https://zookeeper.apache.org/doc/r3.9.5/zookeeperProgrammers.html#sc_ZooKeeperAccessControl">ZooKeeper's
  * programmer's guide on access control</a>
@@ -34,9 +37,9 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	private static final ZnodeAccess OPEN = new ZnodeAccess(List.of(), List.of(), List.of());
 
 	/**
-	 * Copies the lists.
-	 * @throws IllegalArgumentException if there are clients, or other entries, and nobody
-	 * whose own the znodes are
+	 * Creates access settings with immutable copies of the given lists.
+	 * @throws IllegalArgumentException if {@code own} is empty although there are clients
+	 * or additional entries
 	 */
 	public ZnodeAccess {
 		own = List.copyOf(own);
@@ -49,34 +52,36 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	}
 
 	/**
-	 * Nobody is authenticated, and everybody may do everything.
-	 * @return the access of an ensemble without credentials
+	 * Returns settings without authentication, which leave new znodes open to everyone.
+	 * @return the settings for an ensemble without credentials
 	 */
 	public static ZnodeAccess open() {
 		return OPEN;
 	}
 
 	/**
-	 * That of an application.
-	 * @param credentials the user of applications
-	 * @return what it creates is open to that user alone
+	 * Creates the settings for an application that authenticates as a single user.
+	 * @param credentials the application's user
+	 * @return settings that restrict new znodes to that user
 	 */
 	public static ZnodeAccess as(DigestCredentials credentials) {
 		return new ZnodeAccess(List.of(credentials), List.of(), List.of());
 	}
 
 	/**
-	 * Whether strangers are kept out.
-	 * @return {@code false} where there are no credentials
+	 * Returns whether this process has credentials and therefore restricts access to its
+	 * znodes.
+	 * @return {@code false} if there are no credentials
 	 */
 	public boolean closed() {
 		return !this.own.isEmpty();
 	}
 
 	/**
-	 * The ACL of a znode that this process creates.
-	 * @param grant what applications may do with it
-	 * @return an ACL for a create, never empty
+	 * Returns the ACL for a znode that this process creates. Without credentials, the ACL
+	 * is open to everyone.
+	 * @param grant the permissions of applications on the znode
+	 * @return the ACL, never empty
 	 */
 	public List<ACL> acl(ZnodeGrant grant) {
 		if (!closed()) {
@@ -93,14 +98,14 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 			this.clients.forEach((each) -> acl.add(new ACL(perms, each.id())));
 		}
 		acl.addAll(this.others);
-		// Not List.copyOf: ZooKeeper's client asks whether the list contains null.
+		// ZooKeeper's client calls contains(null), which List.copyOf would reject.
 		return Collections.unmodifiableList(acl);
 	}
 
 	/**
-	 * What to tell a person when the ensemble answers NoAuth.
-	 * @param path the znode
-	 * @return a sentence without a full stop
+	 * Returns a human-readable explanation of a {@code NoAuth} error.
+	 * @param path the znode to which access was denied
+	 * @return the message, without a final period
 	 */
 	public String refusalOf(String path) {
 		String names = this.own.stream().map((each) -> "'" + each.username() + "'").collect(Collectors.joining(", "));
@@ -111,10 +116,10 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	}
 
 	/**
-	 * Lets a client authenticate, each time that it begins a connection, and create with
-	 * these ACLs what its recipes create. Also leaves out a JAAS login that ZooKeeper's
-	 * client cannot use, with or without credentials.
-	 * @param builder a client that has not been built
+	 * Configures a client to authenticate on every connection, and to use these ACLs for
+	 * the znodes that Curator's recipes create. Even without credentials, disables a JAAS
+	 * login that ZooKeeper's client cannot use.
+	 * @param builder the builder of the client
 	 */
 	public void applyTo(CuratorFrameworkFactory.Builder builder) {
 		JaasLogin.applyTo(builder);
@@ -123,8 +128,8 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 		}
 		List<DigestCredentials> users = new ArrayList<>(this.own);
 		users.addAll(this.clients);
-		// A service creates by the client what it shares with applications, if anything:
-		// all else says its grant.
+		// A service only relies on the default ACL for znodes that it shares with
+		// applications. All other znodes are created with an explicit grant.
 		List<ACL> acl = acl(ZnodeGrant.SHARED);
 		builder.authorization(
 				users.stream().filter((user) -> !user.isCertificate()).map(DigestCredentials::authInfo).toList());
@@ -144,12 +149,12 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	}
 
 	/**
-	 * Reads an entry of an ACL in the form of ZooKeeper's command line, such as
+	 * Parses an ACL entry in the format of ZooKeeper's command line, such as
 	 * {@code digest:backup:7mX2n4…=:r}.
-	 * @param text scheme, id and permissions (letters of {@code cdrwa}), with colons
-	 * between them
+	 * @param text the scheme, id and permissions (letters from {@code cdrwa}), separated
+	 * by colons
 	 * @return the entry
-	 * @throws IllegalArgumentException if it cannot be read
+	 * @throws IllegalArgumentException if the text is not a valid entry
 	 */
 	public static ACL parse(String text) {
 		int scheme = text.indexOf(':');

@@ -1,23 +1,27 @@
 package io.roster.coordination;
 
 /**
- * What applications may do with a znode that one of Roster's services creates. Roster's
- * services may do everything with each, and strangers nothing. In a process that is no
- * service of Roster's all of them are alike: what it creates is its own.
+ * The permissions of applications on a znode that one of Roster's services creates.
+ * Roster's services always have all permissions, and unknown users have none. In any
+ * other process, all grants are equivalent: a new znode belongs to the process's own
+ * user.
  */
 public enum ZnodeGrant {
 
-	/** Nothing: Roster's own records. */
+	/**
+	 * No permissions. Used for Roster's internal records.
+	 */
 	PRIVATE,
 
 	/**
-	 * Read it: leases, configuration, the instances that a service registers for others.
+	 * Read permission. Used for leases, configuration, and instances that a service
+	 * registers on behalf of others.
 	 */
 	READABLE,
 
 	/**
-	 * All but change its ACL: the roots, and what stands above places and instances,
-	 * where applications create and delete.
+	 * All permissions except changing the ACL. Used for the roots and for the ancestors
+	 * of lock queue entries and instances, where applications create and delete znodes.
 	 */
 	SHARED
 

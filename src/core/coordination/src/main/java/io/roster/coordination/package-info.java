@@ -4,34 +4,34 @@
  * package must not depend on services, locks or Spring. Begin with {@code Coordination}
  * and {@code SubtreeWatch}.
  * <p>
- * A watch event passes through three classes: {@code SubtreeWatch} takes it,
- * {@code ChangeQueue} reads the node and keeps the order, and {@code SubtreeMirror}
+ * A watch event passes through three classes: {@code SubtreeWatch} receives the event,
+ * {@code ChangeQueue} reads the node and preserves the order, and {@code SubtreeMirror}
  * publishes the change to its listeners.
  * <p>
- * Events and answers come on the event thread of the ZooKeeper handle, in the order of
- * their zxids. Nothing may block there.
+ * Events and responses arrive in zxid order on the event thread of the ZooKeeper handle.
+ * Code on that thread must never block.
  * <p>
- * <b>A new znode reaches the load balancer.</b> This is the way for a service whose
+ * <b>A new znode reaches the load balancer.</b> These steps apply to a service whose
  * instances the application has already read.
  * <ol>
- * <li>{@code SubtreeWatch} receives ZooKeeper's event, and hands it to its
- * {@code ChangeQueue}. The queue reads the znode. {@code SubtreeMirror} tells the change
- * to its listeners.</li>
- * <li>One of these listeners is the {@code Directory}. Its {@code IndexBuilder} makes the
- * lists: {@code InstanceParser} makes an instance of the znode, and
+ * <li>{@code SubtreeWatch} receives ZooKeeper's event and passes it to its
+ * {@code ChangeQueue}. The queue reads the znode. {@code SubtreeMirror} notifies its
+ * listeners of the change.</li>
+ * <li>One of these listeners is the {@code Directory}. Its {@code IndexBuilder} builds
+ * the instance lists: {@code InstanceParser} converts the znode to an instance, and
  * {@code RegisteredNodes} lists each registration once. The result is a new
- * {@code ServiceIndex}. The {@code Directory} keeps it, and {@code Directory.instances}
- * reads it.</li>
- * <li>Nothing is sent to the load balancer. It asks for the list at each request.
- * {@code ServiceLookup} reads the list from the {@code Directory}, and leaves out each
- * instance that is not {@code UP} or has no endpoint.
- * {@code DirectoryInstanceListSupplier} gives the list to
- * {@code LeastRequestsLoadBalancer}.</li>
- * <li>There, {@code LeastRequests} chooses an instance. {@code InstanceGroups} goes
- * through the list. {@code InstanceLoad.isPreferredTo} compares two instances: first the
- * requests in flight, then the total.</li>
- * <li>A new instance starts at the lowest total of the others, so it is not flooded.
- * Among up to 32 instances of the same zone, it is one of the next to be chosen.</li>
+ * {@code ServiceIndex}, which the {@code Directory} stores and
+ * {@code Directory.instances} reads.</li>
+ * <li>Nothing is pushed to the load balancer, which fetches the list for each request.
+ * {@code ServiceLookup} reads the list from the {@code Directory} and omits instances
+ * that are not {@code UP} or have no endpoint. {@code DirectoryInstanceListSupplier}
+ * passes the list to {@code LeastRequestsLoadBalancer}.</li>
+ * <li>In the load balancer, {@code LeastRequests} chooses an instance.
+ * {@code InstanceGroups} iterates over the list. {@code InstanceLoad.isPreferredTo}
+ * compares two instances, first by requests in flight and then by total requests.</li>
+ * <li>A new instance starts with the lowest total among the other instances, so it is not
+ * flooded. With up to 32 instances in the same zone, it is one of the next to be
+ * chosen.</li>
  * </ol>
  */
 @NullMarked

@@ -11,10 +11,10 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslOptions;
 
 /**
- * Something that is made of an SSL bundle, and made again after each update of the
- * bundle. Thread-safe.
+ * Supplies an object that is created from an SSL bundle and recreated whenever the bundle
+ * is updated. Thread-safe.
  *
- * @param <T> what is made, such as an {@code SSLContext}
+ * @param <T> the type of the object, such as {@code SSLContext}
  */
 public final class FollowedBundle<T> implements Supplier<T> {
 
@@ -27,11 +27,12 @@ public final class FollowedBundle<T> implements Supplier<T> {
 	private volatile T newest;
 
 	/**
-	 * Begins with a bundle, and does not {@linkplain #follow follow} it yet. For a client
-	 * that is made before there are beans.
+	 * Creates an instance that does not {@linkplain #follow follow} updates yet. Intended
+	 * for a client that is created before any beans exist.
 	 * @param name the name of the bundle
-	 * @param bundle the bundle as it is now
-	 * @param factory called now, and on Spring Boot's thread for each update
+	 * @param bundle the current bundle
+	 * @param factory the function that creates the object. Called immediately, and on
+	 * Spring Boot's thread for each update
 	 */
 	public FollowedBundle(String name, SslBundle bundle, Function<SslBundle, T> factory) {
 		this.name = name;
@@ -41,14 +42,15 @@ public final class FollowedBundle<T> implements Supplier<T> {
 	}
 
 	/**
-	 * Follows a bundle.
-	 * @param <T> what is made
-	 * @param property the property that names the bundle
+	 * Creates an instance that follows updates of the named bundle.
+	 * @param <T> the type of the supplied object
+	 * @param property the property that names the bundle, for error messages
 	 * @param name the name of the bundle
-	 * @param bundles all bundles
-	 * @param factory called now, and on Spring Boot's thread for each update
-	 * @return the followed bundle
-	 * @throws InvalidConfigurationPropertyValueException if no bundle has the name
+	 * @param bundles the available bundles
+	 * @param factory the function that creates the object. Called immediately, and on
+	 * Spring Boot's thread for each update
+	 * @return the new instance
+	 * @throws InvalidConfigurationPropertyValueException if no bundle has the given name
 	 */
 	public static <T> FollowedBundle<T> of(String property, String name, SslBundles bundles,
 			Function<SslBundle, T> factory) {
@@ -61,10 +63,10 @@ public final class FollowedBundle<T> implements Supplier<T> {
 	}
 
 	/**
-	 * The refusal of a name.
+	 * Creates the exception for a property that names an unknown bundle.
 	 * @param property the property that names the bundle
-	 * @param name the name that no bundle has
-	 * @param known the names of all bundles
+	 * @param name the unknown name
+	 * @param known the names of the available bundles
 	 * @return the exception to throw
 	 */
 	public static InvalidConfigurationPropertyValueException noSuchBundle(String property, String name,
@@ -77,9 +79,9 @@ public final class FollowedBundle<T> implements Supplier<T> {
 	}
 
 	/**
-	 * Takes each update from now on.
-	 * @param bundles all bundles
-	 * @return this
+	 * Registers a handler that recreates the object on each update of the bundle.
+	 * @param bundles the available bundles
+	 * @return this instance
 	 */
 	public FollowedBundle<T> follow(SslBundles bundles) {
 		bundles.addBundleUpdateHandler(this.name, (updated) -> this.newest = this.factory.apply(updated));
@@ -87,7 +89,7 @@ public final class FollowedBundle<T> implements Supplier<T> {
 	}
 
 	/**
-	 * The protocols and ciphers, which no update changes.
+	 * Returns the protocols and ciphers of the bundle, which updates do not change.
 	 * @return the options of the bundle
 	 */
 	public SslOptions options() {

@@ -20,13 +20,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * {@link AutoConfiguration Auto-configuration} that makes {@code verify-keys} the default
- * of the PEM bundles that Roster's clients use. Spring Boot then refuses an update whose
- * key does not fit its certificate, and logs the cause. All users of the bundle keep the
- * old pair. Roster's own applications set {@code roster.ssl.verify-all-bundles}.
+ * {@link AutoConfiguration Auto-configuration} that enables {@code verify-keys} by
+ * default for the PEM bundles that Roster's clients use. Spring Boot then rejects and
+ * logs an update whose key does not match its certificate, and all users of the bundle
+ * keep the old pair. Roster's own applications set {@code roster.ssl.verify-all-bundles}
+ * to cover every PEM bundle.
  * <p>
- * A bundle that fails the check at the start only gets a warning, and stays unchecked.
- * Its key may be unused, or of a kind that Spring Boot cannot check, such as RSASSA-PSS.
+ * If a bundle fails verification at startup, a warning is logged and the bundle remains
+ * unverified. Its key may be unused, or of a type that Spring Boot cannot verify, such as
+ * RSASSA-PSS.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @ConditionalOnBean(SslProperties.class)
@@ -37,7 +39,11 @@ public final class KeyVerificationAutoConfiguration {
 	private static final List<String> BUNDLE_PROPERTIES = List.of("roster.zookeeper.ssl.bundle",
 			"roster.locks.client.ssl.bundle");
 
-	/** Spring Boot reads these properties again for each update. */
+	/**
+	 * Enables key verification for each selected PEM bundle that has a private key and no
+	 * explicit {@code verify-keys} setting. Changing the bound properties is sufficient,
+	 * because Spring Boot reads them again for each update.
+	 */
 	@Bean
 	InitializingBean rosterKeyVerification(SslProperties properties, Environment environment) {
 		return () -> properties.getBundle().getPem().forEach((name, bundle) -> {
@@ -49,6 +55,10 @@ public final class KeyVerificationAutoConfiguration {
 		});
 	}
 
+	/**
+	 * Returns whether one of Roster's clients uses the bundle, or all bundles are to be
+	 * verified.
+	 */
 	private static boolean isSelected(String bundle, Environment environment) {
 		return environment.getProperty("roster.ssl.verify-all-bundles", Boolean.class, false)
 				|| BUNDLE_PROPERTIES.stream().map(environment::getProperty).anyMatch(bundle::equals);
@@ -60,6 +70,10 @@ public final class KeyVerificationAutoConfiguration {
 			.isBound();
 	}
 
+	/**
+	 * Enables key verification and loads the bundle as a test. If that fails, disables
+	 * verification again and logs a warning.
+	 */
 	private static void verify(String name, PemSslBundleProperties bundle, String property) {
 		bundle.getKeystore().setVerifyKeys(true);
 		try {

@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the ACLs of an ensemble to what an {@link AclPlan} says, and keeps them so:
- * ZooKeeper's ACLs are not inherited, and a program that does not say otherwise creates
- * znodes that are open to the world.
+ * Applies an {@link AclPlan} to the ensemble and keeps enforcing it. This is necessary
+ * because ZooKeeper ACLs are not inherited, and clients create znodes that are open to
+ * everyone by default.
  * <p>
- * Asking again changes nothing, and two processes with the same plan do not disturb each
- * other: an ACL is written with the version that was read. No method blocks.
+ * Applying a plan is idempotent. Two processes with the same plan do not interfere,
+ * because each ACL update is conditional on the version that was read. No method blocks.
  */
 public final class AclKeeper {
 
@@ -38,17 +38,23 @@ public final class AclKeeper {
 
 	private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
 
-	/** One object, so that ZooKeeper's client keeps one watch for all rounds. */
+	/**
+	 * The watcher that starts a full scan when the chroot is created. A single instance,
+	 * so that ZooKeeper's client keeps only one watch across scans.
+	 */
 	private final Watcher chroot = (event) -> convergeIf(event.getType() == Watcher.Event.EventType.NodeCreated);
 
-	/** A look at everything that a lost connection has cut short. */
+	/**
+	 * Whether a full scan is still needed, for example because a lost connection
+	 * interrupted a scan.
+	 */
 	private volatile boolean owed = true;
 
 	/**
-	 * Does nothing yet.
-	 * @param coordination the connection; it must be allowed to administer what is
-	 * planned
-	 * @param plan what is to be
+	 * Creates a keeper without starting a scan.
+	 * @param coordination the connection, which needs the admin permission on the planned
+	 * znodes
+	 * @param plan the desired ACLs
 	 */
 	public AclKeeper(Coordination coordination, AclPlan plan) {
 		this.coordination = coordination;
@@ -56,12 +62,11 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Makes the planned roots where they are missing, and looks at every planned znode.
-	 * What is changed is logged, and what may not be changed, once. A look that loses its
-	 * connection is repeated when a followed mirror has been read again.
-	 * @return how many znodes were looked at, changed and refused; exceptionally where
-	 * there is no connection. Completes on the handle's event thread, which must not be
-	 * blocked
+	 * Creates missing roots, and checks and corrects the ACL of every planned znode. Logs
+	 * each change, and logs each inaccessible znode once. A scan that loses its
+	 * connection is repeated when a followed mirror has synced again.
+	 * @return a future for the scan's summary, which fails if there is no connection. It
+	 * completes on the handle's event thread, which must not be blocked
 	 */
 	public CompletableFuture<Summary> converge() {
 		this.owed = true;
@@ -73,13 +78,18 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Calls back each time that {@link #converge} has looked at all znodes.
-	 * @param action runs on the handle's event thread, and must not block
+	 * Registers a callback to run each time {@link #converge} completes a full scan.
+	 * @param action the callback, which runs on the handle's event thread and must not
+	 * block
 	 */
 	public void afterEachRound(Runnable action) {
 		this.afterRound.add(action);
 	}
 
+	/**
+	 * Checks and corrects the ACLs of the given paths, and optionally of their
+	 * descendants. If the scan fails after starting, marks a full scan as needed.
+	 */
 	private CompletableFuture<Summary> look(List<String> paths, boolean below) {
 		ZooKeeper handle = this.coordination.currentHandle();
 		if (handle == null) {
@@ -100,7 +110,11 @@ public final class AclKeeper {
 		});
 	}
 
-	/** No root can be made until somebody, such as a restore, creates the chroot. */
+	/**
+	 * Sets a watch if the chroot is missing, so that a full scan starts once the chroot
+	 * is created, for example by a restore. No root can be created until then. Does not
+	 * block.
+	 */
 	private void awaitMissingChroot(ZooKeeper handle) {
 		handle.exists("/", false, (rc, path, context, stat) -> {
 			if (Code.get(rc) == Code.NONODE) {
@@ -116,24 +130,29 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Looks at znodes as they are created.
-	 * @param mirror shows them
-	 * @param which whose ACLs are asked for, one request each
-	 * @return ends that when it is closed
+	 * Checks and corrects the ACLs of znodes as they appear in the given mirror.
+	 * @param mirror the mirror to follow
+	 * @param which the filter for the paths to check. Each check costs one request
+	 * @return a subscription that stops following the mirror when closed
 	 */
 	public Subscription follow(Mirror mirror, Predicate<String> which) {
 		return mirror.subscribe(listener(which));
 	}
 
 	/**
-	 * The same for those who have no mirror in their hands.
-	 * @param which whose ACLs are asked for, one request each
-	 * @return to be subscribed to a mirror
+	 * Returns the listener that {@link #follow} would subscribe, for callers without
+	 * direct access to the mirror.
+	 * @param which the filter for the paths to check. Each check costs one request
+	 * @return a listener to subscribe to a mirror
 	 */
 	public MirrorListener listener(Predicate<String> which) {
 		return (event) -> onEvent(event, which);
 	}
 
+	/**
+	 * Starts a full scan after a sync if one is needed or the ensemble was rebuilt.
+	 * Otherwise, checks the newly created znodes that match the filter.
+	 */
 	private void onEvent(MirrorEvent event, Predicate<String> which) {
 		if (event instanceof MirrorEvent.Synced synced && (this.owed || synced.rebuilt())) {
 			CompletableFuture<Summary> unused = converge();
@@ -151,11 +170,12 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * What came of a look.
+	 * The result of a scan.
 	 *
-	 * @param seen how many znodes were looked at
-	 * @param changed how many of them got another ACL, or were made
-	 * @param refused how many of them this process may not look at, or not change
+	 * @param seen the number of znodes checked
+	 * @param changed the number of znodes that were created or whose ACL was changed
+	 * @param refused the number of znodes that this process was not allowed to read or
+	 * change
 	 */
 	public record Summary(int seen, int changed, int refused) {
 	}

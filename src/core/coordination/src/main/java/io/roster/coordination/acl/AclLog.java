@@ -10,16 +10,24 @@ import org.apache.zookeeper.data.ACL;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says which ACLs were changed, and once of each what may not be. */
+/**
+ * Logs ACL changes, and warns once about each znode that cannot be checked or corrected.
+ */
 final class AclLog {
 
-	/** Of more it is said only how many there are. */
+	/**
+	 * The maximum number of inaccessible paths to log. Further paths are only counted in
+	 * the scan's summary.
+	 */
 	private static final int MOST_REFUSED = 1_000;
 
 	private static final Logger log = LoggerFactory.getLogger(AclKeeper.class);
 
 	private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Logs an ACL change, and allows new warnings for the path.
+	 */
 	void changed(String path, List<ACL> before, List<ACL> after) {
 		log.info("The ACL of {} is now {}; it was {}", path, text(after), text(before));
 		this.refused.remove(path);
@@ -29,6 +37,10 @@ final class AclLog {
 		log.info("{} was made, with the ACL {}", path, text(acl));
 	}
 
+	/**
+	 * Warns that access to a znode is denied, once per path and for at most
+	 * {@link #MOST_REFUSED} paths.
+	 */
 	void refused(String path) {
 		if (this.refused.size() < MOST_REFUSED && this.refused.add(path)) {
 			log.warn("The ACL of {} cannot be read or changed: it is somebody's own whose user is not among this "
@@ -36,6 +48,10 @@ final class AclLog {
 		}
 	}
 
+	/**
+	 * Warns, once per path, that a znode's children are skipped because there are too
+	 * many to list.
+	 */
 	void tooMany(String path, int children) {
 		if (this.refused.add(path)) {
 			log.warn("The ACLs of the {} children of {} are not looked at: their names may not fit into this "
@@ -43,7 +59,9 @@ final class AclLog {
 		}
 	}
 
-	/** Without the hashes of passwords. */
+	/**
+	 * Formats an ACL for the log, omitting password hashes.
+	 */
 	private static String text(List<ACL> acl) {
 		return acl.stream()
 			.map((each) -> each.getId().getScheme() + ":" + each.getId().getId().replaceAll(":.*", "") + ":"

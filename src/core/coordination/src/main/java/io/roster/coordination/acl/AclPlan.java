@@ -19,15 +19,23 @@ import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which ACLs the znodes of an ensemble are to have. Some are to have exactly those of the
- * plan. The others belong to whoever created them: what is open to the world gets the ACL
- * of the plan, what a service of Roster created what it would get now, and what an
- * application created is left to the users of all applications. Of identities without a
- * password, only the configured ones stay. Immutable.
+ * An immutable description of the ACLs that the znodes of an ensemble should have.
+ * <p>
+ * Down to a given depth, znodes must have exactly the planned ACL. Deeper znodes belong
+ * to their creator:
+ * <ul>
+ * <li>A znode that is open to everyone gets the planned ACL.</li>
+ * <li>A znode created by one of Roster's services gets the ACL that it would get if
+ * created now.</li>
+ * <li>A znode created by an application is accessible to all application users.</li>
+ * </ul>
+ * Identities without a password are removed unless they are configured.
  */
 public final class AclPlan {
 
-	/** All that stands below a root is to have exactly the ACL of the plan. */
+	/**
+	 * The depth that requires exactly the planned ACL for all descendants of a root.
+	 */
 	public static final int ALL = Integer.MAX_VALUE;
 
 	private final ZnodeAccess access;
@@ -40,8 +48,8 @@ public final class AclPlan {
 	}
 
 	/**
-	 * A plan without a rule, which leaves all znodes alone.
-	 * @param access who this process is, and who else may do what
+	 * Creates a plan without rules, which leaves all znodes unchanged.
+	 * @param access the users of this process and the permissions of other users
 	 * @return the plan
 	 */
 	public static AclPlan of(ZnodeAccess access) {
@@ -49,39 +57,44 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Plans a root and all below it. The root is made where it is missing.
+	 * Returns a plan that also covers the given root and its descendants. The root is
+	 * created if it is missing.
 	 * @param root an absolute path
-	 * @param grant what applications may do there
-	 * @param exactDepth down to how many levels below the root the ACLs are to be exactly
-	 * that; deeper ones belong to whoever created them
-	 * @return a new plan
+	 * @param grant the permissions of applications
+	 * @param exactDepth the number of levels below the root that must have exactly the
+	 * planned ACL. Deeper znodes belong to their creator
+	 * @return the extended plan
 	 */
 	public AclPlan withTree(String root, ZnodeGrant grant, int exactDepth) {
 		return with(new Rule(root, grant, exactDepth, true, null));
 	}
 
 	/**
-	 * Plans a znode for another user, who may do everything with it. What is below it
-	 * belongs to that user alone. The znode is made where it is missing.
+	 * Returns a plan that also gives another user all permissions on a znode. The znode
+	 * is created if it is missing. Its descendants belong to that user alone.
 	 * @param path an absolute path
 	 * @param owner the other user
-	 * @return a new plan
+	 * @return the extended plan
 	 */
 	public AclPlan withOwner(String path, DigestCredentials owner) {
 		return with(new Rule(path, ZnodeGrant.PRIVATE, 0, false, owner.id()));
 	}
 
 	/**
-	 * Plans one znode, if it is there, and nothing below it.
+	 * Returns a plan that also covers a single znode, if it exists, but not its
+	 * descendants.
 	 * @param path an absolute path
-	 * @param grant what applications may do with it
-	 * @return a new plan
+	 * @param grant the permissions of applications
+	 * @return the extended plan
 	 */
 	public AclPlan withNode(String path, ZnodeGrant grant) {
 		return with(new Rule(path, grant, 0, false, null));
 	}
 
-	/** Where nobody has credentials, everything stays as it is. */
+	/**
+	 * Validates the rule's path and returns a plan with the rule added. Without
+	 * credentials, returns this plan, so that no ACL is changed.
+	 */
 	private AclPlan with(Rule rule) {
 		PathUtils.validatePath(rule.root());
 		if (!this.access.closed()) {
@@ -90,27 +103,33 @@ public final class AclPlan {
 		return new AclPlan(this.access, Stream.concat(this.rules.stream(), Stream.of(rule)).toList());
 	}
 
-	/** All planned roots and single znodes. */
+	/**
+	 * Returns the paths of all planned roots and single znodes.
+	 */
 	List<String> roots() {
 		return this.rules.stream().map(Rule::root).distinct().toList();
 	}
 
-	/** Whether a znode is to be made where it is missing. */
+	/**
+	 * Returns whether the given znode should be created if it is missing.
+	 */
 	boolean isMade(String path) {
 		return this.rules.stream()
 			.anyMatch((rule) -> (rule.tree() || rule.owner() != null) && rule.root().equals(path));
 	}
 
-	/** Whether what stands below is planned too. */
+	/**
+	 * Returns whether the plan also covers the children of the given path.
+	 */
 	boolean descends(String path) {
 		return rule(path).filter(Rule::tree).isPresent();
 	}
 
 	/**
-	 * The ACL that a znode is to get.
-	 * @param path the znode
-	 * @param now what it has
-	 * @return the ACL; {@code null} if it can stay as it is
+	 * Returns the ACL that should replace the current ACL of a znode.
+	 * @param path the path of the znode
+	 * @param now the current ACL
+	 * @return the new ACL, or {@code null} if no change is needed
 	 */
 	@Nullable List<ACL> correction(String path, List<ACL> now) {
 		Rule rule = rule(path).orElse(null);
@@ -124,9 +143,12 @@ public final class AclPlan {
 	}
 
 	/**
-	 * The scheme {@code auth}, as in Go's {@code AuthACL}, names all identities of the
-	 * creator's session. Other teams may have the same certificate, Kerberos principal or
-	 * address, but not the same password.
+	 * Returns the ACL without its {@linkplain #isForeign foreign} entries, or the planned
+	 * ACL if removing them leaves no configured user.
+	 * <p>
+	 * The {@code auth} scheme, as used by Go's {@code AuthACL}, grants access to all
+	 * identities of the creator's session. Other teams may share the creator's
+	 * certificate, Kerberos principal or address, but not its password.
 	 */
 	private List<ACL> withoutForeignIdentities(List<ACL> now, List<ACL> planned) {
 		List<ACL> kept = now.stream().filter((entry) -> !isForeign(entry)).toList();
@@ -137,17 +159,28 @@ public final class AclPlan {
 		return kept.stream().anyMatch(this::isOfUser) ? kept : planned;
 	}
 
+	/**
+	 * Returns whether the entry names an identity that has no password, is not
+	 * {@code world:anyone}, and is not configured.
+	 */
 	private boolean isForeign(ACL entry) {
 		Id id = entry.getId();
 		return !id.getScheme().equals("digest") && !id.equals(Ids.ANYONE_ID_UNSAFE) && !isOfUser(entry)
 				&& this.access.others().stream().noneMatch((each) -> each.getId().equals(id));
 	}
 
+	/**
+	 * Returns whether the entry names a user of this process or an application user.
+	 */
 	private boolean isOfUser(ACL entry) {
 		return isOf(this.access.own(), entry) || isOf(this.access.clients(), entry);
 	}
 
-	/** What somebody created who may be Roster, an application or a stranger. */
+	/**
+	 * Returns the desired ACL for a znode that belongs to its creator, following the
+	 * rules in the class description. Infers from the current ACL whether Roster, an
+	 * application or an unknown user created the znode.
+	 */
 	private List<ACL> ofCreator(List<ACL> now, List<ACL> planned) {
 		if (isOpenerThan(now, planned)) {
 			return planned;
@@ -163,7 +196,11 @@ public final class AclPlan {
 		return withAllClients(now);
 	}
 
-	/** An entry with all permissions belongs to a former user of Roster. */
+	/**
+	 * Returns whether the entry grants write access to an application. The configured
+	 * additional entries do not count. Neither does an entry with the admin permission,
+	 * which belongs to a current or former user of Roster.
+	 */
 	private boolean letsAnotherWrite(ACL entry) {
 		boolean other = this.access.others().stream().anyMatch((each) -> each.getId().equals(entry.getId()));
 		return !other && (entry.getPerms() & Perms.WRITE) != 0 && !isAdmin(entry);
@@ -173,7 +210,10 @@ public final class AclPlan {
 		return (entry.getPerms() & Perms.ADMIN) != 0;
 	}
 
-	/** While the user of applications is replaced, each may do what the other may. */
+	/**
+	 * Returns the ACL extended so that every application user has the permissions that
+	 * any of them has. The old and the new user thus have equal access during a rotation.
+	 */
 	private List<ACL> withAllClients(List<ACL> now) {
 		int perms = now.stream()
 			.filter((each) -> isOf(this.access.clients(), each))
@@ -191,11 +231,18 @@ public final class AclPlan {
 		return users.stream().anyMatch((each) -> each.id().equals(entry.getId()));
 	}
 
-	/** The ACL for a root that is missing. */
+	/**
+	 * Returns the ACL with which to create a missing root or ancestor. A path without a
+	 * rule is {@link ZnodeGrant#READABLE}.
+	 */
 	List<ACL> aclOf(String root) {
 		return rule(root).map(this::acl).orElseGet(() -> this.access.acl(ZnodeGrant.READABLE));
 	}
 
+	/**
+	 * Returns the ACL for the rule's grant. If the rule has an owner, instead grants all
+	 * permissions to that owner and to the users of this process.
+	 */
 	private List<ACL> acl(Rule rule) {
 		// Further entries of the configuration are for Roster's own znodes.
 		return (rule.owner() == null) ? this.access.acl(rule.grant())
@@ -204,13 +251,20 @@ public final class AclPlan {
 					.toList();
 	}
 
-	/** That of the longest root; of two with the same, the one that knows more levels. */
+	/**
+	 * Returns the rule with the longest root among those that cover the path. For equal
+	 * roots, the greater exact depth wins.
+	 */
 	private Optional<Rule> rule(String path) {
 		return this.rules.stream()
 			.filter((rule) -> rule.covers(path))
 			.max(Comparator.comparingInt((Rule rule) -> rule.root().length()).thenComparingInt(Rule::exactDepth));
 	}
 
+	/**
+	 * Returns whether the current ACL grants {@code world:anyone} a permission that the
+	 * wanted ACL does not.
+	 */
 	private static boolean isOpenerThan(List<ACL> now, List<ACL> wanted) {
 		int open = byId(now).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
 		int mayBeOpen = byId(wanted).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
@@ -223,6 +277,9 @@ public final class AclPlan {
 		return perms;
 	}
 
+	/**
+	 * The planned ACL for one znode and, if {@code tree} is set, for its descendants.
+	 */
 	private record Rule(String root, ZnodeGrant grant, int exactDepth, boolean tree, @Nullable Id owner) {
 
 		boolean covers(String path) {
@@ -230,6 +287,10 @@ public final class AclPlan {
 					|| (this.tree && path.startsWith(this.root.equals("/") ? "/" : this.root + "/"));
 		}
 
+		/**
+		 * Returns the depth of the path below this rule's root, counted as the slashes
+		 * that follow the root.
+		 */
 		int depth(String path) {
 			return (int) path.substring(this.root.length()).chars().filter((letter) -> letter == '/').count();
 		}

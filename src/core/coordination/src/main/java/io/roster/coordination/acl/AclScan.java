@@ -18,14 +18,18 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look at the ACLs of znodes, and on request at all below them: some requests in
- * flight at a time, so that the ensemble serves others in between.
+ * A single pass that checks and corrects the ACLs of znodes, and optionally of their
+ * descendants. Limits the number of requests in flight, so that the ensemble can serve
+ * other clients in between.
  */
 final class AclScan {
 
 	private static final int MOST_IN_FLIGHT = 32;
 
-	/** A guess at the bytes of a child's name, where only their number is known. */
+	/**
+	 * The estimated bytes of a child's name, used when only the number of children is
+	 * known.
+	 */
 	private static final int NAME = 64;
 
 	private final ZooKeeper handle;
@@ -59,12 +63,19 @@ final class AclScan {
 			.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
 	}
 
+	/**
+	 * Starts the scan at the given paths and returns a future for its summary.
+	 */
 	CompletableFuture<AclKeeper.Summary> at(List<String> paths) {
 		this.waiting.addAll(paths);
 		proceed();
 		return this.done;
 	}
 
+	/**
+	 * Starts checking waiting znodes up to the concurrency limit, and completes the scan
+	 * when no work remains.
+	 */
 	private void proceed() {
 		boolean over;
 		synchronized (this) {
@@ -80,7 +91,9 @@ final class AclScan {
 		}
 	}
 
-	/** The end of a znode's turn. */
+	/**
+	 * Releases the in-flight slot of a finished znode and continues the scan.
+	 */
 	private void next() {
 		synchronized (this) {
 			this.inFlight--;
@@ -88,6 +101,10 @@ final class AclScan {
 		proceed();
 	}
 
+	/**
+	 * Reads a znode's ACL and corrects it if necessary. Creates a missing znode if the
+	 * plan requires it.
+	 */
 	private void check(String path) {
 		this.handle.getACL(path, new Stat(), (rc, at, context, acl, stat) -> {
 			Code code = Code.get(rc);
@@ -104,11 +121,15 @@ final class AclScan {
 		}, null);
 	}
 
+	/**
+	 * Writes the corrected ACL, or checks the znode again if its ACL has changed since it
+	 * was read.
+	 */
 	private void correct(String path, List<ACL> before, List<ACL> after, Stat stat) {
 		this.handle.setACL(path, after, stat.getAversion(), (rc, at, context, now) -> {
 			Code code = Code.get(rc);
 			if (code == Code.BADVERSION) {
-				// Another replica has been faster.
+				// Another replica changed the ACL first.
 				check(path);
 				return;
 			}
@@ -120,7 +141,10 @@ final class AclScan {
 		}, null);
 	}
 
-	/** Makes a root, and first what is missing above it. */
+	/**
+	 * Creates the given path, which is a planned root or one of its ancestors, and then
+	 * checks the root again. If the path's parent is missing, creates the parent first.
+	 */
 	private void make(String root, String path) {
 		List<ACL> acl = this.plan.aclOf(path);
 		this.handle.create(path, new byte[0], acl, CreateMode.PERSISTENT, (rc, at, context, name) -> {
@@ -142,6 +166,11 @@ final class AclScan {
 		}, null);
 	}
 
+	/**
+	 * Handles the final result for a znode. On success, lists its children if the scan
+	 * covers them. Ignores a missing znode, logs and counts denied access, and fails the
+	 * scan on any other error.
+	 */
 	private void finish(String path, Code code, @Nullable Stat stat) {
 		switch (code) {
 			case OK -> {
@@ -161,7 +190,10 @@ final class AclScan {
 		next();
 	}
 
-	/** An answer too large for the client's buffer would cost the connection. */
+	/**
+	 * Lists a znode's children and queues them for checking. Skips them with a warning if
+	 * the response might exceed the client's buffer, which would break the connection.
+	 */
 	private void list(String path, Stat stat) {
 		if (stat.getNumChildren() * NAME > this.buffer) {
 			this.log.tooMany(path, stat.getNumChildren());

@@ -26,30 +26,38 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes subtrees that belong to other users. It has a session of its own, so that the
- * session of the process never gets the rights of these users. All methods block. For one
- * thread.
+ * Deletes subtrees that belong to other users. Uses a separate session, so that the main
+ * session of the process never gains those users' permissions. The operations block, and
+ * this class is not thread-safe.
  */
 public final class SubtreeRemoval implements AutoCloseable {
 
 	private static final int BOUND_MS = (int) Duration.ofSeconds(30).toMillis();
 
-	/** Requests that are sent before the first of them is answered. */
+	/**
+	 * The maximum number of znodes with requests in flight.
+	 */
 	private static final int AT_ONCE = 200;
 
-	/** The names below one znode may need more than ZooKeeper's default of 1 MB. */
+	/**
+	 * The maximum response size in bytes. A list of children may exceed ZooKeeper's
+	 * default of 1 MB.
+	 */
 	private static final int LARGEST_LIST = 64 << 20;
 
 	private final SeparateSession session;
 
 	private final ZooKeeper handle;
 
+	/**
+	 * The ACL that locks out everyone except the users of this process.
+	 */
 	private final List<ACL> closed;
 
 	private SubtreeRemoval(SeparateSession session, ZnodeAccess access) {
 		this.session = session;
 		this.handle = session.handle();
-		// ZooKeeper's client asks whether the list contains null.
+		// ZooKeeper's client calls contains(null), so the list must allow that.
 		this.closed = access.own()
 			.stream()
 			.map((user) -> new ACL(Perms.ALL, user.id()))
@@ -57,11 +65,12 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Opens the session.
-	 * @param coordination names the ensemble, and the users of this process; stays open
-	 * @param owners the users that the subtrees belong to
-	 * @return the removal, which the caller closes
-	 * @throws KeeperException if there is no connection
+	 * Opens a session that is authenticated as this process and as the given owners.
+	 * @param coordination the source of the ensemble's address and this process's users.
+	 * It remains open
+	 * @param owners the users that own the subtrees
+	 * @return a new instance, which the caller must close
+	 * @throws KeeperException if no connection can be established
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static SubtreeRemoval open(Coordination coordination, List<DigestCredentials> owners)
@@ -70,18 +79,19 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Reads and writes single znodes in the session of this removal.
-	 * @return the znodes
+	 * Returns the operations for reading and writing individual znodes in this session.
+	 * @return the znode operations
 	 */
 	public Znodes znodes() {
 		return this.session.znodes();
 	}
 
 	/**
-	 * Reads whose a znode is, after the member has caught up. Changes nothing.
-	 * @param path the znode
-	 * @return {@code null} if the znode does not exist
-	 * @throws KeeperException {@code NoAuth} if the users may not read the ACL
+	 * Reads the czxid of a znode and the users in its ACL, after the server has caught up
+	 * with the leader.
+	 * @param path the path of the znode
+	 * @return the ownership, or {@code null} if the znode does not exist
+	 * @throws KeeperException with {@code NoAuth} if this session may not read the ACL
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public @Nullable Ownership ownership(String path) throws KeeperException, InterruptedException {
@@ -98,11 +108,12 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Lists a whole subtree. Changes nothing.
-	 * @param root the top of the subtree, which need not exist
-	 * @return the paths of its ephemeral znodes
-	 * @throws KeeperException {@code NoAuth} with the first znode that cannot be listed
-	 * @throws TimeoutException if ZooKeeper does not answer
+	 * Finds all ephemeral znodes in a subtree, without changing anything.
+	 * @param root the root of the subtree, which does not have to exist
+	 * @return the paths of the ephemeral znodes
+	 * @throws KeeperException with {@code NoAuth} for the first znode that cannot be
+	 * listed
+	 * @throws TimeoutException if ZooKeeper does not respond
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public List<String> ephemerals(String root) throws KeeperException, TimeoutException, InterruptedException {
@@ -110,13 +121,14 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes a subtree, also while its owners write. Each znode is first closed to the
-	 * owners, and then listed, so that no child is missed. A removal that has failed can
-	 * be repeated.
-	 * @param root the top of the subtree, which need not exist
-	 * @param condition a check that each delete depends on
-	 * @throws KeeperException {@code NoAuth} with a znode that cannot be deleted
-	 * @throws TimeoutException if ZooKeeper does not answer
+	 * Deletes a subtree, even while its owners are writing to it. The owners are locked
+	 * out of each znode before it is listed, so that no child is missed. A failed removal
+	 * can be retried.
+	 * @param root the root of the subtree, which does not have to exist
+	 * @param condition a check operation that is included in the transaction of each
+	 * delete
+	 * @throws KeeperException with {@code NoAuth} for a znode that cannot be deleted
+	 * @throws TimeoutException if ZooKeeper does not respond
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public void delete(String root, Op condition) throws KeeperException, TimeoutException, InterruptedException {
@@ -133,7 +145,10 @@ public final class SubtreeRemoval implements AutoCloseable {
 		}
 	}
 
-	/** Parents come before their children. */
+	/**
+	 * Returns all znodes of a subtree, parents before their children. Optionally locks
+	 * the owners out of each znode before listing it.
+	 */
 	private List<Listed> walk(String root, boolean closes)
 			throws KeeperException, TimeoutException, InterruptedException {
 		List<String> paths = new ArrayList<>(List.of(root));
@@ -153,9 +168,13 @@ public final class SubtreeRemoval implements AutoCloseable {
 		return found;
 	}
 
+	/**
+	 * Lists a znode's children asynchronously, optionally after replacing its ACL to lock
+	 * out the owners. A missing znode is reported as having no children.
+	 */
 	private CompletableFuture<Listed> list(String path, boolean closes) {
 		if (closes) {
-			// If this fails, and that matters, the list or a delete fails as well.
+			// Ignore the result. If a failure matters, the listing or a delete fails too.
 			this.handle.setACL(path, this.closed, -1, (rc, at, context, stat) -> {
 			}, null);
 		}
@@ -174,7 +193,11 @@ public final class SubtreeRemoval implements AutoCloseable {
 		return deleted;
 	}
 
-	/** A znode may go at any time, with its session. */
+	/**
+	 * Completes the future with the result, or fails it if the result code is an error.
+	 * {@code NoNode} counts as success, because a znode can disappear with its session at
+	 * any time.
+	 */
 	private static <T> void complete(CompletableFuture<T> future, int rc, String path, T result) {
 		Code code = Code.get(rc);
 		if (code == Code.OK || code == Code.NONODE) {
@@ -185,6 +208,10 @@ public final class SubtreeRemoval implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Waits up to 30 seconds for the result, rethrowing a {@link KeeperException}
+	 * unwrapped.
+	 */
 	private static <T> T await(CompletableFuture<T> answer)
 			throws KeeperException, TimeoutException, InterruptedException {
 		try {
@@ -204,14 +231,17 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Whose a znode is.
+	 * The identity and the users of a znode.
 	 *
-	 * @param czxid the transaction that has created the znode
-	 * @param users all that its ACL names
+	 * @param czxid the transaction that created the znode
+	 * @param users all identities in the znode's ACL
 	 */
 	public record Ownership(long czxid, List<Id> users) {
 	}
 
+	/**
+	 * A znode and the names of its children.
+	 */
 	private record Listed(String path, boolean isEphemeral, List<String> names) {
 	}
 

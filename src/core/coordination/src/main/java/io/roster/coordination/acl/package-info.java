@@ -1,6 +1,6 @@
 /**
- * Keeps the ACLs of existing znodes as the credentials of this process ask for.
- * {@link io.roster.coordination.acl.AclKeeper} is the way in.
+ * Keeps the ACLs of existing znodes consistent with the credentials of this process.
+ * Begin with {@link io.roster.coordination.acl.AclKeeper}.
  */
 @NullMarked
 package io.roster.coordination.acl;

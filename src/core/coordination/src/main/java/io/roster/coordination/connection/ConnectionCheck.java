@@ -11,14 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for the cause while there is no connection, and logs each cause once. Does
- * nothing while there is one.
+ * Periodically diagnoses why the client is disconnected, and logs each cause once. Does
+ * nothing while the client is connected.
  */
 public final class ConnectionCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(ConnectionLog.LOGGER_NAME);
 
-	/** A client needs less time to find another server. */
+	/**
+	 * The delay before the first diagnosis, in nanoseconds. A client needs less time than
+	 * this to fail over to another server.
+	 */
 	private static final long PATIENCE = Duration.ofMillis(1_500).toNanos();
 
 	private static final long PAUSE = Duration.ofSeconds(20).toNanos();
@@ -41,10 +44,18 @@ public final class ConnectionCheck {
 		this.next = ticker.getAsLong() + PATIENCE;
 	}
 
+	/**
+	 * Returns the cause found by the last diagnosis, or {@code null} if none was found or
+	 * the client is connected.
+	 */
 	public @Nullable String found() {
 		return this.found;
 	}
 
+	/**
+	 * Records the connection state and restarts the delay before a diagnosis. Clears the
+	 * cause once connected.
+	 */
 	public synchronized void changed(boolean nowConnected) {
 		this.connected = nowConnected;
 		this.next = this.ticker.getAsLong() + PATIENCE;
@@ -53,6 +64,10 @@ public final class ConnectionCheck {
 		}
 	}
 
+	/**
+	 * Starts a diagnosis on a new thread if the client is disconnected, a diagnosis is
+	 * due, and none is running.
+	 */
 	public synchronized void tick() {
 		if (this.connected || this.running || this.ticker.getAsLong() - this.next < 0) {
 			return;
@@ -63,7 +78,7 @@ public final class ConnectionCheck {
 			thread.start();
 		}
 		catch (OutOfMemoryError ex) {
-			// No thread can be started now. The tick must go on.
+			// No thread can be started now. This must not stop the caller's ticks.
 			end(null);
 		}
 	}
@@ -81,6 +96,10 @@ public final class ConnectionCheck {
 		}
 	}
 
+	/**
+	 * Ends a diagnosis and sets the time of the next one. If the client is still
+	 * disconnected, stores the problem and logs it if it is new.
+	 */
 	private synchronized void end(@Nullable String problem) {
 		this.running = false;
 		this.next = this.ticker.getAsLong() + PAUSE;

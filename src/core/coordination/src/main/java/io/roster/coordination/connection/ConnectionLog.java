@@ -9,10 +9,16 @@ import org.apache.curator.framework.state.ConnectionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs once when the ensemble is lost and once when it is back, and counts. */
+/**
+ * Logs once when the connection to the ensemble is lost and once when it is restored.
+ * Also counts reconnects and lost sessions.
+ */
 public final class ConnectionLog {
 
-	/** Users set the level of this whole package by the name of the public class. */
+	/**
+	 * The logger name for this whole package, so that users can set the level through the
+	 * name of the public class.
+	 */
 	static final String LOGGER_NAME = "io.roster.coordination.Coordination";
 
 	private static final Logger logger = LoggerFactory.getLogger(LOGGER_NAME);
@@ -35,6 +41,10 @@ public final class ConnectionLog {
 		this.since = ticker.getAsLong();
 	}
 
+	/**
+	 * Records the initial state without logging. Does not override a connection that has
+	 * already been reported.
+	 */
 	public synchronized void started(boolean connected) {
 		this.connected = this.connected || connected;
 	}
@@ -44,6 +54,10 @@ public final class ConnectionLog {
 				this.sessionsLost);
 	}
 
+	/**
+	 * Updates the counters for a new connection state, and logs if the client has become
+	 * connected or disconnected.
+	 */
 	public synchronized void changed(ConnectionState state) {
 		if (state == ConnectionState.LOST) {
 			this.sessionsLost++;
@@ -66,7 +80,10 @@ public final class ConnectionLog {
 		this.since = now;
 	}
 
-	/** The connection at one moment. */
+	/**
+	 * The connection state, the time since it last changed, and the counters since
+	 * startup.
+	 */
 	public record Summary(boolean connected, Duration since, long reconnects, long sessionsLost) {
 	}
 

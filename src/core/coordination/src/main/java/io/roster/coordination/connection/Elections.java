@@ -8,22 +8,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices changes of leader by the zxids that pass by, and logs each of them once for all
- * mirrors of a process.
+ * Detects leader changes from observed zxids, and logs each change once for all mirrors
+ * of a process.
  * <p>
- * ZooKeeper tells its clients of no election. A client sees the zxid of each event, the
- * zxids in each stat, and the zxid at which its server stood with each answer. The high
- * 32 bits of a zxid are the epoch of the leader that gave it (ZooKeeper's
- * {@code ZxidUtils}). ZooKeeper's client keeps the zxid of the last answer in its
- * {@link ClientCnxn}, which a handle shows only to subclasses. Applications bring their
- * own handles, so this class reads the field. If that fails, the events remain. This
- * cannot affect safety: the field is only read, and the value only numbers log lines,
- * meters and the revisions of an application's own znodes. No lock depends on it.
+ * ZooKeeper does not notify clients of elections. However, a client sees zxids in events
+ * and stats, and each response carries the server's latest zxid. The high 32 bits of a
+ * zxid are the epoch of the leader that issued it (see ZooKeeper's {@code ZxidUtils}).
  * <p>
- * An election is no transaction: a new epoch shows with its first transaction that the
- * server of this connection has, or at once where that server leads. Mirrors that hear
- * nothing look once a heartbeat. So an election may be noticed late, and two elections
- * that nothing was written between are noticed as one.
+ * The client stores the zxid of the last response in its {@link ClientCnxn}, which a
+ * handle only exposes to subclasses. Applications supply their own handles, so this class
+ * reads the field reflectively, and relies on events if that fails. This cannot affect
+ * safety: the field is only read, and its value is only used for log lines, meters and
+ * the revisions of an application's own znodes. No lock depends on it.
+ * <p>
+ * An election is not a transaction. A new epoch becomes visible when the connected server
+ * has the epoch's first transaction, or immediately if that server is the leader. Idle
+ * mirrors check once per heartbeat. An election may therefore be detected late, and two
+ * elections with no write between them count as one.
  */
 public final class Elections {
 
@@ -31,11 +32,17 @@ public final class Elections {
 
 	private static final long NONE = -1;
 
-	/** Written under the lock, read by anybody. */
+	/**
+	 * The newest epoch seen. Written while holding this object's monitor, and read
+	 * without it.
+	 */
 	private volatile long epoch = NONE;
 
 	private volatile long count;
 
+	/**
+	 * The id of the last session for which a rebuilt ensemble was logged.
+	 */
 	private long rebuiltSession;
 
 	public long epoch() {
@@ -46,18 +53,27 @@ public final class Elections {
 		return this.count;
 	}
 
-	/** Takes the zxid of an event or a stat. */
+	/**
+	 * Records the zxid of an event or stat, and detects an election if the zxid has a
+	 * higher epoch.
+	 */
 	public void saw(long zxid) {
 		if (zxid > 0 && epochOf(zxid) > this.epoch) {
 			sawGreater(epochOf(zxid));
 		}
 	}
 
-	/** Takes the zxid at which the server stood when it answered last. */
+	/**
+	 * Records the zxid of the last response on the given handle.
+	 */
 	public void answered(ZooKeeper handle) {
 		saw(lastZxid(handle));
 	}
 
+	/**
+	 * Advances to the given epoch if it is higher. Counts and logs an election unless
+	 * this is the first epoch seen.
+	 */
 	private synchronized void sawGreater(long seen) {
 		long before = this.epoch;
 		this.epoch = Math.max(before, seen);
@@ -68,9 +84,10 @@ public final class Elections {
 	}
 
 	/**
-	 * The ensemble stands lower than before, after a sync. Each mirror finds that for
-	 * itself; it is logged once for each session, as a server refuses a session that has
-	 * seen more than it has.
+	 * Resets the epoch and logs a warning because, after a sync, the ensemble is at a
+	 * lower zxid than before. Every mirror detects this separately, so only the first
+	 * call per session has an effect. Once per session is enough, because a server
+	 * rejects a session that has seen a newer zxid than its own.
 	 */
 	public synchronized void rebuilt(ZooKeeper handle, long newest, long before) {
 		if (this.rebuiltSession != handle.getSessionId()) {
@@ -81,6 +98,10 @@ public final class Elections {
 		}
 	}
 
+	/**
+	 * Returns the zxid of the last response on the given handle, or 0 if it cannot be
+	 * read reflectively.
+	 */
 	public static long lastZxid(ZooKeeper handle) {
 		try {
 			Field connection = ZooKeeper.class.getDeclaredField("cnxn");

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs once that a {@link JaasLogin} is left out, or has failed. After a failure,
- * ZooKeeper's client never connects again, and Curator reports no lost connection.
+ * Logs once that a {@link JaasLogin} was skipped or has failed. After a failed login,
+ * ZooKeeper's client never reconnects, and Curator does not report a lost connection.
  */
 public final class LoginCheck {
 
@@ -19,12 +19,19 @@ public final class LoginCheck {
 
 	private volatile @Nullable String found;
 
-	/** Why the client has given up; {@code null} if no login is the cause. */
+	/**
+	 * Returns a description of the failed login that stopped the client, or {@code null}
+	 * if there is none.
+	 */
 	public @Nullable String found() {
 		return this.found;
 	}
 
-	/** Always called by the same thread. */
+	/**
+	 * Inspects the handle, if any. Warns about a skipped login on the first inspection,
+	 * records and logs a failed login once, and clears the failure when it no longer
+	 * applies. Must always be called on the same thread.
+	 */
 	public void look(@Nullable ZooKeeper handle) {
 		if (handle == null) {
 			return;

@@ -11,11 +11,11 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the handles of a Curator client that chooses its servers in a way of its own.
- * Curator has no setting for that.
+ * Creates ZooKeeper handles with a custom {@link HostProvider}, for which Curator has no
+ * setting. Also disables an unusable {@link JaasLogin}.
  *
- * @param hosts makes what chooses the servers of one handle, from the connect string and
- * the settings of the client
+ * @param hosts the function that creates a handle's host provider from the connect string
+ * and the client configuration
  */
 public record HandleFactory(BiFunction<String, ZKClientConfig, HostProvider> hosts) implements ZookeeperFactory {
 

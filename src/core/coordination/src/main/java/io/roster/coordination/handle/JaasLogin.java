@@ -15,14 +15,19 @@ import org.apache.zookeeper.common.X509Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login of ZooKeeper's client by SASL. The client logs in whenever the JAAS
- * configuration of the JVM has a section {@code Client}, as many files for Kafka have. In
- * its FIPS mode, which is the default, the client cannot log in with a password, and
- * gives up for good. Such a login is left out. Each login that can work stays as it is.
+ * Detects and disables a SASL login that ZooKeeper's client cannot use.
+ * <p>
+ * The client logs in whenever the JVM's JAAS configuration has a {@code Client} section,
+ * as many files for Kafka do. In FIPS mode, which is the default, the client cannot log
+ * in with a password and gives up permanently. Such a login is skipped. Logins that can
+ * work are not affected.
  */
 public final class JaasLogin {
 
-	/** Their subjects have no principal, so ZooKeeper's client would need DIGEST-MD5. */
+	/**
+	 * The login modules that use passwords. Their subjects have no principal, so
+	 * ZooKeeper's client would need DIGEST-MD5.
+	 */
 	private static final Set<String> PASSWORD_MODULES = Set.of("org.apache.zookeeper.server.auth.DigestLoginModule",
 			"org.apache.kafka.common.security.plain.PlainLoginModule",
 			"org.apache.kafka.common.security.scram.ScramLoginModule");
@@ -31,8 +36,9 @@ public final class JaasLogin {
 	}
 
 	/**
-	 * Lets a client leave out a login that cannot work.
-	 * @param builder is left alone if its application makes the handles itself
+	 * Configures a client to skip a login that cannot work.
+	 * @param builder the builder of the client, which is not changed if it has a custom
+	 * ZooKeeper factory
 	 */
 	public static void applyTo(CuratorFrameworkFactory.Builder builder) {
 		if (builder.getZookeeperFactory().getClass() == DefaultZookeeperFactory.class) {
@@ -40,7 +46,10 @@ public final class JaasLogin {
 		}
 	}
 
-	/** The settings of one handle, without a login that cannot work. */
+	/**
+	 * Returns the given configuration, or a new one for {@code null}, after disabling
+	 * SASL in it if the login cannot work.
+	 */
 	static ZKClientConfig usable(@Nullable ZKClientConfig given) {
 		ZKClientConfig config = (given != null) ? given : new ZKClientConfig();
 		if (isUnusable(config)) {
@@ -50,18 +59,18 @@ public final class JaasLogin {
 	}
 
 	/**
-	 * The section that a client logs in with.
-	 * @param config the client's settings
-	 * @return its name
+	 * Returns the name of the JAAS section with which a client logs in.
+	 * @param config the client configuration
+	 * @return the section name
 	 */
 	public static String section(ZKClientConfig config) {
 		return config.getProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT);
 	}
 
 	/**
-	 * The modules of that section.
-	 * @param config the client's settings
-	 * @return none if there is no such section
+	 * Returns the login modules in the client's JAAS section.
+	 * @param config the client configuration
+	 * @return the modules, or an empty list if the section is missing or cannot be read
 	 */
 	public static List<AppConfigurationEntry> modules(ZKClientConfig config) {
 		try {
@@ -76,9 +85,11 @@ public final class JaasLogin {
 	}
 
 	/**
-	 * Whether there is a login that cannot work.
-	 * @param config the client's settings
-	 * @return {@code false} if a setting asks for the login
+	 * Returns whether the client's JAAS section has only password modules, which cannot
+	 * work because the client is in FIPS mode.
+	 * @param config the client configuration
+	 * @return whether the login cannot work. Always {@code false} if SASL or the section
+	 * name is configured explicitly
 	 */
 	public static boolean isUnusable(ZKClientConfig config) {
 		if (config.getProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY) != null
@@ -91,6 +102,10 @@ public final class JaasLogin {
 				&& refusesPasswords(config);
 	}
 
+	/**
+	 * Returns whether the client is in FIPS mode, in which it cannot log in with a
+	 * password.
+	 */
 	private static boolean refusesPasswords(ZKClientConfig config) {
 		try {
 			return X509Util.getFipsMode(config);
@@ -101,7 +116,10 @@ public final class JaasLogin {
 		}
 	}
 
-	/** Decides for each handle, when all customizers have configured the client. */
+	/**
+	 * A factory that disables an unusable login for each new handle. By then, all
+	 * customizers have configured the client.
+	 */
 	private static final class Handles extends DefaultZookeeperFactory {
 
 		@Override

@@ -1,6 +1,6 @@
 /**
- * Makes ZooKeeper's handles. Not for applications. Begin with {@code HandleFactory} and
- * {@code JaasLogin}.
+ * Creates ZooKeeper handles. Not intended for use by applications. Begin with
+ * {@code HandleFactory} and {@code JaasLogin}.
  */
 @NullMarked
 package io.roster.coordination.handle;

@@ -25,26 +25,35 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
 /**
- * The SSL bundle for the connections to ZooKeeper. A client that is made before there are
- * beans begins with the bundle as the properties have it.
+ * The SSL bundle for connections to ZooKeeper. A client that is created before any beans
+ * exist starts with a bundle built directly from the properties.
  *
  * @param name the name of the bundle
- * @param contexts the newest keys and certificates
+ * @param contexts the supplier of the latest keys and certificates
  */
 record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 
-	/** The name of an SSL bundle. */
+	/**
+	 * The property that names the SSL bundle.
+	 */
 	static final String PROPERTY = "roster.zookeeper.ssl.bundle";
 
 	private BundleTls(String name, SslBundle bundle) {
 		this(name, new FollowedBundle<>(name, bundle, SslBundle::createSslContext));
 	}
 
+	/**
+	 * Creates an instance that follows updates of the named bundle.
+	 */
 	static BundleTls of(String name, SslBundles bundles) {
 		return new BundleTls(name, FollowedBundle.of(PROPERTY, name, bundles, SslBundle::createSslContext));
 	}
 
-	/** The same before there are beans. It does not follow the bundle yet. */
+	/**
+	 * Creates an instance from the {@code spring.ssl} properties, for use before any
+	 * beans exist. The instance does not follow updates yet.
+	 * @throws InvalidConfigurationPropertyValueException if no bundle has the given name
+	 */
 	static BundleTls of(String name, Binder binder) {
 		SslProperties.Bundles all = binder.bindOrCreate("spring.ssl", SslProperties.class).getBundle();
 		PemSslBundleProperties pem = all.getPem().get(name);
@@ -60,8 +69,9 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 	}
 
 	/**
-	 * Requires that the key of the bundle has a certificate for a subject. With a mistake
-	 * in the name, the ACLs of the znodes would lock out everybody.
+	 * Checks that the named bundle contains a key whose certificate has the given
+	 * subject. A mistyped subject would result in ACLs that lock everyone out.
+	 * @throws InvalidConfigurationPropertyValueException if there is no such certificate
 	 */
 	static void requireSubject(String subject, @Nullable String name, @Nullable SslBundles bundles) {
 		KeyStore keys = (name != null && bundles != null && bundles.getBundleNames().contains(name))
@@ -74,6 +84,9 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 		}
 	}
 
+	/**
+	 * Returns the certificate subjects of all key entries in the store.
+	 */
 	private static List<String> subjects(KeyStore keys) {
 		List<String> subjects = new ArrayList<>();
 		try {

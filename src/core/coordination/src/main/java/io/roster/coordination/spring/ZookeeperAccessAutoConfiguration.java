@@ -21,17 +21,23 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the credentials of this process's
- * client, and for the ACLs of what it creates, Curator's recipes and Spring Integration's
- * locks included. The client of {@code spring.config.import=zookeeper:} gets them from
- * {@link ZookeeperAccessBootstrap}. A client that the application makes itself gets them
- * by {@link ZnodeAccess#applyTo}.
+ * {@link AutoConfiguration Auto-configuration} for the credentials of the ZooKeeper
+ * client and the ACLs of the znodes it creates, including those of Curator's recipes and
+ * Spring Integration's locks.
+ * <p>
+ * The client for {@code spring.config.import=zookeeper:} is configured by
+ * {@link ZookeeperAccessBootstrap}. An application that builds its own client uses
+ * {@link ZnodeAccess#applyTo}.
  */
 @AutoConfiguration(before = ZookeeperAutoConfiguration.class)
 @ConditionalOnClass(CuratorFrameworkCustomizer.class)
 @EnableConfigurationProperties(ZookeeperAccessProperties.class)
 public final class ZookeeperAccessAutoConfiguration {
 
+	/**
+	 * Creates the access settings from the properties. If the user is a certificate
+	 * subject, verifies that it matches the SSL bundle.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	ZnodeAccess rosterZnodeAccess(ZookeeperAccessProperties properties, Environment environment,
@@ -44,7 +50,10 @@ public final class ZookeeperAccessAutoConfiguration {
 		return access;
 	}
 
-	/** Early, so that a customizer of the application can say otherwise. */
+	/**
+	 * Creates the customizer that applies the credentials and ACLs. It runs first, so
+	 * that the application's customizers can override it.
+	 */
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	CuratorFrameworkCustomizer rosterZnodeAccessCustomizer(ZnodeAccess access) {
@@ -52,7 +61,8 @@ public final class ZookeeperAccessAutoConfiguration {
 	}
 
 	/**
-	 * Masks the passwords also where an application shows the values of its properties.
+	 * Masks the ZooKeeper passwords in Actuator endpoints, even if the application shows
+	 * property values.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(SanitizingFunction.class)

@@ -14,11 +14,13 @@ import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives its credentials and its TLS settings to the client that
- * {@code spring.config.import=zookeeper:} makes before there are beans, and that stays
- * the only one of the process. They are read from what is there before the import: the
- * environment and the application's own files. A customizer that the application
- * registers itself takes the place of this one.
+ * Applies credentials and TLS settings to the client that
+ * {@code spring.config.import=zookeeper:} creates before any beans exist. That client
+ * remains the only one in the process.
+ * <p>
+ * The settings are read from the sources available before the import: the environment and
+ * the application's own files. A customizer registered by the application replaces this
+ * one.
  */
 final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 
@@ -31,13 +33,20 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 		}
 	}
 
-	/** Apart, for applications without Spring Cloud ZooKeeper. */
+	/**
+	 * Registers the Curator customizer. A separate class, so that applications without
+	 * Spring Cloud ZooKeeper do not load it.
+	 */
 	private static final class Customizer {
 
 		static void register(BootstrapRegistry registry) {
 			registry.registerIfAbsent(CuratorFrameworkCustomizer.class, (context) -> create(context, registry));
 		}
 
+		/**
+		 * Binds the credentials and any TLS settings, adds them to the registry, and
+		 * returns a customizer that applies them.
+		 */
 		private static CuratorFrameworkCustomizer create(BootstrapContext context, BootstrapRegistry registry) {
 			Binder binder = Objects.requireNonNull(context.get(Binder.class));
 			ZnodeAccess access = binder.bindOrCreate("roster.zookeeper", ZookeeperAccessProperties.class).toAccess();
@@ -55,12 +64,19 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 
 	}
 
-	/** Apart, for applications without TLS. */
+	/**
+	 * Creates the TLS settings. A separate class, so that applications without TLS do not
+	 * load it.
+	 */
 	private static final class Tls {
 
+		/**
+		 * Creates the TLS settings for the named bundle and adds them to the registry.
+		 * The bundle becomes a bean when the bootstrap context closes.
+		 */
 		static ClientTls create(String bundle, Binder binder, BootstrapRegistry registry) {
 			BundleTls tls = BundleTls.of(bundle, binder);
-			// The beans tell it of new certificates.
+			// The auto-configuration subscribes this bean to certificate updates.
 			registry.addCloseListener((
 					event) -> event.getApplicationContext().getBeanFactory().registerSingleton("rosterBundleTls", tls));
 			ClientTls settings = tls.toClientTls();

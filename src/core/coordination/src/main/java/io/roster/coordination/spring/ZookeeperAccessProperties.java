@@ -38,10 +38,10 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	private static final String PREFIX = "roster.zookeeper.";
 
 	/**
-	 * The access as the connection takes it.
-	 * @return who this process is; open where there is no user name
-	 * @throws InvalidConfigurationPropertyValueException if a part is missing or cannot
-	 * be read
+	 * Converts these properties to the access settings for a connection.
+	 * @return the settings, which are {@linkplain ZnodeAccess#open() open} if no user
+	 * name is set
+	 * @throws InvalidConfigurationPropertyValueException if a value is missing or invalid
 	 */
 	public ZnodeAccess toAccess() {
 		if (!StringUtils.hasText(this.username)) {
@@ -54,7 +54,10 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		return new ZnodeAccess(own, users("clients", this.clients), this.acl.stream().map(this::entry).toList());
 	}
 
-	/** A password whose user name is lost must not leave all znodes open. */
+	/**
+	 * Throws an exception if any other property is set although the user name is missing.
+	 * A forgotten user name must not silently leave all znodes open.
+	 */
 	private void requireNothingElse() {
 		if (StringUtils.hasText(this.password) || !this.additional.isEmpty() || !this.clients.isEmpty()
 				|| !this.acl.isEmpty()) {
@@ -63,6 +66,9 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
+	/**
+	 * Converts the users of the named list property to credentials.
+	 */
 	private static List<DigestCredentials> users(String name, List<User> users) {
 		List<DigestCredentials> credentials = new ArrayList<>();
 		for (int i = 0; i < users.size(); i++) {
@@ -72,6 +78,10 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		return credentials;
 	}
 
+	/**
+	 * Creates credentials, treating {@code null} as empty. Reports invalid credentials as
+	 * an error in the given property, with the value masked.
+	 */
 	private static DigestCredentials credentials(String property, @Nullable String username,
 			@Nullable String password) {
 		try {
@@ -91,7 +101,9 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
-	/** Without passwords. */
+	/**
+	 * Returns a description that omits all passwords.
+	 */
 	@Override
 	public String toString() {
 		return "ZookeeperAccessProperties[username=" + this.username + ", additional=" + this.additional + ", clients="
@@ -106,7 +118,9 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	 */
 	public record User(@Nullable String username, @Nullable String password) {
 
-		/** Without the password. */
+		/**
+		 * Returns a description that omits the password.
+		 */
 		@Override
 		public String toString() {
 			return "User[username=" + this.username + "]";

@@ -18,8 +18,8 @@ import org.springframework.core.annotation.Order;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for TLS between this process and
- * ZooKeeper. The client of {@code spring.config.import=zookeeper:} gets the same from
- * {@link ZookeeperAccessBootstrap}.
+ * ZooKeeper. The client for {@code spring.config.import=zookeeper:} gets its TLS settings
+ * from {@link ZookeeperAccessBootstrap}.
  */
 @AutoConfiguration(before = ZookeeperAutoConfiguration.class, after = SslAutoConfiguration.class)
 @ConditionalOnClass(CuratorFrameworkCustomizer.class)
@@ -27,6 +27,10 @@ import org.springframework.core.annotation.Order;
 @EnableConfigurationProperties(ZookeeperTlsProperties.class)
 public final class ZookeeperTlsAutoConfiguration {
 
+	/**
+	 * Creates TLS settings that follow updates of the SSL bundle. Reuses the bundle from
+	 * the bootstrap phase if there is one.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	ClientTls rosterClientTls(ZookeeperTlsProperties properties, SslBundles bundles, ObjectProvider<BundleTls> early) {
@@ -34,7 +38,10 @@ public final class ZookeeperTlsAutoConfiguration {
 		return early.getIfAvailable(() -> BundleTls.of(properties.bundle(), bundles)).toClientTls();
 	}
 
-	/** Last, so that it keeps what a customizer of the application has set. */
+	/**
+	 * Creates the customizer that enables TLS. It runs last, so that it retains the
+	 * client configuration set by the application's customizers.
+	 */
 	@Bean
 	@Order(Ordered.LOWEST_PRECEDENCE)
 	CuratorFrameworkCustomizer rosterClientTlsCustomizer(ClientTls tls) {

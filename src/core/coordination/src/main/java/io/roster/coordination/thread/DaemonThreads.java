@@ -3,7 +3,7 @@ package io.roster.coordination.thread;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Makes threads that do not keep the process alive.
+ * A factory for daemon threads, which do not keep the process alive.
  *
  * @param name the name of each thread. No number is appended
  */

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one at a time, in their order, on a thread of its own: for what must not run
- * on ZooKeeper's event thread. A task that fails is logged, and the next one runs.
+ * An executor that runs tasks sequentially on a dedicated thread. Intended for work that
+ * must not run on ZooKeeper's event thread. A failing task is logged and does not affect
+ * later tasks.
  */
 public final class TaskThread implements Executor, AutoCloseable {
 
@@ -20,12 +21,14 @@ public final class TaskThread implements Executor, AutoCloseable {
 
 	private final ScheduledThreadPoolExecutor thread;
 
-	/** Whether the last task has failed. Used by the thread alone. */
+	/**
+	 * Whether the last task failed. Only accessed by the executor's thread.
+	 */
 	private boolean failing;
 
 	/**
-	 * A thread that does not keep the process alive. It starts at once: later the process
-	 * may have reached its limit of threads, and the tasks would not run.
+	 * Creates the executor and starts its daemon thread immediately. Later, the process
+	 * might have reached its thread limit, and the tasks would never run.
 	 * @param name the name of the thread
 	 */
 	public TaskThread(String name) {
@@ -34,16 +37,18 @@ public final class TaskThread implements Executor, AutoCloseable {
 		this.thread.prestartCoreThread();
 	}
 
-	/** Runs a task, unless this is closed. */
+	/**
+	 * Queues a task, or silently discards it if this executor is closed.
+	 */
 	@Override
 	public void execute(Runnable task) {
 		this.thread.execute(() -> run(task));
 	}
 
 	/**
-	 * Runs a task again and again, from now on.
+	 * Runs a task repeatedly, starting immediately.
 	 * @param task the task
-	 * @param pause the time from the end of the task to its next beginning
+	 * @param pause the delay between the end of one run and the start of the next
 	 */
 	public void repeat(Runnable task, Duration pause) {
 		ScheduledFuture<?> unused = this.thread.scheduleWithFixedDelay(() -> run(task), 0, pause.toNanos(),
@@ -51,14 +56,17 @@ public final class TaskThread implements Executor, AutoCloseable {
 	}
 
 	/**
-	 * Runs a task once, later.
-	 * @param delay how much later
+	 * Runs a task once after a delay.
+	 * @param delay the delay
 	 * @param task the task
 	 */
 	public void runAfter(Duration delay, Runnable task) {
 		ScheduledFuture<?> unused = this.thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
+	/**
+	 * Runs a task and catches any failure. Logs only the first of consecutive failures.
+	 */
 	private void run(Runnable task) {
 		try {
 			task.run();
@@ -74,9 +82,9 @@ public final class TaskThread implements Executor, AutoCloseable {
 	}
 
 	/**
-	 * Runs the tasks that it has been given, and no others.
-	 * @param bound the longest time to wait for their end
-	 * @return whether they have ended
+	 * Stops accepting tasks and waits for the submitted tasks to finish.
+	 * @param bound the maximum time to wait
+	 * @return whether the tasks finished in time
 	 */
 	public boolean finish(Duration bound) {
 		this.thread.shutdown();
@@ -89,7 +97,9 @@ public final class TaskThread implements Executor, AutoCloseable {
 		}
 	}
 
-	/** Interrupts the task that runs, and starts no other. */
+	/**
+	 * Interrupts the running task and discards all other tasks.
+	 */
 	@Override
 	public void close() {
 		this.thread.shutdownNow();

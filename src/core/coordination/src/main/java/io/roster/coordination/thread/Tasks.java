@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Prepares the future of a task with several requests for its caller. */
+/**
+ * Utility methods that add a timeout to the future of a multi-step task and unwrap its
+ * failure.
+ */
 public final class Tasks {
 
 	private static final Duration BOUND = Duration.ofSeconds(10);
@@ -14,22 +17,23 @@ public final class Tasks {
 	}
 
 	/**
-	 * Ends a task within ten seconds.
+	 * Returns a future like {@link #withCause} that times out after ten seconds. The task
+	 * is not canceled, and may still take effect later.
 	 * @param <T> the type of the result
 	 * @param task the task
-	 * @return the task as {@link #withCause} shows it. Where there is no answer, it fails
-	 * with a {@link java.util.concurrent.TimeoutException}, and may be carried out later
+	 * @return a future that fails with a {@link java.util.concurrent.TimeoutException} if
+	 * the task does not complete in time
 	 */
 	public static <T> CompletableFuture<T> bounded(CompletableFuture<T> task) {
 		return withCause(task).orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
-	 * Shows why a task has failed: with the exception that a step has thrown, and not
-	 * with a {@link CompletionException} around it.
+	 * Returns a future that completes like the given task, but fails with the original
+	 * exception instead of a wrapping {@link CompletionException}.
 	 * @param <T> the type of the result
 	 * @param task the task
-	 * @return the same result, or the cause of the failure
+	 * @return a future for the task's result or its unwrapped failure
 	 */
 	public static <T> CompletableFuture<T> withCause(CompletableFuture<T> task) {
 		CompletableFuture<T> shown = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 /**
- * Makes Roster's threads. Not for applications. Begin with {@code DaemonThreads}.
+ * Creates Roster's threads. Not intended for use by applications. Begin with
+ * {@code DaemonThreads}.
  */
 @NullMarked
 package io.roster.coordination.thread;

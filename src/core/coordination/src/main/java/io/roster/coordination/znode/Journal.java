@@ -21,9 +21,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
- * Records of what has happened, each a znode that is written once. All processes have the
- * same records, and the oldest are forgotten: what is still so belongs to the thing
- * itself, and not here. Thread-safe; nothing in it blocks.
+ * A log of past events that all processes share. Each record is a znode that is written
+ * once. The oldest records are deleted, so current state must be stored elsewhere.
+ * Thread-safe and non-blocking.
  */
 public final class Journal implements AutoCloseable {
 
@@ -34,9 +34,9 @@ public final class Journal implements AutoCloseable {
 	private final Supplier<Znodes> znodes;
 
 	/**
-	 * The records below a znode.
+	 * Creates a journal of the records below the given znode, and opens a mirror of them.
 	 * @param coordination the connection
-	 * @param root the path of the znode, which need not be there
+	 * @param root the path of the znode, which does not have to exist
 	 */
 	public Journal(Coordination coordination, String root) {
 		this(coordination.mirror(root, MirrorOptions.withData()));
@@ -47,9 +47,9 @@ public final class Journal implements AutoCloseable {
 	}
 
 	/**
-	 * The records in a mirror.
-	 * @param mirror a mirror with data, which this journal closes
-	 * @param znodes gives the znodes that the mirror is in step with
+	 * Creates a journal of the records in the given mirror.
+	 * @param mirror a mirror with data, which is closed with this journal
+	 * @param znodes the supplier of znode operations on the mirror's session
 	 */
 	public Journal(Mirror mirror, Supplier<Znodes> znodes) {
 		this.mirror = mirror;
@@ -57,16 +57,16 @@ public final class Journal implements AutoCloseable {
 	}
 
 	/**
-	 * The records as this process has read them.
-	 * @return a mirror, which this journal closes
+	 * Returns the mirror that holds the records.
+	 * @return the mirror, which is closed with this journal
 	 */
 	public Mirror mirror() {
 		return this.mirror;
 	}
 
 	/**
-	 * The records that this process knows.
-	 * @return the latest first; none before they have been read
+	 * Returns all records known to this process, newest first.
+	 * @return the records, or an empty list before the first read
 	 */
 	public List<Node> latest() {
 		return records().stream().sorted(LATEST_FIRST).toList();
@@ -77,26 +77,30 @@ public final class Journal implements AutoCloseable {
 	}
 
 	/**
-	 * Adds a record to the transaction of what it records: there is none without the
-	 * other. The transaction must go out on the same connection, soon.
-	 * @param prefix the name of the record, up to the number that the ensemble adds
-	 * @param data the record
-	 * @return the change
+	 * Returns an operation that appends a record. The caller includes it in the
+	 * transaction of the recorded change, so that neither exists without the other.
+	 * <p>
+	 * If the journal's root is missing, this method sends a request to create it. The
+	 * transaction must therefore follow soon, on the same connection.
+	 * @param prefix the name of the record, to which ZooKeeper appends a sequence number
+	 * @param data the content of the record
+	 * @return the create operation
 	 */
 	public Op append(String prefix, byte[] data) {
 		Znodes present = this.znodes.get();
 		if (this.mirror.snapshot().node(this.mirror.root()).isEmpty()) {
-			// It comes before the transaction.
+			// ZooKeeper processes this request before the caller's transaction.
 			CompletableFuture<Reply> unused = present.ensure(this.mirror.root(), ZnodeGrant.PRIVATE);
 		}
 		return present.creation(this.mirror.child(prefix), data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL);
 	}
 
 	/**
-	 * Writes a record that several processes may write: the first one counts.
-	 * @param name the name of the record, the same in all processes
-	 * @param data the record
-	 * @return the reply; {@link Outcome#EXISTS} if another process was first
+	 * Writes a record with a fixed name, creating the root if necessary. If several
+	 * processes write the same record, the first one wins.
+	 * @param name the name of the record, which must be the same in all processes
+	 * @param data the content of the record
+	 * @return the reply, with {@link Outcome#EXISTS} if another process was first
 	 */
 	public CompletableFuture<Reply> write(String name, byte[] data) {
 		Znodes present = this.znodes.get();
@@ -106,8 +110,9 @@ public final class Journal implements AutoCloseable {
 	}
 
 	/**
-	 * Forgets the oldest records, where there are too many. To be called now and then.
-	 * @param most how many records are kept
+	 * Deletes the oldest records beyond the given limit, without waiting for the results.
+	 * Should be called periodically.
+	 * @param most the number of records to keep
 	 */
 	public void trim(int most) {
 		if (records().size() > most) {
@@ -119,12 +124,12 @@ public final class Journal implements AutoCloseable {
 	}
 
 	/**
-	 * Follows the journal. Both listeners run on ZooKeeper's event thread, which they
-	 * must not block.
-	 * @param read called when all records have been read; at once if that was before.
-	 * Called again if the ensemble has lost its data
-	 * @param added told each record after that
-	 * @return ends it
+	 * Subscribes to the journal. Both callbacks run on ZooKeeper's event thread and must
+	 * not block.
+	 * @param read the callback to run once all records have been read, or immediately if
+	 * they already have been. Runs again if the ensemble loses its data
+	 * @param added the callback that receives each record added afterwards
+	 * @return a subscription that removes the callbacks when closed
 	 */
 	public Subscription follow(Runnable read, Consumer<Node> added) {
 		AtomicBoolean isRead = new AtomicBoolean();

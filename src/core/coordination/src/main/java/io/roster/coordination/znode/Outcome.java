@@ -2,33 +2,49 @@ package io.roster.coordination.znode;
 
 import org.apache.zookeeper.KeeperException.Code;
 
-/** How a request to the ensemble has ended. */
+/**
+ * The outcome of a ZooKeeper request.
+ */
 public enum Outcome {
 
-	/** It was done. */
+	/**
+	 * The request succeeded.
+	 */
 	DONE,
 
-	/** Nobody knows if it was done, because the connection was lost. */
+	/**
+	 * The connection was lost, so it is unknown whether the request was applied.
+	 */
 	LOST,
 
-	/** It was not done: a znode is not there. */
+	/**
+	 * The request failed because a znode does not exist.
+	 */
 	NO_NODE,
 
-	/** It was not done: a znode has another version. */
+	/**
+	 * The request failed because a znode has a different version.
+	 */
 	BAD_VERSION,
 
-	/** It was not done: a znode is there already. */
+	/**
+	 * The request failed because a znode already exists.
+	 */
 	EXISTS,
 
-	/** It was not done: a znode has others below it. */
+	/**
+	 * The request failed because a znode has children.
+	 */
 	NOT_EMPTY,
 
-	/** It was not done, and will not be: an ACL, or something that nobody expects. */
+	/**
+	 * The request failed permanently, because of an ACL or an unexpected error.
+	 */
 	REFUSED;
 
 	/**
-	 * What a result of ZooKeeper means.
-	 * @param code the result
+	 * Maps a ZooKeeper result code to an outcome.
+	 * @param code the result code
 	 * @return the outcome
 	 */
 	public static Outcome of(Code code) {

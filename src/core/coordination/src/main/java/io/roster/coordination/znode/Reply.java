@@ -9,19 +9,19 @@ import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the ensemble has answered to a request.
+ * The result of a ZooKeeper request.
  *
- * @param outcome how the request has ended
- * @param nodes what was created, written, read or listed, in the order of the request;
- * empty if it was not done. A znode has its stat where ZooKeeper's answer has one
- * @param failure why it was not done, with the path of the znode that is the reason;
- * {@code null} if it was done
+ * @param outcome the outcome of the request
+ * @param nodes the znodes that were created, written, read or listed, in request order,
+ * or an empty list on failure. A znode has a stat if the response included one
+ * @param failure the error, with the path of the znode that caused it, or {@code null} on
+ * success
  */
 public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException failure) {
 
 	/**
-	 * A request that was done.
-	 * @param nodes what it has created, written, read or listed
+	 * Creates the reply for a successful request.
+	 * @param nodes the znodes that were created, written, read or listed
 	 * @return the reply
 	 */
 	public static Reply done(List<Node> nodes) {
@@ -29,8 +29,8 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	}
 
 	/**
-	 * A request that was not done, or nobody knows.
-	 * @param failure why
+	 * Creates the reply for a request that failed or whose outcome is unknown.
+	 * @param failure the error
 	 * @return the reply
 	 */
 	public static Reply failed(KeeperException failure) {
@@ -38,34 +38,36 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	}
 
 	/**
-	 * Whether the request was done.
-	 * @return whether it was
+	 * Returns whether the request succeeded.
+	 * @return {@code true} on success
 	 */
 	public boolean isDone() {
 		return this.failure == null;
 	}
 
 	/**
-	 * Whether ZooKeeper has refused the request because of a quota.
-	 * @return whether it has
+	 * Returns whether ZooKeeper rejected the request because of a quota.
+	 * @return {@code true} if a quota was exceeded
 	 */
 	public boolean isOverQuota() {
 		return this.failure instanceof KeeperException.QuotaExceededException;
 	}
 
 	/**
-	 * The first of the znodes.
+	 * Returns the first znode of a successful reply.
 	 * @return the znode
-	 * @throws CompletionException with the {@link KeeperException} if nothing was done
+	 * @throws CompletionException wrapping the {@link KeeperException} if the request
+	 * failed
 	 */
 	public Node node() {
 		return required().nodes.get(0);
 	}
 
 	/**
-	 * Requires that the request was done.
+	 * Returns this reply if the request succeeded, and throws its failure otherwise.
 	 * @return this reply
-	 * @throws CompletionException with the {@link KeeperException} if it was not
+	 * @throws CompletionException wrapping the {@link KeeperException} if the request
+	 * failed
 	 */
 	public Reply required() {
 		if (this.failure != null) {
@@ -75,21 +77,22 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	}
 
 	/**
-	 * Requires that the ensemble has done the request, or has not done it because of what
-	 * stands there: a znode is missing, is there already, or has another version.
+	 * Returns this reply if the request succeeded, or failed because of the stored state:
+	 * a znode is missing, already exists, has children, or has a different version.
 	 * @return this reply
-	 * @throws CompletionException with the {@link KeeperException} if it is lost or
-	 * refused
+	 * @throws CompletionException wrapping the {@link KeeperException} if the outcome is
+	 * {@link Outcome#LOST} or {@link Outcome#REFUSED}
 	 */
 	public Reply decided() {
 		return (this.outcome == Outcome.LOST || this.outcome == Outcome.REFUSED) ? required() : this;
 	}
 
 	/**
-	 * Names the root cause: nothing can be made below what the ensemble has refused to
-	 * make.
-	 * @param before the replies to earlier requests, which have come
-	 * @return this reply, or the refusal that has led to it
+	 * Returns the root cause of a {@link Outcome#NO_NODE} failure. A znode cannot be
+	 * created if the creation of an ancestor was refused.
+	 * @param before the replies to earlier requests, which have already arrived
+	 * @return the first refused earlier reply, or this reply if there is none or this
+	 * reply has another outcome
 	 */
 	public Reply becauseOf(List<CompletableFuture<Reply>> before) {
 		return (this.outcome != Outcome.NO_NODE) ? this

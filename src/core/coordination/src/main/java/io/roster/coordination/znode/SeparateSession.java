@@ -21,8 +21,8 @@ import org.apache.zookeeper.common.ZKConfig;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * A session for one large task. An answer that is too large costs this connection, and
- * not that of the process.
+ * A dedicated ZooKeeper session for one large task. An oversized response only breaks
+ * this session's connection, not the main connection of the process.
  */
 public final class SeparateSession implements AutoCloseable {
 
@@ -41,12 +41,14 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Opens a session. Blocks for up to 30 seconds.
-	 * @param coordination names the ensemble, and the users of this process; stays open
-	 * @param others further users, whose rights the session gets
-	 * @param largestAnswer the {@code jute.maxbuffer} of the session, in bytes
-	 * @return the session, which the caller closes
-	 * @throws KeeperException if there is no connection
+	 * Opens a session that is authenticated as this process and as the given users.
+	 * Blocks for up to 30 seconds.
+	 * @param coordination the source of the ensemble's address and this process's users.
+	 * It remains open
+	 * @param others additional users whose permissions the session gets
+	 * @param largestAnswer the session's {@code jute.maxbuffer} in bytes
+	 * @return the session, which the caller must close
+	 * @throws KeeperException if no connection can be established
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static SeparateSession open(Coordination coordination, List<DigestCredentials> others, int largestAnswer)
@@ -56,13 +58,14 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Opens a session of other users, in their part of the ensemble. Blocks.
-	 * @param coordination has the address, and the settings of TLS
-	 * @param chroot the znode that is the root for this session
-	 * @param access the users, in place of those of this process
-	 * @param largestAnswer in bytes
-	 * @return the session, which the caller closes
-	 * @throws KeeperException if there is no connection
+	 * Opens a session below the given chroot that is authenticated as other users. Blocks
+	 * for up to 30 seconds.
+	 * @param coordination the source of the ensemble's address and the TLS settings
+	 * @param chroot the znode that serves as the session's root
+	 * @param access the users to authenticate as, instead of this process's users
+	 * @param largestAnswer the session's {@code jute.maxbuffer} in bytes
+	 * @return the session, which the caller must close
+	 * @throws KeeperException if no connection can be established
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static SeparateSession openBelow(Coordination coordination, String chroot, ZnodeAccess access,
@@ -70,6 +73,10 @@ public final class SeparateSession implements AutoCloseable {
 		return start(client(coordination, chroot, access, largestAnswer), access);
 	}
 
+	/**
+	 * Starts the client and waits for it to connect. On a failure or timeout, closes the
+	 * client and throws an exception.
+	 */
 	private static SeparateSession start(CuratorFramework client, ZnodeAccess access)
 			throws KeeperException, InterruptedException {
 		try {
@@ -110,33 +117,33 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * The handle of the session.
-	 * @return the handle, which ends with the session
+	 * Returns the ZooKeeper handle of this session.
+	 * @return the handle, which is valid until the session ends
 	 */
 	public ZooKeeper handle() {
 		return this.handle;
 	}
 
 	/**
-	 * Adds the rights of a user to this session, for all later requests.
-	 * @param user the user
+	 * Adds the permissions of a user to this session for all later requests.
+	 * @param user the user to authenticate as
 	 */
 	public void logIn(DigestCredentials user) {
 		this.handle.addAuthInfo("digest", (user.username() + ":" + user.password()).getBytes(StandardCharsets.UTF_8));
 	}
 
 	/**
-	 * Reads and writes in this session.
-	 * @return the znodes
+	 * Returns the operations for reading and writing znodes in this session.
+	 * @return the znode operations
 	 */
 	public Znodes znodes() {
 		return this.znodes;
 	}
 
 	/**
-	 * Reads the stat of a znode, which tells how large its data is. Does not block.
-	 * @param path its path
-	 * @return the reply, with a znode without data
+	 * Reads the stat of a znode, which includes the size of its data. Does not block.
+	 * @param path the path of the znode
+	 * @return the reply, containing the znode without data
 	 */
 	public CompletableFuture<Reply> stat(String path) {
 		CompletableFuture<Reply> reply = new CompletableFuture<>();
@@ -150,10 +157,10 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Replaces the ACL of a znode. Blocks.
-	 * @param path its path
+	 * Replaces the ACL of a znode, blocking until done.
+	 * @param path the path of the znode
 	 * @param acl the new ACL
-	 * @throws KeeperException if ZooKeeper refuses, or the connection is lost
+	 * @throws KeeperException if ZooKeeper rejects the request or the connection is lost
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public void setAcl(String path, List<ACL> acl) throws KeeperException, InterruptedException {

@@ -27,7 +27,8 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The znodes of an ensemble, over a handle of ZooKeeper's client.
+ * The {@link Znodes} implementation that sends requests through one ZooKeeper handle.
+ * Without a handle, every request has the outcome {@link Outcome#LOST}.
  */
 final class SessionZnodes implements Znodes {
 
@@ -103,8 +104,10 @@ final class SessionZnodes implements Znodes {
 	}
 
 	/**
-	 * The number or the size of the znodes may be the reason for an answer without all
-	 * results. Such an answer does not say that a znode is not there.
+	 * Converts the response to a batch read into one reply per path. If results are
+	 * missing, all replies fail, but never with {@code NoNode}. Such a response may be
+	 * caused by the number or size of the znodes, and does not prove that a znode is
+	 * missing.
 	 */
 	private static List<Reply> read(List<String> paths, int rc, @Nullable List<OpResult> results) {
 		if (results == null || results.size() != paths.size()) {
@@ -116,6 +119,9 @@ final class SessionZnodes implements Znodes {
 		return IntStream.range(0, paths.size()).mapToObj((i) -> read(paths.get(i), results.get(i))).toList();
 	}
 
+	/**
+	 * Converts one result of a batch read into a reply.
+	 */
 	private static Reply read(String path, OpResult result) {
 		return (result instanceof OpResult.GetDataResult read)
 				? Reply.done(List.of(node(path, read.getStat(), read.getData())))
@@ -128,8 +134,9 @@ final class SessionZnodes implements Znodes {
 	}
 
 	/**
-	 * Sends a change as a request of its own. That costs the ensemble less than a
-	 * transaction, and the answer has the stat of a created znode.
+	 * Sends a single create, write or delete as a plain request, and any other operation
+	 * as a transaction. A plain request is cheaper for the ensemble, and its response
+	 * includes the stat of a created znode.
 	 */
 	private CompletableFuture<Reply> send(Op change) {
 		String path = change.getPath();
@@ -160,6 +167,10 @@ final class SessionZnodes implements Znodes {
 				null));
 	}
 
+	/**
+	 * Returns one node per operation of a successful transaction. A created node has the
+	 * name that ZooKeeper assigned, and only a written node has a stat.
+	 */
 	private static List<Node> changed(List<Op> changes, List<OpResult> results) {
 		List<Node> nodes = new ArrayList<>();
 		for (int i = 0; i < changes.size(); i++) {
@@ -179,6 +190,9 @@ final class SessionZnodes implements Znodes {
 		return new Node(path, (stat != null) ? stat.getCzxid() : Node.UNKNOWN, stat, data);
 	}
 
+	/**
+	 * Creates the reply for a result code. Calls the supplier of nodes only on success.
+	 */
 	private static Reply reply(int rc, String path, Supplier<List<Node>> nodes) {
 		return (rc == Code.OK.intValue()) ? Reply.done(nodes.get())
 				: Reply.failed(KeeperException.create(Code.get(rc), path));
@@ -188,6 +202,11 @@ final class SessionZnodes implements Znodes {
 		return ask(request, Reply::failed);
 	}
 
+	/**
+	 * Sends a request and returns a future for its result. If there is no handle or
+	 * sending throws an exception, the future completes normally with the value that the
+	 * given function creates for the failure.
+	 */
 	private <T> CompletableFuture<T> ask(Request<T> request, Function<KeeperException, T> failed) {
 		CompletableFuture<T> reply = new CompletableFuture<>();
 		if (this.handle == null) {
@@ -198,7 +217,7 @@ final class SessionZnodes implements Znodes {
 			request.send(this.handle, reply::complete);
 		}
 		catch (RuntimeException | Error ex) {
-			// Such as a path that ZooKeeper does not allow. The caller needs a reply.
+			// For example, the path is invalid. The caller still needs a reply.
 			KeeperException failure = new KeeperException.BadArgumentsException();
 			failure.initCause(ex);
 			reply.complete(failed.apply(failure));
@@ -206,7 +225,9 @@ final class SessionZnodes implements Znodes {
 		return reply;
 	}
 
-	/** Sends one request. */
+	/**
+	 * An asynchronous ZooKeeper call that passes its result to a consumer.
+	 */
 	private interface Request<T> {
 
 		void send(ZooKeeper handle, Consumer<T> reply);

@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 import io.roster.coordination.Node;
 
 /**
- * Looks at the paths below a znode, those near it first. What this process may not list
- * has nothing below it here.
+ * A breadth-first traversal of the paths below a znode. A descendant that this process is
+ * not allowed to list is treated as having no children.
  */
 public final class SubtreeWalk {
 
-	/** Requests that are sent before the first of them is answered. */
+	/**
+	 * The maximum number of requests in flight.
+	 */
 	private static final int AT_ONCE = 200;
 
 	private final Znodes znodes;
@@ -38,14 +40,16 @@ public final class SubtreeWalk {
 	}
 
 	/**
-	 * Looks at all paths below a znode.
-	 * @param znodes the znodes
-	 * @param top the path of the znode, which must be there
-	 * @param executor runs the visitor, because the names of many znodes take a while
-	 * @param visitor takes a path, and says whether to look below it
-	 * @param isEnough asked now and then whether to end early
-	 * @return whether all was looked at; exceptionally with what the ensemble says of the
-	 * znode itself
+	 * Visits the paths below a znode, breadth-first.
+	 * @param znodes the znode operations to use
+	 * @param top the path of the starting znode, which must exist
+	 * @param executor the executor for the visitor, because processing many names takes
+	 * time
+	 * @param visitor the callback that receives each path and returns whether to descend
+	 * into it
+	 * @param isEnough the condition for stopping early, checked before each batch
+	 * @return a future for whether the traversal was complete. It fails if the starting
+	 * znode cannot be listed or the connection is lost
 	 */
 	public static CompletableFuture<Boolean> below(Znodes znodes, String top, Executor executor,
 			Predicate<String> visitor, BooleanSupplier isEnough) {
@@ -56,6 +60,10 @@ public final class SubtreeWalk {
 		}, executor);
 	}
 
+	/**
+	 * Lists the queued paths batch by batch and visits their children. Completes with
+	 * {@code true} when the queue is empty, or with {@code false} if stopped early.
+	 */
 	private CompletableFuture<Boolean> next() {
 		if (this.unread.isEmpty() || this.isEnough.getAsBoolean()) {
 			return CompletableFuture.completedFuture(this.unread.isEmpty());
@@ -73,6 +81,10 @@ public final class SubtreeWalk {
 		}, this.executor);
 	}
 
+	/**
+	 * Passes the nodes' paths to the visitor in sorted order, and queues the accepted
+	 * paths for listing.
+	 */
 	private void visit(List<Node> nodes) {
 		nodes.stream().map(Node::path).sorted().filter(this.visitor).forEach(this.unread::add);
 	}

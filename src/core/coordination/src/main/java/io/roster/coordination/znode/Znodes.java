@@ -20,36 +20,38 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes znodes by their paths, on one connection. Nothing in it blocks, and
- * nothing is sent twice. The ensemble carries out the requests in their order. Its
- * answers come on the thread that updates the mirrors, which must not be blocked.
+ * Asynchronous operations for reading and writing znodes in one session. Operations never
+ * block, and a lost request is never retried. The ensemble executes requests in the order
+ * sent. Replies arrive on the thread that updates the mirrors, which must not be blocked.
  * <p>
- * Get another one for each task: this one stays with its session, and when that has
- * ended, every outcome is {@link Outcome#LOST}. Thread-safe.
+ * Obtain a new instance for each task. An instance is bound to its session, and once that
+ * session has ended, every outcome is {@link Outcome#LOST}. Thread-safe.
  */
 public interface Znodes {
 
-	/** Any version of a znode. */
+	/**
+	 * The version number that matches any version of a znode.
+	 */
 	int ANY = -1;
 
 	/**
-	 * Those of the present session.
+	 * Returns the operations for the current session. Do not call this method on a thread
+	 * of ZooKeeper's client, because it may block there.
 	 * @param coordination the connection
-	 * @return the znodes. Do not ask for them on a thread of ZooKeeper's client, because
-	 * that may wait there
+	 * @return the znode operations
 	 */
 	static Znodes of(Coordination coordination) {
 		return new SessionZnodes(coordination.currentHandle(), coordination.access());
 	}
 
 	/**
-	 * Those that some mirrors are in step with: when an answer comes, each of the mirrors
-	 * has what the request has created. A mirror with data reads that first, and so is
-	 * some answers behind.
+	 * Returns operations on the handle on which the given mirrors are in sync. When a
+	 * reply arrives, each mirror already contains the znodes that the request created. A
+	 * mirror with data must read those znodes first, and so lags a few replies behind.
 	 * @param mirror a mirror
-	 * @param others further mirrors
-	 * @return the znodes. All requests are {@link Outcome#LOST} if one of the mirrors has
-	 * no connection, or another one
+	 * @param others additional mirrors
+	 * @return the znode operations. All requests are {@link Outcome#LOST} if any mirror
+	 * is disconnected or uses a different handle
 	 */
 	static Znodes inStepWith(Mirror mirror, Mirror... others) {
 		ZooKeeper handle = mirror.handle();
@@ -58,9 +60,9 @@ public interface Znodes {
 	}
 
 	/**
-	 * The {@code jute.maxbuffer} of a mirror's session.
+	 * Returns the maximum response size ({@code jute.maxbuffer}) of a mirror's session.
 	 * @param mirror the mirror
-	 * @return bytes, or {@code null} while the mirror has no session
+	 * @return the size in bytes, or {@code null} while the mirror has no handle
 	 */
 	static @Nullable Integer largestAnswer(Mirror mirror) {
 		ZooKeeper handle = mirror.handle();
@@ -72,80 +74,81 @@ public interface Znodes {
 	}
 
 	/**
-	 * Who asks.
-	 * @return the access, which decides who else may use what is created here
+	 * Returns the credentials and ACL settings of the session.
+	 * @return the access settings, which determine the ACLs of new znodes
 	 */
 	ZnodeAccess access();
 
 	/**
-	 * Whose ephemeral znodes are created here.
-	 * @return the session, 0 if there is no connection
+	 * Returns the id of the session, which owns the ephemeral znodes created through this
+	 * instance.
+	 * @return the session id, or 0 if there is no connection
 	 */
 	long session();
 
 	/**
-	 * Reads a znode, as the member of the ensemble has it that this process is connected
-	 * to.
-	 * @param path its path
-	 * @return the reply, with the znode's data
+	 * Reads a znode as it is currently stored on the connected server.
+	 * @param path the path of the znode
+	 * @return the reply, containing the znode with its data
 	 */
 	CompletableFuture<Reply> read(String path);
 
 	/**
-	 * Reads znodes in one request. Their data must fit into one answer: a larger one
-	 * costs the connection.
-	 * @param paths their paths
-	 * @return a reply for each, in their order
+	 * Reads several znodes in one request. Their data must fit into one response, because
+	 * an oversized response breaks the connection.
+	 * @param paths the paths of the znodes
+	 * @return one reply per path, in the same order
 	 */
 	CompletableFuture<List<Reply>> readAll(List<String> paths);
 
 	/**
-	 * Reads who may use a znode.
-	 * @param path its path
-	 * @param acl takes the ACL before the reply, if there is one. ZooKeeper hides
-	 * passwords from those who may not change the ACL
+	 * Reads the ACL of a znode. ZooKeeper hides password hashes from users that may not
+	 * change the ACL.
+	 * @param path the path of the znode
+	 * @param acl the callback that receives the ACL, if it could be read, before the
+	 * reply completes
 	 * @return the reply, without znodes
 	 */
 	CompletableFuture<Reply> readAcl(String path, Consumer<List<ACL>> acl);
 
 	/**
-	 * Lists the znodes directly below one.
-	 * @param path its path
-	 * @return the reply, with nothing but the paths of those below it
+	 * Lists the direct children of a znode.
+	 * @param path the path of the parent
+	 * @return the reply, containing the children with only their paths
 	 */
 	CompletableFuture<Reply> list(String path);
 
 	/**
-	 * Lets the member of the ensemble catch up: what follows finds all that was written
-	 * before.
+	 * Makes the connected server catch up with the leader, so that later requests see all
+	 * earlier writes.
 	 * @return the reply, without znodes
 	 */
 	CompletableFuture<Reply> sync();
 
 	/**
-	 * Waits for something to happen to a znode. Where nothing does, this process keeps
-	 * the future: do not ask for another one before.
-	 * @param path its path
-	 * @return completes when the znode is written or deleted, and at once if it is not
-	 * there; also when the connection is lost
+	 * Watches a znode for its next change. The future stays in memory until then, so do
+	 * not request another one before it has completed.
+	 * @param path the path of the znode
+	 * @return a future that completes when the znode is written or deleted, when the
+	 * connection is lost, or immediately if the znode does not exist
 	 */
 	CompletableFuture<Void> awaitChange(String path);
 
 	/**
 	 * Creates a znode.
-	 * @param path its path, up to the number that the ensemble adds in some modes
-	 * @param data its data
-	 * @param grant what applications may do with it
-	 * @param mode how long it stays, and whether the ensemble numbers it
-	 * @return the reply, with the stat of the znode
+	 * @param path the path, to which sequential modes append a number
+	 * @param data the data of the znode
+	 * @param grant the permissions of applications on the znode
+	 * @param mode the mode, which determines whether the znode is ephemeral or sequential
+	 * @return the reply, containing the znode with its stat
 	 */
 	default CompletableFuture<Reply> create(String path, byte[] data, ZnodeGrant grant, CreateMode mode) {
 		return commit(List.of(creation(path, data, grant, mode)));
 	}
 
 	/**
-	 * Deletes a znode, whatever its version is.
-	 * @param path its path
+	 * Deletes a znode regardless of its version.
+	 * @param path the path of the znode
 	 * @return the reply
 	 */
 	default CompletableFuture<Reply> delete(String path) {
@@ -153,20 +156,20 @@ public interface Znodes {
 	}
 
 	/**
-	 * Makes changes, all or none.
-	 * @param changes the changes; for a new znode take {@link #creation}
-	 * @return the reply, with a znode for each change. One that is created together with
-	 * other changes has no stat
+	 * Applies the given operations atomically.
+	 * @param changes the operations. Use {@link #creation} for a new znode
+	 * @return the reply, with one znode per operation. A znode that is created together
+	 * with other operations has no stat
 	 */
 	CompletableFuture<Reply> commit(List<Op> changes);
 
 	/**
-	 * Makes changes, all or none, below znodes that need not be there yet. Where one is
-	 * missing, they are created, persistent and empty, and the changes are sent once
-	 * more.
-	 * @param changes the changes
-	 * @param above by path, what applications may do with the znodes that are created,
-	 * and with all above them
+	 * Applies the given operations atomically, creating their parents if necessary. If a
+	 * znode is missing, creates the given parents as empty persistent znodes and retries
+	 * once.
+	 * @param changes the operations
+	 * @param above the paths of the parents, each with the permissions of applications on
+	 * that parent and its missing ancestors
 	 * @return the reply to the last attempt
 	 */
 	default CompletableFuture<Reply> commit(List<Op> changes, Map<String, ZnodeGrant> above) {
@@ -183,10 +186,11 @@ public interface Znodes {
 	}
 
 	/**
-	 * Makes changes, all or none, or others if a quota refuses them. Above a quota of
-	 * bytes, ZooKeeper also refuses a write that makes the data smaller.
-	 * @param changes the changes
-	 * @param deletes what is done in their place; no quota refuses a delete
+	 * Applies the given operations atomically, or the given deletes instead if a quota
+	 * rejects the operations. Once a byte quota is exceeded, ZooKeeper even rejects
+	 * writes that shrink the data, but it never rejects a delete.
+	 * @param changes the operations to try first
+	 * @param deletes the fallback operations
 	 * @return the reply to the last attempt
 	 */
 	default CompletableFuture<Reply> commitOrDelete(List<Op> changes, List<Op> deletes) {
@@ -195,23 +199,24 @@ public interface Znodes {
 	}
 
 	/**
-	 * Makes sure that a znode is there: creates it, and all above it that is missing,
-	 * persistent and empty. Requests that are sent after this one find it.
-	 * @param path its path
-	 * @param grant what applications may do with the znodes that are created
-	 * @return the reply about the znode: it is done also if the znode was there. (The
-	 * ensemble may refuse to create what is there already, above it.)
+	 * Creates a znode and its ancestors as empty persistent znodes if they are missing.
+	 * Requests sent after this call see the znode.
+	 * @param path the path of the znode
+	 * @param grant the permissions of applications on the created znodes
+	 * @return the reply for the znode itself, which is also successful if the znode
+	 * already existed. A refusal to create an ancestor that already exists is ignored
 	 */
 	default CompletableFuture<Reply> ensure(String path, ZnodeGrant grant) {
 		return ensure(path, new byte[0], grant);
 	}
 
 	/**
-	 * Makes sure that a znode is there, as {@link #ensure(String, ZnodeGrant)} does.
-	 * @param path its path
-	 * @param data its data, if it is created
-	 * @param grant what applications may do with the znodes that are created
-	 * @return the reply, with the znode if it was created
+	 * Creates a znode with the given data if it is missing, like
+	 * {@link #ensure(String, ZnodeGrant)}.
+	 * @param path the path of the znode
+	 * @param data the data, used only if the znode is created
+	 * @param grant the permissions of applications on the created znodes
+	 * @return the reply, containing the znode if it was created
 	 */
 	default CompletableFuture<Reply> ensure(String path, byte[] data, ZnodeGrant grant) {
 		List<CompletableFuture<Reply>> above = new ArrayList<>();
@@ -223,12 +228,13 @@ public interface Znodes {
 	}
 
 	/**
-	 * Creates a znode in a transaction.
-	 * @param path its path, up to the number that the ensemble adds in some modes
-	 * @param data its data
-	 * @param grant what applications may do with it
-	 * @param mode how long it stays, and whether the ensemble numbers it
-	 * @return the change, for {@link #commit}
+	 * Returns an operation that creates a znode, for use in a transaction. Sends no
+	 * request.
+	 * @param path the path, to which sequential modes append a number
+	 * @param data the data of the znode
+	 * @param grant the permissions of applications on the znode
+	 * @param mode the mode, which determines whether the znode is ephemeral or sequential
+	 * @return the operation to pass to {@link #commit}
 	 */
 	default Op creation(String path, byte[] data, ZnodeGrant grant, CreateMode mode) {
 		return Op.create(path, data, access().acl(grant), mode);

@@ -1,8 +1,7 @@
 /**
- * Reads and writes single znodes, and journals of them. What takes longer than a moment
- * after an answer or an event runs on a {@code TaskThread}. The
- * {@link io.roster.coordination.Mirror} follows whole subtrees. Begin with {@code Znodes}
- * and {@code Journal}.
+ * Reads and writes individual znodes and journals of znodes. Slow work that follows a
+ * response or an event runs on a {@code TaskThread}. To follow a whole subtree, use a
+ * {@link io.roster.coordination.Mirror}. Begin with {@code Znodes} and {@code Journal}.
  */
 @NullMarked
 package io.roster.coordination.znode;
