@@ -103,7 +103,10 @@ final class ChangeQueue {
 			change.resolved = true;
 		}
 		else {
-			stat(Paths.parent(path), (stat) -> change.resolve(null, (stat != null) ? stat.getPzxid() : 0));
+			stat(Paths.parent(path), (parentStat) -> {
+				long deletionZxid = (parentStat != null) ? parentStat.getPzxid() : 0;
+				change.resolve(null, deletionZxid);
+			});
 		}
 		if (!change.hasZxid && !readsData) {
 			complete(change);
@@ -171,12 +174,15 @@ final class ChangeQueue {
 			readData(change);
 			return;
 		}
-		stat(change.path, (now) -> {
-			if (now != null && ReadBatches.sizeOfNode(now) <= this.watch.maxAnswerBytes()) {
+		stat(change.path, (currentStat) -> {
+			if (currentStat == null) {
+				change.resolve(null);
+			}
+			else if (ReadBatches.sizeOfNode(currentStat) <= this.watch.maxAnswerBytes()) {
 				readData(change);
 			}
 			else {
-				change.resolve((now != null) ? new Node(change.path, now.getCzxid(), now, null) : null);
+				change.resolve(new Node(change.path, currentStat.getCzxid(), currentStat, null));
 			}
 		});
 	}
@@ -191,13 +197,15 @@ final class ChangeQueue {
 		this.watch.handle()
 			.getData(change.path, false, (rc, path, context, data, stat) -> this.watch.takeAnswer(rc, () -> {
 				change.reading = false;
-				boolean unreadable = rc == Code.NOAUTH.intValue();
-				if (stat == null) {
-					change.resolve(unreadable ? new Node(change.path, change.createdAt(), null, null) : null);
+				if (stat != null) {
+					Node node = new Node(change.path, stat.getCzxid(), stat, data);
+					change.resolve(node.limitedTo(this.mirror.options().maxDataBytes()));
+				}
+				else if (rc == Code.NOAUTH.intValue()) {
+					change.resolve(new Node(change.path, change.createdAt(), null, null));
 				}
 				else {
-					change.resolve(new Node(change.path, stat.getCzxid(), stat, data)
-						.limitedTo(this.mirror.options().maxDataBytes()));
+					change.resolve(null);
 				}
 				publishResolved();
 			}, Code.NONODE, Code.NOAUTH), null);
@@ -261,7 +269,10 @@ final class ChangeQueue {
 	 * or the queue is idle, and otherwise a unique placeholder.
 	 */
 	private long revision(boolean hasZxid) {
-		return (hasZxid || idle()) ? this.mirror.newestZxid() : this.mirror.standInRevision();
+		if (hasZxid || idle()) {
+			return this.mirror.newestZxid();
+		}
+		return this.mirror.standInRevision();
 	}
 
 	/**
@@ -318,7 +329,8 @@ final class ChangeQueue {
 		if (known == null || olderThanNode) {
 			return tree;
 		}
-		changes.add(new NodeChange.Deleted(known, finalWrite, (change.zxid > 0) ? change.zxid : Node.UNKNOWN));
+		long deletionZxid = (change.zxid > 0) ? change.zxid : Node.UNKNOWN;
+		changes.add(new NodeChange.Deleted(known, finalWrite, deletionZxid));
 		return tree.without(change.path);
 	}
 
@@ -334,9 +346,12 @@ final class ChangeQueue {
 			this.completions--;
 			TreeSnapshot tree = this.mirror.snapshot();
 			List<NodeChange> changes = new ArrayList<>();
-			if (stat != null) {
-				this.mirror.saw(change.isDeletion() ? stat.getPzxid() : newest(path, stat));
-				Node known = change.isDeletion() ? null : tree.find(path);
+			if (stat != null && change.isDeletion()) {
+				this.mirror.saw(stat.getPzxid());
+			}
+			else if (stat != null) {
+				this.mirror.saw(newest(path, stat));
+				Node known = tree.find(path);
 				Node complete = new Node(path, stat.getCzxid(), stat, null);
 				if (known != null && known.isSameAs(complete) && !this.watch.reads(path)) {
 					changes.add(new NodeChange.Updated(known, complete));
@@ -434,7 +449,9 @@ final class ChangeQueue {
 		 */
 		void resolve(@Nullable Node node, long learned) {
 			this.node = node;
-			this.zxid = this.hasZxid ? this.zxid : learned;
+			if (!this.hasZxid) {
+				this.zxid = learned;
+			}
 			this.resolved = true;
 		}
 

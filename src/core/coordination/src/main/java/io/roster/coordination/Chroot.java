@@ -52,7 +52,10 @@ final class Chroot {
 	 * Does not block.
 	 */
 	void ensure() {
-		ZooKeeper handle = path().isEmpty() ? null : this.coordination.currentHandle();
+		if (path().isEmpty()) {
+			return;
+		}
+		ZooKeeper handle = this.coordination.currentHandle();
 		if (handle != null) {
 			handle.exists("/", false, (rc, path, context, stat) -> {
 				if (Code.get(rc) == Code.NONODE) {

@@ -62,8 +62,9 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	 * certificates.
 	 */
 	private static void requireSupport() {
-		if (Stream.of(X509Util.class.getDeclaredMethods())
-			.noneMatch((method) -> method.getName().equals("loadSuppliedSSLContext"))) {
+		boolean acceptsSslContext = Stream.of(X509Util.class.getDeclaredMethods())
+			.anyMatch((method) -> method.getName().equals("loadSuppliedSSLContext"));
+		if (!acceptsSslContext) {
 			throw new IllegalStateException("TLS needs ZooKeeper's client 3.9.6 or newer, and this application has "
 					+ Version.getVersion() + ". Import roster-bom, which has the right version");
 		}

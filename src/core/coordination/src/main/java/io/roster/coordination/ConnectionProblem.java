@@ -10,7 +10,6 @@ import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
-import java.util.Objects;
 import java.util.function.IntPredicate;
 
 import javax.net.ssl.SSLContext;
@@ -61,12 +60,13 @@ public final class ConnectionProblem {
 	 * period, or {@code null} if no server has a TLS problem
 	 */
 	public static @Nullable String find(String connectString, @Nullable ClientTls tls) {
-		return new ConnectStringParser(connectString).getServerAddresses()
-			.stream()
-			.map((server) -> new ConnectionProblem(server, tls).find())
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(null);
+		for (InetSocketAddress server : new ConnectStringParser(connectString).getServerAddresses()) {
+			String problem = new ConnectionProblem(server, tls).find();
+			if (problem != null) {
+				return problem;
+			}
+		}
+		return null;
 	}
 
 	/**
@@ -77,8 +77,11 @@ public final class ConnectionProblem {
 		if (this.tls != null) {
 			return findWithTls(this.tls);
 		}
-		return (isSilent() && speaksTls()) ? at("accepts only TLS, and this process uses none. Set " + SETTING
-				+ " to the name of an SSL bundle that trusts ZooKeeper's certificate") : null;
+		if (isSilent() && speaksTls()) {
+			return at("accepts only TLS, and this process uses none. Set " + SETTING
+					+ " to the name of an SSL bundle that trusts ZooKeeper's certificate");
+		}
+		return null;
 	}
 
 	/**
@@ -125,14 +128,16 @@ public final class ConnectionProblem {
 			return at("refuses the certificate of this process, or misses one (" + message
 					+ "). Correct the key and the certificate of " + settings.setting());
 		}
-		if (!message.contains("fatal alert") && !(failure instanceof SocketTimeoutException) && servesPlainText()) {
+		boolean mayBePlainTextServer = !message.contains("fatal alert") && !(failure instanceof SocketTimeoutException);
+		if (mayBePlainTextServer && servesPlainText()) {
 			return at("does not use TLS, and this process does. Connect to the TLS port of the ensemble, or remove "
 					+ SETTING);
 		}
-		// Without a reason of TLS, nobody listens, or the server stops.
-		return (failure instanceof SSLException && !has(failure, EOFException.class))
-				? at("accepts no TLS connection of this process (" + message + "). Correct " + settings.setting())
-				: null;
+		if (failure instanceof SSLException && !has(failure, EOFException.class)) {
+			return at("accepts no TLS connection of this process (" + message + "). Correct " + settings.setting());
+		}
+		// TLS is not the cause: the server is not listening, or is shutting down.
+		return null;
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -261,8 +262,10 @@ public final class Coordination implements AutoCloseable {
 	 */
 	public OptionalLong sessionId() {
 		ZooKeeper handle = currentHandle();
-		return (handle != null && handle.getState().isConnected()) ? OptionalLong.of(handle.getSessionId())
-				: OptionalLong.empty();
+		if (handle == null || !handle.getState().isConnected()) {
+			return OptionalLong.empty();
+		}
+		return OptionalLong.of(handle.getSessionId());
 	}
 
 	/**
@@ -285,17 +288,17 @@ public final class Coordination implements AutoCloseable {
 	 * @return {@code false} if the thread has been blocked for two minutes
 	 */
 	public boolean checkEventThread() {
-		boolean now = this.mirrors.stream()
+		Optional<Duration> lowestAge = this.mirrors.stream()
 			.filter((mirror) -> mirror.handle() != null)
 			.map(Mirror::age)
-			.min(Comparator.naturalOrder())
-			.filter((age) -> age.compareTo(BLOCKED) > 0)
-			.isPresent();
-		if (!this.blocked.getAndSet(now) && now) {
+			.min(Comparator.naturalOrder());
+		boolean isBlocked = lowestAge.isPresent() && lowestAge.get().compareTo(BLOCKED) > 0;
+		boolean wasBlocked = this.blocked.getAndSet(isBlocked);
+		if (isBlocked && !wasBlocked) {
 			logger.error("ZooKeeper's event thread is blocked. Restart this process. The thread is at {}",
 					stackOfEventThread());
 		}
-		return !now;
+		return !isBlocked;
 	}
 
 	private static String stackOfEventThread() {
@@ -434,7 +437,7 @@ public final class Coordination implements AutoCloseable {
 			}
 			catch (RuntimeException | Error ex) {
 				// One failing mirror must not stop the ticks for the others.
-				logger.error("The mirror of {} could not be kept", mirror.root(), ex);
+				logger.error("The mirror of {} could not be attached to the connection", mirror.root(), ex);
 			}
 		});
 		try {

@@ -68,8 +68,12 @@ final class Heartbeat {
 		handle.multi(all, (rc, path, context, results) -> {
 			try {
 				if (results != null && results.size() == all.size()) {
-					Iterator<OpResult> each = results.iterator();
-					probes.forEach((watch, probe) -> probe.forEach((read) -> watch.probed(each.next())));
+					Iterator<OpResult> remainingResults = results.iterator();
+					probes.forEach((watch, probe) -> {
+						for (int i = 0; i < probe.size(); i++) {
+							watch.probed(remainingResults.next());
+						}
+					});
 				}
 				else {
 					probes.keySet().forEach((watch) -> watch.takeAnswer(rc, watch::checkServer));

@@ -23,7 +23,8 @@ public final class NearestName {
 	 * @return the nearest candidate, or {@code null} if none is close enough
 	 */
 	public static @Nullable String of(String name, Collection<String> candidates) {
-		int best = Math.min(Math.max(2, name.length() / 3), name.length() - 1) + 1;
+		int maxDistance = Math.min(Math.max(2, name.length() / 3), name.length() - 1);
+		int best = maxDistance + 1;
 		String nearest = null;
 		for (String candidate : candidates) {
 			if (!candidate.equals(name) && Math.abs(candidate.length() - name.length()) < best) {
@@ -46,7 +47,8 @@ public final class NearestName {
 			int diagonal = row[0];
 			row[0] = i;
 			for (int j = 1; j <= other.length(); j++) {
-				int replaced = diagonal + ((one.charAt(i - 1) == other.charAt(j - 1)) ? 0 : 1);
+				int substitutionCost = (one.charAt(i - 1) == other.charAt(j - 1)) ? 0 : 1;
+				int replaced = diagonal + substitutionCost;
 				diagonal = row[j];
 				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
 			}

@@ -34,7 +34,10 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 	/** Returns this node, without its data if the data is larger than the limit. */
 	Node limitedTo(int maxDataBytes) {
 		boolean isTooLarge = this.data != null && this.data.length > maxDataBytes;
-		return isTooLarge ? new Node(this.path, this.czxid, this.stat, null) : this;
+		if (isTooLarge) {
+			return new Node(this.path, this.czxid, this.stat, null);
+		}
+		return this;
 	}
 
 	/**
@@ -58,8 +61,11 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 	 */
 	boolean isChangedSince(Node before) {
 		Stat old = before.stat;
+		if (old == null && this.stat == null) {
+			return before.czxid != this.czxid;
+		}
 		if (old == null || this.stat == null) {
-			return (old == null) != (this.stat == null) || before.czxid != this.czxid;
+			return true;
 		}
 		return old.getMzxid() != this.stat.getMzxid() || old.getVersion() != this.stat.getVersion();
 	}

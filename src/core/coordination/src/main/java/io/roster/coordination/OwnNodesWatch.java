@@ -101,19 +101,30 @@ final class OwnNodesWatch extends SubtreeWatch {
 		String chroot = this.mirror.coordination().chroot();
 		handle().getEphemerals(Paths.under(chroot, root()), (rc, context, paths) -> takeAnswer(rc, () -> {
 			List<String> below = paths.stream()
-				.map((path) -> Paths.isBelow(chroot, path) ? path.substring(chroot.length()) : path)
+				.map((path) -> stripChroot(chroot, path))
 				.filter((path) -> Paths.isBelow(root(), path))
 				.toList();
 			this.mirror.coordination().elections().answered(handle());
 			this.paths = below;
 			TreeSnapshot known = this.mirror.snapshot();
-			if (inSync() && this.changed.isEmpty() && below.size() == known.size()
-					&& below.stream().allMatch((path) -> known.find(path) != null)) {
+			boolean upToDate = inSync() && this.changed.isEmpty() && containsExactly(known, below);
+			if (upToDate) {
 				this.checking = false;
 				return;
 			}
 			readChanged(below, known);
 		}), null);
+	}
+
+	private static String stripChroot(String chroot, String path) {
+		if (Paths.isBelow(chroot, path)) {
+			return path.substring(chroot.length());
+		}
+		return path;
+	}
+
+	private static boolean containsExactly(TreeSnapshot snapshot, List<String> paths) {
+		return paths.size() == snapshot.size() && paths.stream().allMatch((path) -> snapshot.find(path) != null);
 	}
 
 	/**
@@ -200,11 +211,17 @@ final class OwnNodesWatch extends SubtreeWatch {
 	@Override
 	List<Op> probe(int room) {
 		List<String> known = this.paths;
-		if (!this.mirror.getsAnnouncements() || known.size() > ReadBatches.MOST
-				|| this.announcements != this.mirror.coordination().announcements().get()) {
+		if (!this.mirror.getsAnnouncements() || known.size() > ReadBatches.MOST || hasNewAnnouncement()) {
 			return List.of();
 		}
-		return (known.isEmpty() ? List.of(connectionPath()) : known).stream().map(Op::getChildren).toList();
+		if (known.isEmpty()) {
+			return List.of(Op.getChildren(connectionPath()));
+		}
+		return known.stream().map(Op::getChildren).toList();
+	}
+
+	private boolean hasNewAnnouncement() {
+		return this.announcements != this.mirror.coordination().announcements().get();
 	}
 
 	/**

@@ -23,7 +23,10 @@ final class Paths {
 	 * Converts a client's path to the server's path by prepending the chroot.
 	 */
 	static String under(String chroot, String path) {
-		return (path.equals("/") && !chroot.isEmpty()) ? chroot : chroot + path;
+		if (path.equals("/") && !chroot.isEmpty()) {
+			return chroot;
+		}
+		return chroot + path;
 	}
 
 	/**
@@ -31,7 +34,8 @@ final class Paths {
 	 * does not count.
 	 */
 	static boolean isBelow(String root, String path) {
-		return path.startsWith(root.equals("/") ? root : root + '/') && path.length() > root.length();
+		String prefix = root.equals("/") ? root : root + '/';
+		return path.startsWith(prefix) && path.length() > root.length();
 	}
 
 	/**

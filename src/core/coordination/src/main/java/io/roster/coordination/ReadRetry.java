@@ -143,7 +143,7 @@ final class ReadRetry {
 		if (!this.missingLogged) {
 			this.missingLogged = true;
 			logger.warn(
-					"{}. This process does not see what stands there, such as an instance. Correct the ACL of the "
+					"{}. This process cannot see what is stored there, such as an instance. Correct the ACL of the "
 							+ "znode. Further znodes below {} that are refused are not logged",
 					this.access.refusalOf(path), this.root);
 		}
@@ -168,7 +168,8 @@ final class ReadRetry {
 	 * caller should log the cause
 	 */
 	private boolean pause(int mostDoublings) {
-		this.dueAt = this.ticker.getAsLong() + (FIRST_PAUSE.toNanos() << Math.min(this.pauses, mostDoublings));
+		long pauseNanos = FIRST_PAUSE.toNanos() << Math.min(this.pauses, mostDoublings);
+		this.dueAt = this.ticker.getAsLong() + pauseNanos;
 		this.pauses++;
 		return this.pauses == 1;
 	}

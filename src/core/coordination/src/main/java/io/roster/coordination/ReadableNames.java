@@ -43,7 +43,8 @@ public final class ReadableNames {
 		for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
 			int character = name.codePointAt(i);
 			boolean atAnEnd = i == 0 || i == name.length() - 1;
-			if (!isVisible(character) && (character != ' ' || atAnEnd)) {
+			boolean isInnerSpace = character == ' ' && !atAnEnd;
+			if (!isVisible(character) && !isInnerSpace) {
 				throw new IllegalArgumentException("%s must not have the invisible character %s at position %d"
 					.formatted(what, describe(character), i + 1));
 			}

@@ -114,8 +114,13 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public void read(String part) {
-		boolean possible = this.options.partOf() != null && (!this.options.watchesParts() || Paths.isName(part));
-		if (possible && this.parts.add(part)) {
+		if (this.options.partOf() == null) {
+			return;
+		}
+		if (this.options.watchesParts() && !Paths.isName(part)) {
+			return;
+		}
+		if (this.parts.add(part)) {
 			this.coordination.attachSoon(this);
 		}
 	}
@@ -248,9 +253,8 @@ final class SubtreeMirror implements Mirror {
 			if (current != null) {
 				current.readParts();
 			}
-			if (current == null && !this.closed && handle.getState().isConnected() && this.retry.mayTryAgain()) {
-				SubtreeWatch next = this.options.ownSessionOnly() ? new OwnNodesWatch(this, handle)
-						: new SubtreeWatch(this, handle);
+			else if (!this.closed && handle.getState().isConnected() && this.retry.mayTryAgain()) {
+				SubtreeWatch next = createWatch(handle);
 				this.watch = next;
 				next.start();
 				if (this.closed) {
@@ -264,6 +268,13 @@ final class SubtreeMirror implements Mirror {
 			this.lock.unlock();
 		}
 		tellNewSubscribers();
+	}
+
+	private SubtreeWatch createWatch(ZooKeeper handle) {
+		if (this.options.ownSessionOnly()) {
+			return new OwnNodesWatch(this, handle);
+		}
+		return new SubtreeWatch(this, handle);
 	}
 
 	/**
@@ -286,7 +297,7 @@ final class SubtreeMirror implements Mirror {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("The mirror of {} could not take a change, and reads everything again", this.root, ex);
+			logger.error("The mirror of {} could not apply a change, and reads everything again", this.root, ex);
 			detach(from, Code.RUNTIMEINCONSISTENCY);
 		}
 		finally {

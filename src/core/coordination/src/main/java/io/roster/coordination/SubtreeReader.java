@@ -163,11 +163,21 @@ final class SubtreeReader {
 	private void enter(String path) {
 		if (this.watch.keepsOnlyName(path)) {
 			Node known = this.before.find(path);
-			this.nodes.put(path, (known != null) ? known : new Node(path, Node.UNKNOWN, null, null));
+			this.nodes.put(path, knownOrPlaceholder(path, known));
 		}
 		else {
 			want(path);
 		}
+	}
+
+	/**
+	 * Returns the known node if there is one, and otherwise a node that has only a path.
+	 */
+	private static Node knownOrPlaceholder(String path, @Nullable Node known) {
+		if (known != null) {
+			return known;
+		}
+		return new Node(path, Node.UNKNOWN, null, null);
 	}
 
 	/**
@@ -320,8 +330,15 @@ final class SubtreeReader {
 				readAncestor(parent);
 				return;
 			}
-			long unknown = refused ? this.mirror.newestZxid() : 0;
-			this.ancestorZxid = (stat != null) ? stat.getPzxid() : unknown;
+			if (stat != null) {
+				this.ancestorZxid = stat.getPzxid();
+			}
+			else if (refused) {
+				this.ancestorZxid = this.mirror.newestZxid();
+			}
+			else {
+				this.ancestorZxid = 0;
+			}
 			proceed();
 		}, Code.NONODE, Code.NOAUTH), null);
 	}
@@ -343,8 +360,12 @@ final class SubtreeReader {
 				this.toList.add(path);
 			}
 		}
-		this.nodes.put(path, this.watch.keepsData() ? node.limitedTo(this.mirror.options().maxDataBytes())
-				: new Node(path, node.czxid(), stat, null));
+		if (this.watch.keepsData()) {
+			this.nodes.put(path, node.limitedTo(this.mirror.options().maxDataBytes()));
+		}
+		else {
+			this.nodes.put(path, new Node(path, node.czxid(), stat, null));
+		}
 	}
 
 	private void saw(long zxid) {
@@ -357,7 +378,8 @@ final class SubtreeReader {
 	 */
 	private int knownSize(String path) {
 		Stat stat = Node.statOf(this.before.find(path));
-		return this.measured.getOrDefault(path, (stat != null) ? ReadBatches.sizeOfNode(stat) : -1);
+		int previousSize = (stat != null) ? ReadBatches.sizeOfNode(stat) : -1;
+		return this.measured.getOrDefault(path, previousSize);
 	}
 
 	/**
@@ -417,7 +439,7 @@ final class SubtreeReader {
 		else if (this.watch.keepsData()) {
 			this.mirror.retry().misses(path);
 		}
-		this.nodes.put(path, (known != null) ? known : new Node(path, Node.UNKNOWN, null, null));
+		this.nodes.put(path, knownOrPlaceholder(path, known));
 		this.before.children(path).forEach((child) -> keepAsBefore(child.path()));
 	}
 
@@ -426,7 +448,10 @@ final class SubtreeReader {
 	 * unexpectedly not an error.
 	 */
 	private static Code codeOf(OpResult result) {
-		return (result instanceof OpResult.ErrorResult error) ? Code.get(error.getErr()) : Code.MARSHALLINGERROR;
+		if (result instanceof OpResult.ErrorResult error) {
+			return Code.get(error.getErr());
+		}
+		return Code.MARSHALLINGERROR;
 	}
 
 	/**

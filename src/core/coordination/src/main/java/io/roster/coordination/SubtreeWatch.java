@@ -147,9 +147,9 @@ class SubtreeWatch {
 	void start() {
 		this.parts = this.mirror.parts();
 		this.partsInReading = this.parts;
-		boolean parts = this.mirror.options().watchesParts();
-		this.handle.addWatch(root(), watcher(), parts ? AddWatchMode.PERSISTENT : AddWatchMode.PERSISTENT_RECURSIVE,
-				(rc, path, context) -> takeAnswer(rc, this::sync), null);
+		boolean watchesParts = this.mirror.options().watchesParts();
+		AddWatchMode mode = watchesParts ? AddWatchMode.PERSISTENT : AddWatchMode.PERSISTENT_RECURSIVE;
+		this.handle.addWatch(root(), watcher(), mode, (rc, path, context) -> takeAnswer(rc, this::sync), null);
 		watchParts(this.parts);
 	}
 
@@ -159,10 +159,14 @@ class SubtreeWatch {
 	 * one part does not affect the others.
 	 */
 	private void watchParts(Set<String> asked) {
-		if (this.mirror.options().watchesParts()) {
-			asked.forEach((part) -> this.handle.addWatch(Paths.child(root(), part), watcher(),
-					AddWatchMode.PERSISTENT_RECURSIVE, (rc, path, context) -> takeAnswer(rc, () -> {
-					}, Code.NOAUTH), null));
+		if (!this.mirror.options().watchesParts()) {
+			return;
+		}
+		Runnable noAction = () -> {
+		};
+		for (String part : asked) {
+			this.handle.addWatch(Paths.child(root(), part), watcher(), AddWatchMode.PERSISTENT_RECURSIVE,
+					(rc, path, context) -> takeAnswer(rc, noAction, Code.NOAUTH), null);
 		}
 	}
 
@@ -201,15 +205,25 @@ class SubtreeWatch {
 		this.parts = wanted;
 		this.partsInReading = asked;
 		watchParts(asked);
-		Stream<String> known = Stream.concat(this.mirror.snapshot().children(root()).stream().map(Node::path),
-				current.paths());
-		Stream<String> paths = this.mirror.options().watchesParts()
-				? asked.stream().map((part) -> Paths.child(root(), part))
-				: known.filter((path) -> this.mirror.isPartOf(path, asked));
-		SubtreeReader started = new SubtreeReader(this.mirror, this, Scope.PARTS, paths.toList());
+		SubtreeReader started = new SubtreeReader(this.mirror, this, Scope.PARTS, pathsOfParts(asked, current));
 		this.reader = started;
 		// Listeners must be notified on the event thread, even if nothing is read.
 		afterReceived(started::proceed);
+	}
+
+	/**
+	 * Returns the paths at which reading the given parts starts. A separately watched
+	 * part has one path. Otherwise, the paths are selected from the root's known children
+	 * and the queued changes.
+	 */
+	private List<String> pathsOfParts(Set<String> newParts, ChangeQueue changeQueue) {
+		if (this.mirror.options().watchesParts()) {
+			return newParts.stream().map((part) -> Paths.child(root(), part)).toList();
+		}
+		Stream<String> children = this.mirror.snapshot().children(root()).stream().map(Node::path);
+		return Stream.concat(children, changeQueue.paths())
+			.filter((path) -> this.mirror.isPartOf(path, newParts))
+			.toList();
 	}
 
 	/**
@@ -320,7 +334,8 @@ class SubtreeWatch {
 			if (stat != null) {
 				this.mirror.saw(stat.getPzxid());
 			}
-			this.mirror.publishNames(this, (names != null) ? new HashSet<>(names) : Set.of());
+			Set<String> childNames = (names != null) ? new HashSet<>(names) : Set.of();
+			this.mirror.publishNames(this, childNames);
 			listNames();
 		}, Code.NONODE), null);
 	}
@@ -350,7 +365,10 @@ class SubtreeWatch {
 	 * @return the reads, or an empty list if this watch must send its own request
 	 */
 	List<Op> probe(int room) {
-		return (this.rootBytes <= Math.min(room, MOST_PROBED_BYTES)) ? List.of(Op.getData(root())) : List.of();
+		if (this.rootBytes > Math.min(room, MOST_PROBED_BYTES)) {
+			return List.of();
+		}
+		return List.of(Op.getData(root()));
 	}
 
 	/**
@@ -388,8 +406,10 @@ class SubtreeWatch {
 		if (this.queue == null || !this.queue.idle() || this.listing) {
 			return false;
 		}
-		return (stat != null) ? Math.max(stat.getPzxid(), stat.getMzxid()) > this.mirror.newestZxid()
-				: this.mirror.snapshot().find(root()) != null;
+		if (stat == null) {
+			return this.mirror.snapshot().find(root()) != null;
+		}
+		return Math.max(stat.getPzxid(), stat.getMzxid()) > this.mirror.newestZxid();
 	}
 
 	/**
@@ -447,7 +467,8 @@ class SubtreeWatch {
 	void multi(List<Op> operations, Consumer<List<OpResult>> step) {
 		this.handle.multi(operations, (rc, path, context, results) -> {
 			boolean answered = results != null && results.size() == operations.size();
-			takeAnswer(answered ? Code.OK.intValue() : rc, () -> step.accept(results));
+			int resultCode = answered ? Code.OK.intValue() : rc;
+			takeAnswer(resultCode, () -> step.accept(results));
 		}, null);
 	}
 

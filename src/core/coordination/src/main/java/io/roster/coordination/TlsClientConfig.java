@@ -64,8 +64,9 @@ final class TlsClientConfig extends ZKClientConfig {
 	 */
 	private boolean hasLogin() {
 		try {
-			return Configuration.getConfiguration()
-				.getAppConfigurationEntry(getProperty(LOGIN_CONTEXT_NAME_KEY, LOGIN_CONTEXT_NAME_KEY_DEFAULT)) != null;
+			Configuration jaas = Configuration.getConfiguration();
+			String section = getProperty(LOGIN_CONTEXT_NAME_KEY, LOGIN_CONTEXT_NAME_KEY_DEFAULT);
+			return jaas.getAppConfigurationEntry(section) != null;
 		}
 		catch (SecurityException ex) {
 			// The JAAS configuration cannot be read. ZooKeeper's client reports this.
@@ -91,7 +92,10 @@ final class TlsClientConfig extends ZKClientConfig {
 		if (value != null) {
 			return value;
 		}
-		return (this.others != null) ? this.others.getProperty(key) : super.getProperty(key);
+		if (this.others != null) {
+			return this.others.getProperty(key);
+		}
+		return super.getProperty(key);
 	}
 
 	@Override

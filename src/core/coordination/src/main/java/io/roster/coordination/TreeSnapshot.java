@@ -66,7 +66,10 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		if (path.equals(this.root)) {
 			return this.rootNode;
 		}
-		return (path.length() > 1) ? below(Paths.parent(path)).get(Paths.name(path)) : null;
+		if (path.length() <= 1) {
+			return null;
+		}
+		return below(Paths.parent(path)).get(Paths.name(path));
 	}
 
 	@Override
@@ -110,9 +113,15 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 	}
 
 	private TreeSnapshot withChildren(String parent, TreePMap<String, Node> children) {
-		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode,
-				children.isEmpty() ? this.byParent.minus(parent) : this.byParent.plus(parent, children),
-				this.size + children.size() - below(parent).size());
+		int newSize = this.size + children.size() - below(parent).size();
+		HashPMap<String, TreePMap<String, Node>> newByParent;
+		if (children.isEmpty()) {
+			newByParent = this.byParent.minus(parent);
+		}
+		else {
+			newByParent = this.byParent.plus(parent, children);
+		}
+		return new TreeSnapshot(this.root, this.loaded, this.revision, this.rootNode, newByParent, newSize);
 	}
 
 	/**
@@ -122,11 +131,15 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 	 */
 	List<NodeChange> changesSince(TreeSnapshot before) {
 		List<NodeChange> changes = new ArrayList<>();
-		before.all()
-			.filter((old) -> node(old.path()).filter(old::isSameAs).isEmpty())
-			.sorted(Comparator.comparing(Node::path).reversed())
-			.forEach((old) -> changes.add(new NodeChange.Deleted(old)));
-		all().sorted(Comparator.comparing(Node::path)).forEach((node) -> {
+		Comparator<Node> byPath = Comparator.comparing(Node::path);
+		List<Node> deletedNodes = before.all()
+			.filter((old) -> !containsSameNode(old))
+			.sorted(byPath.reversed())
+			.toList();
+		for (Node deleted : deletedNodes) {
+			changes.add(new NodeChange.Deleted(deleted));
+		}
+		for (Node node : all().sorted(byPath).toList()) {
 			Node old = before.find(node.path());
 			if (old == null || !node.isSameAs(old)) {
 				changes.add(new NodeChange.Created(node));
@@ -134,8 +147,16 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 			else if (node.isChangedSince(old)) {
 				changes.add(new NodeChange.Updated(old, node));
 			}
-		});
+		}
 		return changes;
+	}
+
+	/**
+	 * Returns whether this snapshot has a node with the same path and a matching czxid.
+	 */
+	private boolean containsSameNode(Node node) {
+		Node current = find(node.path());
+		return current != null && node.isSameAs(current);
 	}
 
 	TreeSnapshot at(long revision) {
@@ -144,8 +165,8 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 
 	@Override
 	public String toString() {
-		return "Snapshot of " + this.root + " at " + this.revision + ": "
-				+ (this.loaded ? this.size + " nodes" : "unread");
+		String content = this.loaded ? this.size + " nodes" : "unread";
+		return "Snapshot of " + this.root + " at " + this.revision + ": " + content;
 	}
 
 }

@@ -45,7 +45,8 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 		own = List.copyOf(own);
 		clients = List.copyOf(clients);
 		others = List.copyOf(others);
-		if (own.isEmpty() && !(clients.isEmpty() && others.isEmpty())) {
+		boolean grantsAccess = !clients.isEmpty() || !others.isEmpty();
+		if (own.isEmpty() && grantsAccess) {
 			throw new IllegalArgumentException(
 					"Access to znodes cannot be granted by a process that has no ZooKeeper user of its own");
 		}
@@ -109,8 +110,10 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	 */
 	public String refusalOf(String path) {
 		String names = this.own.stream().map((each) -> "'" + each.username() + "'").collect(Collectors.joining(", "));
-		String who = closed() ? "its ZooKeeper user " + names + ", or with this password or certificate"
-				: "a client without credentials";
+		String who = "a client without credentials";
+		if (closed()) {
+			who = "its ZooKeeper user " + names + ", or with this password or certificate";
+		}
 		return "The ensemble refuses " + path + " to this process (NoAuth): the znode's ACL does not allow it to " + who
 				+ ". Check the user name and the password, or let an operator of the ensemble correct the ACL";
 	}
@@ -174,8 +177,10 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 			};
 		}
 		String id = text.substring(scheme + 1, perms);
-		return new ACL(bits,
-				text.startsWith("x509:") ? new DigestCredentials(id, "").id() : new Id(text.substring(0, scheme), id));
+		if (text.startsWith("x509:")) {
+			return new ACL(bits, new DigestCredentials(id, "").id());
+		}
+		return new ACL(bits, new Id(text.substring(0, scheme), id));
 	}
 
 	private static IllegalArgumentException notAnEntry(String text) {

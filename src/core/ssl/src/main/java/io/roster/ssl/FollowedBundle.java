@@ -71,11 +71,10 @@ public final class FollowedBundle<T> implements Supplier<T> {
 	 */
 	public static InvalidConfigurationPropertyValueException noSuchBundle(String property, String name,
 			List<String> known) {
+		String available = known.isEmpty() ? "There are none" : "There are " + String.join(", ", known);
 		return new InvalidConfigurationPropertyValueException(property, name,
-				"No SSL bundle has this name. "
-						+ (known.isEmpty() ? "There are none" : "There are " + String.join(", ", known))
-						+ ". Define the bundle by spring.ssl.bundle.pem." + name + ".* or spring.ssl.bundle.jks." + name
-						+ ".*, or correct the name.");
+				"No SSL bundle has this name. " + available + ". Define the bundle by spring.ssl.bundle.pem." + name
+						+ ".* or spring.ssl.bundle.jks." + name + ".*, or correct the name.");
 	}
 
 	/**

@@ -102,7 +102,7 @@ public final class AclKeeper {
 		return look.at(paths).whenComplete((summary, failure) -> {
 			if (failure != null) {
 				this.owed = true;
-				log.debug("The ACLs of {} could not be looked at", paths, failure);
+				log.debug("The ACLs of {} could not be checked", paths, failure);
 			}
 			else if (below && summary.changed() > 0) {
 				log.info("ACLs: {} of {} znodes were changed", summary.changed(), summary.seen());

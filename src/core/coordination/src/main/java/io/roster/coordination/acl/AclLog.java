@@ -43,8 +43,8 @@ final class AclLog {
 	 */
 	void refused(String path) {
 		if (this.refused.size() < MOST_REFUSED && this.refused.add(path)) {
-			log.warn("The ACL of {} cannot be read or changed: it is somebody's own whose user is not among this "
-					+ "process's", path);
+			log.warn("The ACL of {} cannot be read or changed: the znode belongs to a user that this process "
+					+ "does not authenticate as", path);
 		}
 	}
 
@@ -54,7 +54,7 @@ final class AclLog {
 	 */
 	void tooMany(String path, int children) {
 		if (this.refused.add(path)) {
-			log.warn("The ACLs of the {} children of {} are not looked at: their names may not fit into this "
+			log.warn("The ACLs of the {} children of {} are not checked: their names may not fit into this "
 					+ "client's jute.maxbuffer", children, path);
 		}
 	}
@@ -63,10 +63,13 @@ final class AclLog {
 	 * Formats an ACL for the log, omitting password hashes.
 	 */
 	private static String text(List<ACL> acl) {
-		return acl.stream()
-			.map((each) -> each.getId().getScheme() + ":" + each.getId().getId().replaceAll(":.*", "") + ":"
-					+ ZKUtil.getPermString(each.getPerms()))
-			.collect(Collectors.joining(", "));
+		return acl.stream().map(AclLog::formatEntry).collect(Collectors.joining(", "));
+	}
+
+	/** Formats an entry as {@code scheme:user:permissions}. */
+	private static String formatEntry(ACL entry) {
+		String idWithoutHash = entry.getId().getId().replaceAll(":.*", "");
+		return entry.getId().getScheme() + ":" + idWithoutHash + ":" + ZKUtil.getPermString(entry.getPerms());
 	}
 
 }

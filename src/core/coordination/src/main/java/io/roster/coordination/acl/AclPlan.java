@@ -137,9 +137,12 @@ public final class AclPlan {
 			return null;
 		}
 		List<ACL> planned = acl(rule);
-		List<ACL> wanted = (rule.depth(path) <= rule.exactDepth()) ? planned
-				: ofCreator(withoutForeignIdentities(now, planned), planned);
-		return byId(now).equals(byId(wanted)) ? null : wanted;
+		List<ACL> wanted = planned;
+		if (rule.depth(path) > rule.exactDepth()) {
+			wanted = ofCreator(withoutForeignIdentities(now, planned), planned);
+		}
+		boolean alreadyCorrect = byId(now).equals(byId(wanted));
+		return alreadyCorrect ? null : wanted;
 	}
 
 	/**
@@ -155,8 +158,9 @@ public final class AclPlan {
 		if (kept.size() == now.size()) {
 			return now;
 		}
-		// The creator must not lose its znode.
-		return kept.stream().anyMatch(this::isOfUser) ? kept : planned;
+		// The creator must not lose access to its znode.
+		boolean hasConfiguredUser = kept.stream().anyMatch(this::isOfUser);
+		return hasConfiguredUser ? kept : planned;
 	}
 
 	/**
@@ -165,8 +169,15 @@ public final class AclPlan {
 	 */
 	private boolean isForeign(ACL entry) {
 		Id id = entry.getId();
-		return !id.getScheme().equals("digest") && !id.equals(Ids.ANYONE_ID_UNSAFE) && !isOfUser(entry)
-				&& this.access.others().stream().noneMatch((each) -> each.getId().equals(id));
+		if (id.getScheme().equals("digest") || id.equals(Ids.ANYONE_ID_UNSAFE)) {
+			return false;
+		}
+		return !isOfUser(entry) && !isAdditionalIdentity(id);
+	}
+
+	/** Returns whether the identity occurs in {@link ZnodeAccess#others()}. */
+	private boolean isAdditionalIdentity(Id id) {
+		return this.access.others().stream().anyMatch((entry) -> entry.getId().equals(id));
 	}
 
 	/**
@@ -185,13 +196,17 @@ public final class AclPlan {
 		if (isOpenerThan(now, planned)) {
 			return planned;
 		}
-		// Roster lets no application change an ACL: one of them has created this.
-		if (now.stream().anyMatch((each) -> isOf(this.access.clients(), each) && isAdmin(each))) {
+		// Roster never grants the admin permission to applications.
+		boolean createdByApplication = now.stream()
+			.anyMatch((entry) -> isOf(this.access.clients(), entry) && isAdmin(entry));
+		if (createdByApplication) {
 			return withAllClients(now);
 		}
-		if (now.stream().anyMatch((each) -> isOf(this.access.own(), each))) {
-			return this.access
-				.acl(now.stream().anyMatch(this::letsAnotherWrite) ? ZnodeGrant.SHARED : ZnodeGrant.READABLE);
+		boolean createdByRoster = now.stream().anyMatch((entry) -> isOf(this.access.own(), entry));
+		if (createdByRoster) {
+			boolean shared = now.stream().anyMatch(this::letsAnotherWrite);
+			ZnodeGrant grant = shared ? ZnodeGrant.SHARED : ZnodeGrant.READABLE;
+			return this.access.acl(grant);
 		}
 		return withAllClients(now);
 	}
@@ -202,8 +217,8 @@ public final class AclPlan {
 	 * which belongs to a current or former user of Roster.
 	 */
 	private boolean letsAnotherWrite(ACL entry) {
-		boolean other = this.access.others().stream().anyMatch((each) -> each.getId().equals(entry.getId()));
-		return !other && (entry.getPerms() & Perms.WRITE) != 0 && !isAdmin(entry);
+		boolean mayWrite = (entry.getPerms() & Perms.WRITE) != 0;
+		return !isAdditionalIdentity(entry.getId()) && mayWrite && !isAdmin(entry);
 	}
 
 	private static boolean isAdmin(ACL entry) {
@@ -215,15 +230,19 @@ public final class AclPlan {
 	 * any of them has. The old and the new user thus have equal access during a rotation.
 	 */
 	private List<ACL> withAllClients(List<ACL> now) {
-		int perms = now.stream()
-			.filter((each) -> isOf(this.access.clients(), each))
-			.mapToInt(ACL::getPerms)
-			.reduce(0, (one, other) -> one | other);
+		int perms = 0;
+		for (ACL entry : now) {
+			if (isOf(this.access.clients(), entry)) {
+				perms |= entry.getPerms();
+			}
+		}
 		if (perms == 0) {
 			return now;
 		}
 		List<ACL> more = new ArrayList<>(now);
-		this.access.clients().forEach((client) -> more.add(new ACL(perms, client.id())));
+		for (DigestCredentials client : this.access.clients()) {
+			more.add(new ACL(perms, client.id()));
+		}
 		return byId(more).entrySet().stream().map((entry) -> new ACL(entry.getValue(), entry.getKey())).toList();
 	}
 
@@ -244,11 +263,13 @@ public final class AclPlan {
 	 * permissions to that owner and to the users of this process.
 	 */
 	private List<ACL> acl(Rule rule) {
-		// Further entries of the configuration are for Roster's own znodes.
-		return (rule.owner() == null) ? this.access.acl(rule.grant())
-				: Stream.concat(this.access.own().stream().map(DigestCredentials::id), Stream.of(rule.owner()))
-					.map((id) -> new ACL(Perms.ALL, id))
-					.toList();
+		Id owner = rule.owner();
+		if (owner == null) {
+			return this.access.acl(rule.grant());
+		}
+		// The configured additional entries only apply to Roster's own znodes.
+		Stream<Id> ownIds = this.access.own().stream().map(DigestCredentials::id);
+		return Stream.concat(ownIds, Stream.of(owner)).map((id) -> new ACL(Perms.ALL, id)).toList();
 	}
 
 	/**
@@ -273,7 +294,9 @@ public final class AclPlan {
 
 	private static Map<Id, Integer> byId(List<ACL> acl) {
 		Map<Id, Integer> perms = new HashMap<>();
-		acl.forEach((each) -> perms.merge(each.getId(), each.getPerms(), (one, other) -> one | other));
+		for (ACL entry : acl) {
+			perms.merge(entry.getId(), entry.getPerms(), (existing, added) -> existing | added);
+		}
 		return perms;
 	}
 
@@ -283,8 +306,11 @@ public final class AclPlan {
 	private record Rule(String root, ZnodeGrant grant, int exactDepth, boolean tree, @Nullable Id owner) {
 
 		boolean covers(String path) {
-			return path.equals(this.root)
-					|| (this.tree && path.startsWith(this.root.equals("/") ? "/" : this.root + "/"));
+			if (path.equals(this.root)) {
+				return true;
+			}
+			String prefix = this.root.equals("/") ? "/" : this.root + "/";
+			return this.tree && path.startsWith(prefix);
 		}
 
 		/**

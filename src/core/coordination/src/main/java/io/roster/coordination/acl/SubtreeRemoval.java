@@ -135,10 +135,11 @@ public final class SubtreeRemoval implements AutoCloseable {
 		List<Listed> znodes = walk(root, true);
 		Collections.reverse(znodes);
 		for (int from = 0; from < znodes.size(); from += AT_ONCE) {
-			List<CompletableFuture<String>> deletes = znodes.subList(from, Math.min(znodes.size(), from + AT_ONCE))
-				.stream()
-				.map((znode) -> deleteOne(znode.path(), condition))
-				.toList();
+			int to = Math.min(znodes.size(), from + AT_ONCE);
+			List<CompletableFuture<String>> deletes = new ArrayList<>();
+			for (Listed znode : znodes.subList(from, to)) {
+				deletes.add(deleteOne(znode.path(), condition));
+			}
 			for (CompletableFuture<String> each : deletes) {
 				await(each);
 			}
@@ -154,11 +155,11 @@ public final class SubtreeRemoval implements AutoCloseable {
 		List<String> paths = new ArrayList<>(List.of(root));
 		List<Listed> found = new ArrayList<>();
 		while (found.size() < paths.size()) {
-			List<CompletableFuture<Listed>> lists = paths
-				.subList(found.size(), Math.min(paths.size(), found.size() + AT_ONCE))
-				.stream()
-				.map((path) -> list(path, closes))
-				.toList();
+			int to = Math.min(paths.size(), found.size() + AT_ONCE);
+			List<CompletableFuture<Listed>> lists = new ArrayList<>();
+			for (String path : paths.subList(found.size(), to)) {
+				lists.add(list(path, closes));
+			}
 			for (CompletableFuture<Listed> list : lists) {
 				Listed listed = await(list);
 				found.add(listed);
@@ -179,10 +180,15 @@ public final class SubtreeRemoval implements AutoCloseable {
 			}, null);
 		}
 		CompletableFuture<Listed> listed = new CompletableFuture<>();
-		this.handle.getChildren(path, false, (int rc, String at, Object context, List<String> names,
-				Stat stat) -> complete(listed, rc, path, (rc == Code.OK.intValue())
-						? new Listed(path, stat.getEphemeralOwner() != 0, names) : new Listed(path, false, List.of())),
-				null);
+		this.handle.getChildren(path, false, (int rc, String at, Object context, List<String> names, Stat stat) -> {
+			if (rc == Code.OK.intValue()) {
+				boolean isEphemeral = stat.getEphemeralOwner() != 0;
+				complete(listed, rc, path, new Listed(path, isEphemeral, names));
+			}
+			else {
+				complete(listed, rc, path, new Listed(path, false, List.of()));
+			}
+		}, null);
 		return listed;
 	}
 

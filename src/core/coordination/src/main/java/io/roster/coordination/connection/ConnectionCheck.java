@@ -89,7 +89,7 @@ public final class ConnectionCheck {
 			problem = this.search.get();
 		}
 		catch (RuntimeException ex) {
-			logger.debug("The cause could not be looked for", ex);
+			logger.debug("The connection problem could not be diagnosed", ex);
 		}
 		finally {
 			end(problem);

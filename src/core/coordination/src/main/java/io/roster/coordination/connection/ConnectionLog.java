@@ -62,12 +62,14 @@ public final class ConnectionLog {
 		if (state == ConnectionState.LOST) {
 			this.sessionsLost++;
 		}
-		if (state.isConnected() == this.connected) {
+		boolean lost = this.connected && !state.isConnected();
+		boolean established = !this.connected && state.isConnected();
+		if (!lost && !established) {
 			return;
 		}
 		this.connected = state.isConnected();
 		long now = this.ticker.getAsLong();
-		if (!this.connected) {
+		if (lost) {
 			logger.warn("Ensemble lost ({})", this.ensemble.get());
 		}
 		else if (state == ConnectionState.CONNECTED) {

@@ -93,7 +93,7 @@ public final class Elections {
 		if (this.rebuiltSession != handle.getSessionId()) {
 			this.rebuiltSession = handle.getSessionId();
 			this.epoch = epochOf(Math.max(newest, lastZxid(handle)));
-			logger.warn("The ensemble stands at zxid 0x{}, and stood at 0x{} before: it lost its data or was restored",
+			logger.warn("The ensemble is at zxid 0x{}, and was at 0x{} before: it lost its data or was restored",
 					Long.toHexString(newest), Long.toHexString(before));
 		}
 	}

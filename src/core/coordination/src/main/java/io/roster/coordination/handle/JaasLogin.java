@@ -92,14 +92,15 @@ public final class JaasLogin {
 	 * name is configured explicitly
 	 */
 	public static boolean isUnusable(ZKClientConfig config) {
-		if (config.getProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY) != null
-				|| config.getProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY) != null) {
+		boolean explicitlyConfigured = config.getProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY) != null
+				|| config.getProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY) != null;
+		if (explicitlyConfigured) {
 			return false;
 		}
 		List<AppConfigurationEntry> modules = modules(config);
-		return !modules.isEmpty()
-				&& modules.stream().allMatch((module) -> PASSWORD_MODULES.contains(module.getLoginModuleName()))
-				&& refusesPasswords(config);
+		boolean usesOnlyPasswords = !modules.isEmpty()
+				&& modules.stream().allMatch((module) -> PASSWORD_MODULES.contains(module.getLoginModuleName()));
+		return usesOnlyPasswords && refusesPasswords(config);
 	}
 
 	/**

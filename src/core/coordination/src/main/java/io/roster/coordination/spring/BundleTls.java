@@ -74,13 +74,19 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 	 * @throws InvalidConfigurationPropertyValueException if there is no such certificate
 	 */
 	static void requireSubject(String subject, @Nullable String name, @Nullable SslBundles bundles) {
-		KeyStore keys = (name != null && bundles != null && bundles.getBundleNames().contains(name))
-				? bundles.getBundle(name).getStores().getKeyStore() : null;
+		KeyStore keys = null;
+		if (name != null && bundles != null && bundles.getBundleNames().contains(name)) {
+			keys = bundles.getBundle(name).getStores().getKeyStore();
+		}
 		List<String> found = (keys != null) ? subjects(keys) : List.of();
 		if (!found.contains(subject)) {
+			String hint = "There is none.";
+			if (!found.isEmpty()) {
+				hint = "That is " + String.join(" or ", found) + ".";
+			}
 			throw new InvalidConfigurationPropertyValueException("roster.zookeeper.username", subject,
 					"There is no password, so this must be the subject of the certificate in " + PROPERTY + ". "
-							+ (found.isEmpty() ? "There is none." : "That is " + String.join(" or ", found) + "."));
+							+ hint);
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.roster.coordination.spring;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
@@ -59,8 +60,9 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	 * A forgotten user name must not silently leave all znodes open.
 	 */
 	private void requireNothingElse() {
-		if (StringUtils.hasText(this.password) || !this.additional.isEmpty() || !this.clients.isEmpty()
-				|| !this.acl.isEmpty()) {
+		boolean hasOtherProperties = StringUtils.hasText(this.password) || !this.additional.isEmpty()
+				|| !this.clients.isEmpty() || !this.acl.isEmpty();
+		if (hasOtherProperties) {
 			throw new InvalidConfigurationPropertyValueException(PREFIX + "username", this.username,
 					"It is empty, and other properties of " + PREFIX + "* are set. Set it, or none of them.");
 		}
@@ -85,7 +87,8 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	private static DigestCredentials credentials(String property, @Nullable String username,
 			@Nullable String password) {
 		try {
-			return new DigestCredentials((username != null) ? username : "", (password != null) ? password : "");
+			return new DigestCredentials(Objects.requireNonNullElse(username, ""),
+					Objects.requireNonNullElse(password, ""));
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidConfigurationPropertyValueException(PREFIX + property, "******", ex.getMessage() + ".");

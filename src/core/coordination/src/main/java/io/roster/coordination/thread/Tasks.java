@@ -41,9 +41,11 @@ public final class Tasks {
 			if (failure == null) {
 				shown.complete(result);
 			}
+			else if (failure instanceof CompletionException && failure.getCause() != null) {
+				shown.completeExceptionally(failure.getCause());
+			}
 			else {
-				shown.completeExceptionally((failure instanceof CompletionException && failure.getCause() != null)
-						? failure.getCause() : failure);
+				shown.completeExceptionally(failure);
 			}
 		});
 		return shown;

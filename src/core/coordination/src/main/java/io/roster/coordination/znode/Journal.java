@@ -117,9 +117,10 @@ public final class Journal implements AutoCloseable {
 	public void trim(int most) {
 		if (records().size() > most) {
 			Znodes present = this.znodes.get();
-			latest().stream().skip(most).forEach((node) -> {
+			List<Node> excess = latest().stream().skip(most).toList();
+			for (Node node : excess) {
 				CompletableFuture<Reply> unused = present.delete(node.path());
-			});
+			}
 		}
 	}
 
@@ -134,16 +135,18 @@ public final class Journal implements AutoCloseable {
 	public Subscription follow(Runnable read, Consumer<Node> added) {
 		AtomicBoolean isRead = new AtomicBoolean();
 		return this.mirror.subscribe((event) -> {
-			if (event instanceof MirrorEvent.Synced synced && (!isRead.getAndSet(true) || synced.rebuilt())) {
-				read.run();
-				return;
+			if (event instanceof MirrorEvent.Synced synced) {
+				boolean isFirstSync = !isRead.getAndSet(true);
+				if (isFirstSync || synced.rebuilt()) {
+					read.run();
+					return;
+				}
 			}
-			event.changes()
-				.stream()
-				.filter(NodeChange.Created.class::isInstance)
-				.map(NodeChange::node)
-				.filter((node) -> !node.path().equals(this.mirror.root()))
-				.forEach(added);
+			for (NodeChange change : event.changes()) {
+				if (change instanceof NodeChange.Created && !change.node().path().equals(this.mirror.root())) {
+					added.accept(change.node());
+				}
+			}
 		});
 	}
 

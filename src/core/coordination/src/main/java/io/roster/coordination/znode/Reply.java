@@ -84,7 +84,10 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * {@link Outcome#LOST} or {@link Outcome#REFUSED}
 	 */
 	public Reply decided() {
-		return (this.outcome == Outcome.LOST || this.outcome == Outcome.REFUSED) ? required() : this;
+		if (this.outcome == Outcome.LOST || this.outcome == Outcome.REFUSED) {
+			return required();
+		}
+		return this;
 	}
 
 	/**
@@ -95,12 +98,16 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * reply has another outcome
 	 */
 	public Reply becauseOf(List<CompletableFuture<Reply>> before) {
-		return (this.outcome != Outcome.NO_NODE) ? this
-				: before.stream()
-					.map((reply) -> reply.getNow(this))
-					.filter((reply) -> reply.outcome == Outcome.REFUSED)
-					.findFirst()
-					.orElse(this);
+		if (this.outcome != Outcome.NO_NODE) {
+			return this;
+		}
+		for (CompletableFuture<Reply> future : before) {
+			Reply earlier = future.getNow(this);
+			if (earlier.outcome == Outcome.REFUSED) {
+				return earlier;
+			}
+		}
+		return this;
 	}
 
 }

@@ -147,12 +147,15 @@ public final class SeparateSession implements AutoCloseable {
 	 */
 	public CompletableFuture<Reply> stat(String path) {
 		CompletableFuture<Reply> reply = new CompletableFuture<>();
-		this.handle.exists(path, false,
-				(rc, at, context,
-						stat) -> reply.complete((rc == Code.OK.intValue())
-								? Reply.done(List.of(new Node(path, stat.getCzxid(), stat, null)))
-								: Reply.failed(KeeperException.create(Code.get(rc), path))),
-				null);
+		this.handle.exists(path, false, (rc, at, context, stat) -> {
+			if (rc == Code.OK.intValue()) {
+				Node node = new Node(path, stat.getCzxid(), stat, null);
+				reply.complete(Reply.done(List.of(node)));
+			}
+			else {
+				reply.complete(Reply.failed(KeeperException.create(Code.get(rc), path)));
+			}
+		}, null);
 		return reply;
 	}
 

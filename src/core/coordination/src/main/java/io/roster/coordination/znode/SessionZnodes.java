@@ -13,6 +13,9 @@ import io.roster.coordination.Node;
 import io.roster.coordination.TransactionFailure;
 import io.roster.coordination.ZnodeAccess;
 import org.apache.jute.Record;
+import org.apache.zookeeper.AsyncCallback.ChildrenCallback;
+import org.apache.zookeeper.AsyncCallback.Create2Callback;
+import org.apache.zookeeper.AsyncCallback.DataCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -53,8 +56,13 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<Reply> read(String path) {
-		return ask((zk, reply) -> zk.getData(path, false, (int rc, String at, Object context, byte[] data,
-				Stat stat) -> reply.accept(reply(rc, path, () -> List.of(node(path, stat, data)))), null));
+		return ask((zk, reply) -> {
+			DataCallback callback = (rc, at, context, data, stat) -> {
+				Supplier<List<Node>> nodes = () -> List.of(node(path, stat, data));
+				reply.accept(reply(rc, path, nodes));
+			};
+			zk.getData(path, false, callback, null);
+		});
 	}
 
 	@Override
@@ -71,10 +79,15 @@ final class SessionZnodes implements Znodes {
 	@Override
 	public CompletableFuture<Reply> list(String path) {
 		String parent = path.equals("/") ? path : path + "/";
-		return ask((zk, reply) -> zk.getChildren(path, false,
-				(int rc, String at, Object context, List<String> names) -> reply.accept(
-						reply(rc, path, () -> names.stream().map((name) -> node(parent + name, null, null)).toList())),
-				null));
+		return ask((zk, reply) -> {
+			ChildrenCallback callback = (rc, at, context, names) -> {
+				Supplier<List<Node>> children = () -> names.stream()
+					.map((name) -> node(parent + name, null, null))
+					.toList();
+				reply.accept(reply(rc, path, children));
+			};
+			zk.getChildren(path, false, callback, null);
+		});
 	}
 
 	@Override
@@ -85,22 +98,23 @@ final class SessionZnodes implements Znodes {
 	@Override
 	public CompletableFuture<Void> awaitChange(String path) {
 		CompletableFuture<Void> change = new CompletableFuture<>();
-		CompletableFuture<Void> unused = ask((zk, reply) -> zk.exists(path, (event) -> change.complete(null),
-				(rc, at, context, stat) -> reply.accept(reply(rc, path, List::of)), null))
-			.thenAccept((reply) -> {
-				if (!reply.isDone()) {
-					change.complete(null);
-				}
-			});
+		Request<Reply> setWatch = (zk, reply) -> zk.exists(path, (event) -> change.complete(null),
+				(rc, at, context, stat) -> reply.accept(reply(rc, path, List::of)), null);
+		CompletableFuture<Void> unused = ask(setWatch).thenAccept((reply) -> {
+			if (!reply.isDone()) {
+				change.complete(null);
+			}
+		});
 		return change;
 	}
 
 	@Override
 	public CompletableFuture<List<Reply>> readAll(List<String> paths) {
-		return this.<List<Reply>>ask(
-				(zk, replies) -> zk.multi(paths.stream().map(Op::getData).toList(),
-						(rc, at, context, results) -> replies.accept(read(paths, rc, results)), null),
-				(failure) -> Collections.nCopies(paths.size(), Reply.failed(failure)));
+		Request<List<Reply>> request = (zk, replies) -> {
+			List<Op> reads = paths.stream().map(Op::getData).toList();
+			zk.multi(reads, (rc, at, context, results) -> replies.accept(read(paths, rc, results)), null);
+		};
+		return ask(request, (failure) -> Collections.nCopies(paths.size(), Reply.failed(failure)));
 	}
 
 	/**
@@ -112,8 +126,10 @@ final class SessionZnodes implements Znodes {
 	private static List<Reply> read(List<String> paths, int rc, @Nullable List<OpResult> results) {
 		if (results == null || results.size() != paths.size()) {
 			Code code = Code.get(rc);
-			Reply failed = Reply
-				.failed(KeeperException.create((code == Code.NONODE || code == Code.OK) ? Code.SYSTEMERROR : code));
+			if (code == Code.NONODE || code == Code.OK) {
+				code = Code.SYSTEMERROR;
+			}
+			Reply failed = Reply.failed(KeeperException.create(code));
 			return Collections.nCopies(paths.size(), failed);
 		}
 		return IntStream.range(0, paths.size()).mapToObj((i) -> read(paths.get(i), results.get(i))).toList();
@@ -123,14 +139,19 @@ final class SessionZnodes implements Znodes {
 	 * Converts one result of a batch read into a reply.
 	 */
 	private static Reply read(String path, OpResult result) {
-		return (result instanceof OpResult.GetDataResult read)
-				? Reply.done(List.of(node(path, read.getStat(), read.getData())))
-				: Reply.failed(KeeperException.create(Code.get(((OpResult.ErrorResult) result).getErr()), path));
+		if (result instanceof OpResult.GetDataResult read) {
+			return Reply.done(List.of(node(path, read.getStat(), read.getData())));
+		}
+		OpResult.ErrorResult error = (OpResult.ErrorResult) result;
+		return Reply.failed(KeeperException.create(Code.get(error.getErr()), path));
 	}
 
 	@Override
 	public CompletableFuture<Reply> commit(List<Op> changes) {
-		return (changes.size() == 1) ? send(changes.get(0)) : transact(changes);
+		if (changes.size() == 1) {
+			return send(changes.get(0));
+		}
+		return transact(changes);
 	}
 
 	/**
@@ -142,10 +163,14 @@ final class SessionZnodes implements Znodes {
 		String path = change.getPath();
 		Record request = change.toRequestRecord();
 		if (request instanceof CreateRequest create) {
-			return ask((zk, reply) -> zk.create(path, create.getData(), create.getAcl(),
-					CreateMode.fromFlag(create.getFlags(), CreateMode.PERSISTENT), (rc, at, context, name,
-							stat) -> reply.accept(reply(rc, path, () -> List.of(node(name, stat, create.getData())))),
-					null));
+			return ask((zk, reply) -> {
+				CreateMode mode = CreateMode.fromFlag(create.getFlags(), CreateMode.PERSISTENT);
+				Create2Callback callback = (rc, at, context, name, stat) -> {
+					Supplier<List<Node>> nodes = () -> List.of(node(name, stat, create.getData()));
+					reply.accept(reply(rc, path, nodes));
+				};
+				zk.create(path, create.getData(), create.getAcl(), mode, callback, null);
+			});
 		}
 		if (request instanceof SetDataRequest write) {
 			return ask((zk, reply) -> zk.setData(path, write.getData(), write.getVersion(),
@@ -160,11 +185,14 @@ final class SessionZnodes implements Znodes {
 	}
 
 	private CompletableFuture<Reply> transact(List<Op> changes) {
-		return ask((zk, reply) -> zk.multi(changes,
-				(rc, at, context, results) -> reply
-					.accept((rc == Code.OK.intValue()) ? Reply.done(changed(changes, results))
-							: Reply.failed(TransactionFailure.of(changes, rc, results))),
-				null));
+		return ask((zk, reply) -> zk.multi(changes, (rc, at, context, results) -> {
+			if (rc == Code.OK.intValue()) {
+				reply.accept(Reply.done(changed(changes, results)));
+			}
+			else {
+				reply.accept(Reply.failed(TransactionFailure.of(changes, rc, results)));
+			}
+		}, null));
 	}
 
 	/**
@@ -180,22 +208,28 @@ final class SessionZnodes implements Znodes {
 				String name = created.getPath().substring(created.getPath().lastIndexOf('/') + 1);
 				path = path.substring(0, path.lastIndexOf('/') + 1) + name;
 			}
-			nodes.add(node(path, (results.get(i) instanceof OpResult.SetDataResult written) ? written.getStat() : null,
-					null));
+			Stat stat = null;
+			if (results.get(i) instanceof OpResult.SetDataResult written) {
+				stat = written.getStat();
+			}
+			nodes.add(node(path, stat, null));
 		}
 		return nodes;
 	}
 
 	private static Node node(String path, @Nullable Stat stat, byte @Nullable [] data) {
-		return new Node(path, (stat != null) ? stat.getCzxid() : Node.UNKNOWN, stat, data);
+		long czxid = (stat != null) ? stat.getCzxid() : Node.UNKNOWN;
+		return new Node(path, czxid, stat, data);
 	}
 
 	/**
 	 * Creates the reply for a result code. Calls the supplier of nodes only on success.
 	 */
 	private static Reply reply(int rc, String path, Supplier<List<Node>> nodes) {
-		return (rc == Code.OK.intValue()) ? Reply.done(nodes.get())
-				: Reply.failed(KeeperException.create(Code.get(rc), path));
+		if (rc == Code.OK.intValue()) {
+			return Reply.done(nodes.get());
+		}
+		return Reply.failed(KeeperException.create(Code.get(rc), path));
 	}
 
 	private CompletableFuture<Reply> ask(Request<Reply> request) {

@@ -1,13 +1,13 @@
 package io.roster.coordination.znode;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import io.roster.coordination.Node;
 
@@ -68,14 +68,19 @@ public final class SubtreeWalk {
 		if (this.unread.isEmpty() || this.isEnough.getAsBoolean()) {
 			return CompletableFuture.completedFuture(this.unread.isEmpty());
 		}
-		List<CompletableFuture<Reply>> replies = Stream.generate(this.unread::remove)
-			.limit(Math.min(AT_ONCE, this.unread.size()))
-			.map(this.znodes::list)
-			.toList();
+		int batchSize = Math.min(AT_ONCE, this.unread.size());
+		List<CompletableFuture<Reply>> replies = new ArrayList<>();
+		for (int i = 0; i < batchSize; i++) {
+			replies.add(this.znodes.list(this.unread.remove()));
+		}
 		return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)).thenComposeAsync((done) -> {
 			for (CompletableFuture<Reply> reply : replies) {
 				Reply listed = reply.join();
-				visit((listed.outcome() == Outcome.LOST) ? listed.required().nodes() : listed.nodes());
+				if (listed.outcome() == Outcome.LOST) {
+					// Throws the failure. Other errors only skip the znode's children.
+					listed.required();
+				}
+				visit(listed.nodes());
 			}
 			return next();
 		}, this.executor);
@@ -86,7 +91,12 @@ public final class SubtreeWalk {
 	 * paths for listing.
 	 */
 	private void visit(List<Node> nodes) {
-		nodes.stream().map(Node::path).sorted().filter(this.visitor).forEach(this.unread::add);
+		List<String> paths = nodes.stream().map(Node::path).sorted().toList();
+		for (String path : paths) {
+			if (this.visitor.test(path)) {
+				this.unread.add(path);
+			}
+		}
 	}
 
 }

@@ -56,7 +56,8 @@ public interface Znodes {
 	static Znodes inStepWith(Mirror mirror, Mirror... others) {
 		ZooKeeper handle = mirror.handle();
 		boolean together = Stream.of(others).allMatch((other) -> other.handle() == handle);
-		return new SessionZnodes(together ? handle : null, mirror.access());
+		ZooKeeper sharedHandle = together ? handle : null;
+		return new SessionZnodes(sharedHandle, mirror.access());
 	}
 
 	/**
@@ -177,10 +178,10 @@ public interface Znodes {
 			if (reply.outcome() != Outcome.NO_NODE) {
 				return CompletableFuture.completedFuture(reply);
 			}
-			List<CompletableFuture<Reply>> made = above.entrySet()
-				.stream()
-				.map((each) -> ensure(each.getKey(), each.getValue()))
-				.toList();
+			List<CompletableFuture<Reply>> made = new ArrayList<>();
+			for (Map.Entry<String, ZnodeGrant> parent : above.entrySet()) {
+				made.add(ensure(parent.getKey(), parent.getValue()));
+			}
 			return commit(changes).thenApply((again) -> again.becauseOf(made));
 		});
 	}
@@ -194,8 +195,12 @@ public interface Znodes {
 	 * @return the reply to the last attempt
 	 */
 	default CompletableFuture<Reply> commitOrDelete(List<Op> changes, List<Op> deletes) {
-		return commit(changes)
-			.thenCompose((reply) -> reply.isOverQuota() ? commit(deletes) : CompletableFuture.completedFuture(reply));
+		return commit(changes).thenCompose((reply) -> {
+			if (reply.isOverQuota()) {
+				return commit(deletes);
+			}
+			return CompletableFuture.completedFuture(reply);
+		});
 	}
 
 	/**
@@ -223,8 +228,12 @@ public interface Znodes {
 		for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
 			above.add(create(path.substring(0, slash), new byte[0], grant, CreateMode.PERSISTENT));
 		}
-		return create(path, data, grant, CreateMode.PERSISTENT)
-			.thenApply((reply) -> (reply.outcome() == Outcome.EXISTS) ? Reply.done(List.of()) : reply.becauseOf(above));
+		return create(path, data, grant, CreateMode.PERSISTENT).thenApply((reply) -> {
+			if (reply.outcome() == Outcome.EXISTS) {
+				return Reply.done(List.of());
+			}
+			return reply.becauseOf(above);
+		});
 	}
 
 	/**
