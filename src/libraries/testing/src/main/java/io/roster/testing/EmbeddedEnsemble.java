@@ -13,7 +13,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.springframework.boot.SpringApplication;
 
 /**
- * The one ensemble of this JVM, which starts with the first use of this class.
+ * The single-member ZooKeeper ensemble that all tests in this JVM share. The ensemble
+ * starts when this class is first used.
  */
 final class EmbeddedEnsemble {
 
@@ -26,16 +27,20 @@ final class EmbeddedEnsemble {
 	private EmbeddedEnsemble() {
 	}
 
+	/**
+	 * Starts the ensemble and registers a shutdown handler that closes it.
+	 */
 	private static LocalEnsemble start() {
 		LocalEnsemble started = LocalEnsemble.start(1);
-		// After the contexts, which deregister when they close.
+		// Shutdown handlers run after the application contexts have closed and
+		// deregistered their instances.
 		SpringApplication.getShutdownHandlers().add(started::close);
 		return started;
 	}
 
 	/**
-	 * Makes a znode that nobody has used yet.
-	 * @return a connect string with this znode as its root
+	 * Creates a new, unused root znode.
+	 * @return a connect string that has the new znode as its chroot path
 	 */
 	static String newRoot() {
 		String root = "/test-" + roots.incrementAndGet();

@@ -16,8 +16,8 @@ import io.roster.locks.replica.ZooKeeperLocks;
 import org.springframework.boot.SpringApplication;
 
 /**
- * A lock service on the embedded ensemble: the product's own lock queues behind a small
- * HTTP server.
+ * A lock service for tests, which serves Roster's real lock queues from the embedded
+ * ensemble through a small HTTP server.
  */
 final class EmbeddedLockService {
 
@@ -27,9 +27,9 @@ final class EmbeddedLockService {
 	}
 
 	/**
-	 * Serves locks until the JVM ends.
-	 * @param connectString the ensemble that keeps the locks
-	 * @return the base URL
+	 * Starts a lock service that runs until the JVM shuts down.
+	 * @param connectString the connect string of the ensemble that stores the locks
+	 * @return the base URL of the service
 	 */
 	static String start(String connectString) {
 		Coordination coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
@@ -49,6 +49,9 @@ final class EmbeddedLockService {
 		return "http://127.0.0.1:" + server.getAddress().getPort();
 	}
 
+	/**
+	 * Creates an HTTP server that is bound to a free loopback port, without starting it.
+	 */
 	private static HttpServer listen() {
 		try {
 			return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -11,24 +11,24 @@ import org.springframework.test.context.TestPropertySource;
 
 /**
  * Starts a real ZooKeeper server and a real lock service for a {@code @SpringBootTest},
- * inside the JVM of the test. The test needs no properties for them.
+ * inside the test's JVM. The test does not need to set any properties for them.
  * <p>
  * The ZooKeeper server starts when the first application context reads its address, and
- * stops with the JVM. Its data is in a temporary folder. The lock service starts only if
- * the application has a {@code LockClient}.
+ * stops with the JVM. Its data is stored in a temporary directory. The lock service
+ * starts only if the application has a {@code LockClient}.
  * <p>
- * Each application context has its own data: its own root znode and its own lock service.
- * So it does not see the instances, the configuration and the locks of other test
- * classes.
+ * Each application context has its own root znode and its own lock service, so it does
+ * not see the instances, configuration or locks of other contexts.
  * <p>
- * The addresses replace those in configuration files. Properties that the test itself
- * sets have priority.
+ * The embedded addresses override those in configuration files. Properties that the test
+ * itself sets take precedence over both.
  * <p>
- * To start a second application that finds the tested one, copy the property
- * {@code spring.cloud.zookeeper.connect-string} from the environment of the tested one.
+ * To start a second application that discovers the application under test, copy the
+ * {@code spring.cloud.zookeeper.connect-string} property from the environment of the
+ * application under test.
  * <p>
- * To replace services that the tested application calls, use {@link TestServices}. To
- * push a value, use {@link TestConfig}.
+ * Use {@link TestServices} to replace the services that the application calls, and
+ * {@link TestConfig} to push configuration values.
  */
 @Documented
 @Inherited

@@ -17,9 +17,12 @@ import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Sets the properties of a context whose test is {@link EmbeddedRoster}. Runs before the
- * configuration files are read, because {@code spring.config.import=zookeeper:} connects
- * meanwhile. What the test itself sets wins; configuration files do not.
+ * Adds the properties of the embedded servers to the environment of an
+ * {@link EmbeddedRoster} test. These properties override configuration files, but not the
+ * properties that the test itself sets.
+ * <p>
+ * This post-processor runs before the configuration files are loaded, because
+ * {@code spring.config.import=zookeeper:} connects to ZooKeeper during that step.
  */
 @Order(ConfigDataEnvironmentPostProcessor.ORDER - 1)
 final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostProcessor {
@@ -29,7 +32,8 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		MutablePropertySources sources = environment.getPropertySources();
-		// The threads of a member would keep the build's process alive.
+		// Start nothing during AOT processing: the threads of the ZooKeeper server would
+		// keep the build process alive.
 		boolean processing = Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
 		if (!processing && environment.getProperty(ENABLED, boolean.class, false)
 				&& !sources.contains(LazyProperties.NAME)) {
@@ -38,20 +42,25 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 		}
 	}
 
+	/**
+	 * Returns the value suppliers of the test properties, by property name. The suppliers
+	 * of the ZooKeeper and lock service addresses start their servers on first use.
+	 */
 	private static Map<String, Supplier<String>> properties() {
 		Supplier<String> ensemble = SingletonSupplier.of(EmbeddedEnsemble::newRoot);
 		return Map.of("spring.cloud.zookeeper.connect-string", ensemble,
 				"spring.cloud.zookeeper.discovery.instance-host", () -> "127.0.0.1",
-				// nobody calls an application whose test has ended
+				// No drain is needed, because an application receives no calls after its
+				// test has ended.
 				"roster.discovery.drain-grace", () -> "0s", "roster.locks.client.urls",
 				SingletonSupplier.of(() -> EmbeddedLockService.start(ensemble.get())),
-				// the member tells its whole configuration
+				// The ZooKeeper server would otherwise log its entire configuration.
 				"logging.level.org.apache.zookeeper", () -> "warn");
 	}
 
 	/**
-	 * Properties whose values are made when somebody asks for them: an application
-	 * without discovery starts no ensemble.
+	 * A property source that computes its values on demand, so that an application
+	 * without discovery does not start an ensemble.
 	 */
 	private static final class LazyProperties extends EnumerablePropertySource<Map<String, Supplier<String>>> {
 

@@ -31,8 +31,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Serves the calls of a lock client with the routes, fields and answers of the lock
- * service. Asks for no credentials.
+ * An HTTP handler that serves the requests of a lock client, with the same routes, fields
+ * and responses as the lock service. No authentication is required.
  */
 record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 
@@ -42,7 +42,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 		.build();
 
-	/** Blocks while a call waits for its lock. */
+	/**
+	 * Executes a request and sends the JSON response. Blocks while the request is waiting
+	 * for its lock.
+	 */
 	@Override
 	public void handle(HttpExchange exchange) throws IOException {
 		try (exchange) {
@@ -56,6 +59,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		}
 	}
 
+	/**
+	 * Parses and executes a request, and returns the response to send. An unknown route,
+	 * malformed JSON or any other failure results in an error response.
+	 */
 	private Answer answer(HttpExchange exchange) {
 		String method = exchange.getRequestMethod();
 		String path = exchange.getRequestURI().getRawPath();
@@ -79,11 +86,19 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		}
 	}
 
+	/**
+	 * Maps an exception to an error response, falling back to an internal error for an
+	 * unexpected exception.
+	 */
 	private static Answer failed(Throwable cause) {
 		Answer known = LeaseAnswers.failed(cause);
 		return (known != null) ? known : LockProblem.INTERNAL_ERROR.because(cause.toString());
 	}
 
+	/**
+	 * Performs the acquisition, renewal or release that the route specifies, and waits
+	 * for its result.
+	 */
 	private Answer call(LeaseRoute route, JsonNode body) {
 		Answer answer = switch (route.type()) {
 			case ACQUIRE -> acquireOne(route, read(body, AcquireFields.class));
@@ -99,6 +114,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return acquire(fields.toRequest(names, LockNames.parseLease(route.lease()), null, null, DEFAULT_TTL));
 	}
 
+	/**
+	 * Acquires all locks named in the request body under one lease. Returns an error
+	 * response if the body is missing.
+	 */
 	private Answer acquireSeveral(JsonNode body) {
 		if (isMissing(body)) {
 			return LeaseAnswers.invalid("body", "The body is missing.");
@@ -119,10 +138,18 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return LeaseAnswers.renewed(this.locks.renew(claim, fields.fencingToken(), fields.parseEndAfter()).join());
 	}
 
+	/**
+	 * Creates a reference to an existing lease from the lock name and the lease id in the
+	 * route.
+	 */
 	private static Claim claim(LeaseRoute route) {
 		return new Claim(route.name(), LockNames.parseLease(route.lease()), null);
 	}
 
+	/**
+	 * Converts the request body to the given type, treating a missing body as an empty
+	 * JSON object.
+	 */
 	private static <T> T read(JsonNode body, Class<T> type) {
 		return json.treeToValue(isMissing(body) ? json.createObjectNode() : body, type);
 	}
@@ -131,6 +158,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return body.isMissingNode() || body.isNull();
 	}
 
+	/**
+	 * Sends an error as an {@code application/problem+json} response, with a
+	 * {@code Retry-After} header if the error specifies a delay.
+	 */
 	private static void refuse(HttpExchange exchange, Answer.Refusal refusal) throws IOException {
 		LockProblem problem = refusal.problem();
 		String fact = refusal.fact();
@@ -149,7 +180,8 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	private static void send(HttpExchange exchange, int status, String contentType, Object body) throws IOException {
 		byte[] bytes = json.writeValueAsBytes(body);
 		exchange.getResponseHeaders().set("Content-Type", contentType);
-		// On a connection that stays open, the body would wait for a delayed ACK.
+		// Close the connection, because on a persistent connection the body would wait
+		// for a delayed ACK.
 		exchange.getResponseHeaders().set("Connection", "close");
 		exchange.sendResponseHeaders(status, bytes.length);
 		exchange.getResponseBody().write(bytes);

@@ -19,10 +19,10 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pushes values to the tested application, as {@code roster config set} does. Inject this
- * bean into a test with {@link EmbeddedRoster}. The tested application needs
- * {@code spring.config.import=optional:zookeeper:}. A value stays for all tests that
- * share the application context.
+ * Pushes configuration values to the application under test, as {@code roster config set}
+ * does. Inject this bean into a test that is annotated with {@link EmbeddedRoster}. The
+ * application must set {@code spring.config.import=optional:zookeeper:}. A value remains
+ * in effect for all tests that share the application context.
  */
 public final class TestConfig {
 
@@ -30,6 +30,9 @@ public final class TestConfig {
 
 	private final CuratorFramework client;
 
+	/**
+	 * The path of the znode that contains the application's configuration.
+	 */
 	private final String context;
 
 	private final Optional<ImportedConfig> imported;
@@ -41,24 +44,32 @@ public final class TestConfig {
 	}
 
 	/**
-	 * Writes a value. Blocks until the application has taken it.
-	 * @param property such as {@code ride.price}
-	 * @param value the value
-	 * @throws IllegalStateException if the application refuses the value, uses another
-	 * one, or does not answer within 30 s
+	 * Sets a property, and blocks until the application has applied the value.
+	 * @param property the name of the property, such as {@code ride.price}
+	 * @param value the new value
+	 * @throws IllegalStateException if the application rejects the value, uses a
+	 * different value, or does not respond within 30 s
 	 */
 	public void set(String property, String value) {
 		push(property, value);
 	}
 
 	/**
-	 * Deletes a value, if there is one. Blocks and fails as {@link #set} does.
-	 * @param property such as {@code ride.price}
+	 * Deletes the pushed value of a property, if there is one, and blocks until the
+	 * application has applied the change.
+	 * @param property the name of the property, such as {@code ride.price}
+	 * @throws IllegalStateException in the same cases as {@link #set}
 	 */
 	public void unset(String property) {
 		push(property, null);
 	}
 
+	/**
+	 * Writes the property's znode, or deletes it if the value is {@code null}, and waits
+	 * for the application to report on the change.
+	 * @throws IllegalStateException if the write fails, no report arrives in time, or the
+	 * application does not apply the change
+	 */
 	private void push(String property, @Nullable String value) {
 		String path = this.context + "/" + property;
 		Optional<String> objection;
@@ -90,7 +101,11 @@ public final class TestConfig {
 		}
 	}
 
-	/** Returns why the application does not use the value of a znode. */
+	/**
+	 * Returns the reported reason why the application does not use the value of a znode:
+	 * the value was rejected, is overridden or requires a restart. Returns empty if the
+	 * report contains no such reason.
+	 */
 	private static Optional<String> objection(ReportOnConfig report, String path) {
 		for (Refused refused : report.refused()) {
 			if (path.equals(refused.context() + "/" + refused.property())) {
@@ -106,6 +121,11 @@ public final class TestConfig {
 		return Optional.empty();
 	}
 
+	/**
+	 * Polls ZooKeeper until the application reports that it has read its configuration at
+	 * the given revision or later, and returns that report.
+	 * @throws IllegalStateException if no such report appears within 30 seconds
+	 */
 	private ReportOnConfig awaitReport(long version) throws Exception {
 		long start = System.nanoTime();
 		while (System.nanoTime() - start < BOUND.toNanos()) {

@@ -11,9 +11,9 @@ import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
 
 /**
- * Registers services that the tested application calls, for example stubs on local ports.
- * Inject this bean into a test with {@link EmbeddedRoster}. The tested application needs
- * Roster's discovery.
+ * Registers services for the application under test to call, such as stubs on local
+ * ports. Inject this bean into a test that is annotated with {@link EmbeddedRoster}. The
+ * application must use Roster's service discovery.
  */
 public final class TestServices {
 
@@ -29,14 +29,15 @@ public final class TestServices {
 	}
 
 	/**
-	 * Registers an instance on a port of 127.0.0.1. Blocks until the tested application
-	 * can find the instance.
+	 * Registers an instance at 127.0.0.1 with the given port, and blocks until the
+	 * application under test has discovered it.
 	 * @param service the name of the service
 	 * @param port the port on which the instance listens
-	 * @return the registration; close it to deregister the instance. The end of the
-	 * application context also deregisters the instance
+	 * @return the registration, which can be closed to deregister the instance. The
+	 * instance is also deregistered when the application context closes
 	 * @throws java.util.concurrent.CompletionException if the registration takes longer
-	 * than 10 s, or the application does not find the instance within 10 s after that
+	 * than 10 s, or if the application does not discover the instance within a further 10
+	 * s
 	 */
 	public Registration register(String service, int port) {
 		Registration registration = this.registrar.register(service, InstanceData.at("127.0.0.1", port));

@@ -43,7 +43,10 @@ public final class TestServicesAutoConfiguration {
 				imported);
 	}
 
-	/** Registers the bean names of earlier releases as aliases, where they are free. */
+	/**
+	 * Creates a post-processor that registers the bean names of earlier releases as
+	 * aliases, unless those names are taken.
+	 */
 	@Bean
 	static BeanFactoryPostProcessor rosterTestAliases() {
 		return (beans) -> Map.of("rosterTestServices", "testServices", "rosterTestConfig", "testConfig")

@@ -1,5 +1,5 @@
 /**
- * Runs Roster in the tests of your own applications:
+ * Support for running Roster inside the tests of an application. Begin with
  * {@link io.roster.testing.EmbeddedRoster}.
  */
 @NullMarked

@@ -12,19 +12,19 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 
 /**
- * A ShedLock {@code LockProvider} that uses the lock service. The lock of a task is a
- * lease with the TTL {@code lockAtMostFor}. The client does not renew the lease.
+ * A ShedLock {@code LockProvider} backed by the lock service. The lock of a task is a
+ * lease whose TTL is {@code lockAtMostFor}. The client does not renew the lease.
  * <ul>
- * <li>{@code lockAtMostFor} must be from 1 s to 24 h, unless the lock service has other
- * limits. If the process dies, the lock ends after this time and two seconds at most.
- * <li>If the task ends before {@code lockAtLeastFor}, the lock stays until then, even if
- * the process has stopped.
- * <li>The clocks of the machines are not compared with each other.
- * <li>{@code extend} can make the TTL longer. If the new {@code lockAtMostFor} is
- * shorter, the TTL stays.
+ * <li>{@code lockAtMostFor} must be between 1 s and 24 h, unless the lock service is
+ * configured with other limits. If the process dies, the lock expires at most two seconds
+ * after this time.
+ * <li>If the task finishes before {@code lockAtLeastFor} has elapsed, the lock remains
+ * held until then, even if the process has stopped.
+ * <li>The clocks of different machines are never compared.
+ * <li>{@code extend} can increase the TTL. If the new {@code lockAtMostFor} is shorter,
+ * the TTL is unchanged.
  * </ul>
- * The locks are not reentrant. All methods may be called by several threads at the same
- * time.
+ * The locks are not reentrant. This class is thread-safe.
  */
 public final class RosterLockProvider implements ExtensibleLockProvider {
 
@@ -33,8 +33,10 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	private final AcquireOptions options;
 
 	/**
-	 * Creates a provider. The lock service shows the owner of the client as the holder.
-	 * @param client calls the lock service. The provider never closes the client
+	 * Creates a provider. The lock service reports the client's owner as the holder of
+	 * the locks.
+	 * @param client the client used to call the lock service; never closed by the
+	 * provider
 	 */
 	public RosterLockProvider(LockClient client) {
 		this.client = client;
@@ -42,16 +44,17 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	}
 
 	/**
-	 * Acquires the lock of a task if it is free now. Blocks until a replica answers, at
-	 * most for the {@linkplain io.roster.locks.client.LockClientBuilder#patience
-	 * patience} of the client.
+	 * Acquires the lock of a task if it is currently free. Blocks until a replica
+	 * responds, at most for the
+	 * {@linkplain io.roster.locks.client.LockClientBuilder#patience patience} of the
+	 * client.
 	 * @param configuration the name of the lock, {@code lockAtMostFor} and
 	 * {@code lockAtLeastFor}
-	 * @return the lock, or empty if it is not free, or if the client
-	 * {@linkplain LockClient#standBy() stands by}
+	 * @return the lock, or empty if the lock is busy or the client is in
+	 * {@linkplain LockClient#standBy() standby mode}
 	 * @throws io.roster.locks.client.LockException if the lock service rejects the
-	 * request or cannot be reached. ShedLock then does not run the task
-	 * @throws LockException if the thread is interrupted. The interrupt flag stays set
+	 * request or cannot be reached, in which case ShedLock does not run the task
+	 * @throws LockException if the thread is interrupted. The interrupt flag remains set
 	 */
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {

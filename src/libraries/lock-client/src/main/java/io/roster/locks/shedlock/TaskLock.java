@@ -10,7 +10,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 
 /**
- * The lock of a task, until ShedLock releases or extends the lock.
+ * Adapts a {@link HeldLock} to ShedLock's {@link SimpleLock}, and keeps the lock for at
+ * least {@code lockAtLeastFor}. An instance is valid until ShedLock releases or extends
+ * the lock.
  */
 final class TaskLock extends AbstractSimpleLock {
 
@@ -27,6 +29,10 @@ final class TaskLock extends AbstractSimpleLock {
 		this.held.close();
 	}
 
+	/**
+	 * Extends the lease to the new {@code lockAtMostFor}.
+	 * @return a new lock for the same lease, or empty if the lease has been lost
+	 */
 	@Override
 	protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
 		try {

@@ -1,7 +1,7 @@
 /**
- * A ShedLock {@code LockProvider} that uses the lock service. A scheduled task then runs
- * on one machine at a time. This package needs {@code shedlock-core}, and must not depend
- * on Spring. Begin with {@code RosterLockProvider}.
+ * A ShedLock {@code LockProvider} backed by the lock service, which lets a scheduled task
+ * run on only one machine at a time. This package requires {@code shedlock-core} and must
+ * not depend on Spring. Begin with {@code RosterLockProvider}.
  */
 @NullMarked
 package io.roster.locks.shedlock;

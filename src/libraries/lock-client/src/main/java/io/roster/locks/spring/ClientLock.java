@@ -20,8 +20,8 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.util.CheckedCallable;
 
 /**
- * A lock of the lock service, together with a local lock. The local lock makes it
- * reentrant, and knows the thread that holds it.
+ * A {@link RosterLock} that combines a lease from the lock service with a local lock. The
+ * local lock provides reentrancy and tracks the holding thread.
  */
 final class ClientLock implements RosterLock {
 
@@ -29,13 +29,15 @@ final class ClientLock implements RosterLock {
 
 	private final String name;
 
-	// Fair, as the queue of the lock service is.
+	// Fair, like the queue of the lock service.
 	private final ReentrantLock local = new ReentrantLock(true);
 
-	// Guarded by local.
+	// Guarded by the local lock.
 	private @Nullable HeldLock held;
 
-	/** Has this lock while it is held. */
+	/**
+	 * The registry's set of held locks, which contains this lock while it is held.
+	 */
 	private final Set<ClientLock> allHeld;
 
 	ClientLock(LockClient client, String name, Set<ClientLock> allHeld) {
@@ -51,7 +53,8 @@ final class ClientLock implements RosterLock {
 
 	@Override
 	public void lock(Duration ttl) {
-		// Before the local lock: invalid options must not leave it locked.
+		// Validate the options first, so that a failure does not leave the local lock
+		// held.
 		AcquireOptions options = options(AcquireOptions.FOREVER, ttl);
 		this.local.lock();
 		acquireUninterruptibly(options);
@@ -87,23 +90,45 @@ final class ClientLock implements RosterLock {
 		return acquire(options.withMaxWait(Duration.ofNanos(left)));
 	}
 
+	/**
+	 * Returns the client's default options with the given wait and TTL, and with the
+	 * current thread as the owner.
+	 */
 	private AcquireOptions options(Duration maxWait, Duration ttl) {
 		Thread thread = Thread.currentThread();
-		// Each thread is an owner, so that the search for deadlocks can tell them apart.
+		// Each thread is a separate owner, so that deadlock detection can distinguish
+		// threads.
 		return this.client.defaults()
 			.withMaxWait(maxWait)
 			.withTtl(ttl)
 			.withOwner(this.client.owner() + "/" + thread.getName() + "#" + thread.getId());
 	}
 
+	/**
+	 * Acquires the lease, waiting interruptibly, and returns whether it is held. The
+	 * caller must hold the local lock, which is released on failure.
+	 */
 	private boolean acquire(AcquireOptions options) throws InterruptedException {
 		return enter(() -> this.client.tryAcquire(this.name, options));
 	}
 
+	/**
+	 * Acquires the lease like {@link #acquire}, but keeps waiting if the thread is
+	 * interrupted.
+	 */
 	private boolean acquireUninterruptibly(AcquireOptions options) {
 		return enter(() -> acquired(this.client.tryAcquireAsync(this.name, options)));
 	}
 
+	/**
+	 * Completes an acquisition after the thread has taken the local lock. Requests the
+	 * lease unless the thread already holds it, and records this lock as held. Releases
+	 * the local lock on failure.
+	 * @param acquiring the callback that requests the lease
+	 * @return whether the thread now holds the lock
+	 * @throws CannotAcquireLockException if the request fails, or if the thread re-enters
+	 * a lock that it has lost
+	 */
 	private <E extends Exception> boolean enter(CheckedCallable<Optional<HeldLock>, E> acquiring) throws E {
 		boolean entered = false;
 		try {
@@ -126,6 +151,11 @@ final class ClientLock implements RosterLock {
 		}
 	}
 
+	/**
+	 * Returns whether the current thread already holds the lease from an earlier
+	 * acquisition.
+	 * @throws IllegalStateException if that lease has been lost
+	 */
 	private boolean isReentered() {
 		HeldLock current = this.held;
 		if (this.local.getHoldCount() == 1 || current == null) {
@@ -137,7 +167,10 @@ final class ClientLock implements RosterLock {
 		return true;
 	}
 
-	/** Waits for a lock. An interrupt does not end the wait. */
+	/**
+	 * Waits uninterruptibly for the result of an acquisition, and rethrows the cause of a
+	 * failure as an unchecked exception.
+	 */
 	private static Optional<HeldLock> acquired(CompletableFuture<Optional<HeldLock>> acquisition) {
 		try {
 			return acquisition.join();
@@ -169,6 +202,12 @@ final class ClientLock implements RosterLock {
 		}
 	}
 
+	/**
+	 * Returns the lease that the current thread has acquired, even if it has since been
+	 * lost.
+	 * @throws IllegalMonitorStateException if the current thread has not acquired this
+	 * lock
+	 */
 	private HeldLock requireHeld() {
 		HeldLock current = this.local.isHeldByCurrentThread() ? this.held : null;
 		if (current == null) {
@@ -179,8 +218,9 @@ final class ClientLock implements RosterLock {
 	}
 
 	/**
-	 * Renews the lease.
-	 * @param ttl the TTL that the lease must have; {@code null} for any
+	 * Renews the lease that the current thread holds.
+	 * @param ttl the expected TTL of the lease, or {@code null} to accept any TTL
+	 * @throws UnsupportedOperationException if the lease has a different TTL
 	 */
 	void renew(@Nullable Duration ttl) {
 		HeldLock current = requireHeld();
@@ -208,12 +248,18 @@ final class ClientLock implements RosterLock {
 		return requireHeld().fencingToken();
 	}
 
+	/**
+	 * Throws an {@link UnsupportedOperationException}, because a distributed lock has no
+	 * conditions.
+	 */
 	@Override
 	public Condition newCondition() {
 		throw new UnsupportedOperationException("a distributed lock has no conditions");
 	}
 
-	/** Whether a thread holds this lock or waits for it. */
+	/**
+	 * Returns whether a thread of this process holds this lock or is waiting for it.
+	 */
 	boolean isUsed() {
 		return this.local.isLocked() || this.local.hasQueuedThreads();
 	}

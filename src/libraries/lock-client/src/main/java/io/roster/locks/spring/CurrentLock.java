@@ -4,9 +4,9 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.spring.withlock.LockedCall;
 
 /**
- * The lock of the {@link WithLock} method that runs on this thread. Operators of a
- * publisher and coroutines find it in Reactor's context, by the key
- * {@code HeldLock.class}.
+ * Provides access to the lock of the {@link WithLock} method that is running on the
+ * current thread. Reactive operators and coroutines find the lock in Reactor's context
+ * instead, under the key {@code HeldLock.class}.
  */
 public final class CurrentLock {
 
@@ -14,10 +14,10 @@ public final class CurrentLock {
 	}
 
 	/**
-	 * Returns the lock of the innermost method; of several locks, the first. Do not close
-	 * it.
-	 * @return the lock, with its fencing token
-	 * @throws IllegalStateException if no such method runs on this thread
+	 * Returns the lock of the innermost {@link WithLock} method, or its first lock if the
+	 * method declares several. Do not close the returned lock.
+	 * @return the lock, which provides the fencing token
+	 * @throws IllegalStateException if no such method is running on the current thread
 	 */
 	public static HeldLock get() {
 		return LockedCall.current().firstLock();

@@ -3,12 +3,12 @@ package io.roster.locks.spring;
 import java.util.Set;
 
 /**
- * An application event: the application's own ZooKeeper connection is suspended, or its
- * session is lost, while the {@code LockRegistry} holds locks by this connection.
+ * Event published when the application's own ZooKeeper connection is suspended, or its
+ * session is lost, while the {@code LockRegistry} holds locks through that connection.
  * <p>
- * Roster publishes one event when the connection is suspended, and one when the session
- * is lost. It publishes none if no lock is held. The listeners run on Curator's thread
- * for the state of the connection, so they must not block.
+ * Roster publishes one event when the connection is suspended and another when the
+ * session is lost. No event is published if no lock is held. Listeners run on Curator's
+ * connection state thread, so they must not block.
  *
  * @param state whether the locks may still be held
  * @param locks the names of the locks that were held
@@ -16,24 +16,28 @@ import java.util.Set;
 public record HeldLocksInDoubt(State state, Set<String> locks) {
 
 	/**
-	 * Creates an event with a copy of the names.
+	 * Creates an event with a copy of the given lock names.
+	 * @param state whether the locks may still be held
+	 * @param locks the names of the locks that were held
 	 */
 	public HeldLocksInDoubt {
 		locks = Set.copyOf(locks);
 	}
 
 	/**
-	 * Whether the locks may still be held.
+	 * The state of the connection, which determines whether the locks may still be held.
 	 */
 	public enum State {
 
 		/**
-		 * The connection is suspended. The locks are held until the session expires. The
-		 * application cannot see when that happens.
+		 * The connection is suspended. The locks remain held until the session expires,
+		 * but the application cannot detect when that happens.
 		 */
 		SUSPENDED,
 
-		/** The session has expired. Other processes can hold the locks now. */
+		/**
+		 * The session has expired. Other processes may now hold the locks.
+		 */
 		LOST
 
 	}

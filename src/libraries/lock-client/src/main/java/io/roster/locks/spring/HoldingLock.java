@@ -8,7 +8,8 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that is in the map of held locks while a thread holds it.
+ * A {@link Lock} decorator that registers itself in a shared map of held locks for as
+ * long as a thread holds it.
  */
 final class HoldingLock implements Lock {
 
@@ -51,6 +52,13 @@ final class HoldingLock implements Lock {
 		return countIf(this.delegate.tryLock(time, unit));
 	}
 
+	/**
+	 * Records a successful acquisition: marks the current thread as the holder, and
+	 * increments the hold counts of this object and of the shared map.
+	 * @param locked whether the delegate was acquired; nothing is recorded if
+	 * {@code false}
+	 * @return the given flag
+	 */
 	private boolean countIf(boolean locked) {
 		if (locked) {
 			this.holder = Thread.currentThread();
@@ -61,8 +69,9 @@ final class HoldingLock implements Lock {
 	}
 
 	/**
-	 * Releases the lock.
-	 * @throws IllegalMonitorStateException if this thread does not hold it
+	 * Decrements the hold counts and releases the delegate. The last release removes the
+	 * lock from the shared map.
+	 * @throws IllegalMonitorStateException if the current thread does not hold the lock
 	 */
 	@Override
 	public void unlock() {
@@ -70,7 +79,8 @@ final class HoldingLock implements Lock {
 			throw new IllegalMonitorStateException(
 					"lock " + this.name + " is not held by thread " + Thread.currentThread().getName());
 		}
-		// Before the release: afterwards, another thread may hold the lock.
+		// Update the counts first, because another thread may hold the lock after the
+		// release.
 		this.count--;
 		if (this.count == 0) {
 			this.holder = null;
@@ -91,7 +101,8 @@ final class HoldingLock implements Lock {
 	}
 
 	/**
-	 * A held lock. A thread can hold it several times, by several objects.
+	 * A held lock and its total hold count. A thread can acquire the same lock several
+	 * times, through different {@link HoldingLock} objects.
 	 */
 	record Hold(HoldingLock lock, int count) {
 	}

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
 
 /**
- * Spring Integration's registry, with a list of the held locks. So a held lock is never
- * removed from the cache (Spring Integration's issue 11113), and listeners learn when the
- * connection is lost.
+ * A {@link ZookeeperLockRegistry} that tracks which locks are held. This ensures that a
+ * held lock is never evicted from the cache (Spring Integration's issue 11113), and
+ * allows listeners to be notified when the connection is lost.
  */
 final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
@@ -34,7 +34,8 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	private final ConnectionStateListener listener = (connection, state) -> onChange(state);
 
 	/**
-	 * Creates a registry. Closing the registry does not close the client.
+	 * Creates a registry and starts to listen for connection state changes. Destroying
+	 * the registry does not close the client.
 	 */
 	HoldingZookeeperLockRegistry(CuratorFramework client, String root, Consumer<HeldLocksInDoubt> doubts) {
 		super(client, new QueuePath(root));
@@ -43,6 +44,11 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		client.getConnectionStateListenable().addListener(this.listener);
 	}
 
+	/**
+	 * Returns the held lock with the given name, or a new tracking decorator for Spring
+	 * Integration's lock if it is not held.
+	 * @throws IllegalArgumentException if the key is not a {@code String}
+	 */
 	@Override
 	public Lock obtain(Object lockKey) {
 		if (!(lockKey instanceof String name)) {
@@ -52,10 +58,17 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		return (hold != null) ? hold.lock() : new HoldingLock(name, super.obtain(name), this.held);
 	}
 
+	/**
+	 * Returns a sorted copy of the names of the held locks.
+	 */
 	Set<String> heldLocks() {
 		return new TreeSet<>(this.held.keySet());
 	}
 
+	/**
+	 * Logs a connection state change, and publishes {@link HeldLocksInDoubt} if the
+	 * connection is suspended or lost. Does nothing if no lock is held.
+	 */
 	private void onChange(ConnectionState state) {
 		Set<String> names = heldLocks();
 		if (names.isEmpty()) {
@@ -80,7 +93,10 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		super.destroy();
 	}
 
-	/** Returns the same znode for a lock as the lock service. */
+	/**
+	 * Maps a lock name to the same znode that the lock service uses for it. Rejects an
+	 * invalid root path and empty names.
+	 */
 	private record QueuePath(String root) implements KeyToPathStrategy {
 
 		private QueuePath {
@@ -98,7 +114,10 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 			return this.root + "/" + LockNames.stored(key);
 		}
 
-		/** The number of names has no limit, so unused locks may leave the cache. */
+		/**
+		 * Returns {@code false}: the number of lock names is unlimited, so unused locks
+		 * may be evicted from the cache.
+		 */
 		@Override
 		public boolean bounded() {
 			return false;

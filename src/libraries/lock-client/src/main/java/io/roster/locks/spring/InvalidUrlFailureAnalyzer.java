@@ -6,7 +6,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Names the property to correct if the URL of the lock service is invalid.
+ * A failure analyzer that points to the property to correct when a URL of the lock
+ * service is invalid.
  */
 final class InvalidUrlFailureAnalyzer extends AbstractFailureAnalyzer<InvalidUrlException> {
 

@@ -9,8 +9,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Lets each {@link LockClient} of an instance in a lane stand by. A laptop or a canary
- * must not take the nightly job away from the normal instances.
+ * A {@link BeanPostProcessor} that puts every {@link LockClient} into standby mode if the
+ * instance runs in a lane, unless {@code roster.locks.client.lead-in-lane} is enabled.
+ * This prevents a developer's laptop or a canary from taking over the leadership and the
+ * scheduled tasks of the regular instances.
  */
 final class LaneStandby implements BeanPostProcessor {
 

@@ -35,6 +35,10 @@ public final class LeaderElectionAutoConfiguration {
 	@ConditionalOnClass(MeterBinder.class)
 	static class MetricsConfiguration {
 
+		/**
+		 * Creates a binder that registers a gauge for each election, with the value 1
+		 * while this process is the leader and 0 otherwise.
+		 */
 		@Bean
 		MeterBinder rosterLeaderElectionMetrics(LeaderElections elections) {
 			return (registry) -> elections.locks()

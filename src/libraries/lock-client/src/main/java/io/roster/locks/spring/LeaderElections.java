@@ -14,12 +14,12 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The leader elections of this application: one for each name in
+ * Manages the leader elections of this application, one for each name in
  * {@code roster.locks.leader-election.locks}. The application takes part from the end of
- * its start until the beginning of its stop. It publishes the events
- * {@link LeadershipGranted} and {@link LeadershipRevoked}.
+ * its startup until the beginning of its shutdown. Changes are published as
+ * {@link LeadershipGranted} and {@link LeadershipRevoked} events.
  * <p>
- * All methods may be called by several threads at the same time.
+ * This class is thread-safe.
  */
 public final class LeaderElections implements SmartLifecycle {
 
@@ -43,18 +43,21 @@ public final class LeaderElections implements SmartLifecycle {
 	}
 
 	/**
-	 * Whether this application leads now. Does not call the lock service.
+	 * Returns whether this application is currently the leader. Does not call the lock
+	 * service.
 	 * @param lock the name of the election
-	 * @return {@code false} also if the application does not take part in this election
+	 * @return {@code true} if this application is the leader, or {@code false} if it is
+	 * not or does not take part in the election
 	 */
 	public boolean isLeader(String lock) {
 		return leadership(lock).isPresent();
 	}
 
 	/**
-	 * Returns the leadership of this application, with its fencing token.
+	 * Returns the current leadership of this application, which provides the fencing
+	 * token.
 	 * @param lock the name of the election
-	 * @return the leadership, or empty if this application does not lead
+	 * @return the leadership, or empty if this application is not the leader
 	 */
 	public Optional<Leadership> leadership(String lock) {
 		return this.running.stream()
@@ -84,7 +87,11 @@ public final class LeaderElections implements SmartLifecycle {
 		}
 	}
 
-	/** The client's threads are daemons, and an application may have no other thread. */
+	/**
+	 * Starts a non-daemon thread that keeps the JVM alive until {@link #stop()} is
+	 * called. The client's threads are daemons, and the application may have no other
+	 * thread.
+	 */
 	private void keepProcessAlive() {
 		CompletableFuture<Boolean> end = new CompletableFuture<>();
 		this.stopped = end;
@@ -106,12 +113,18 @@ public final class LeaderElections implements SmartLifecycle {
 		return !this.running.isEmpty();
 	}
 
-	/** Starts after all other beans, and stops before them. */
+	/**
+	 * Returns the highest phase, so that the elections start after all other beans and
+	 * stop before them.
+	 */
 	@Override
 	public int getPhase() {
 		return Integer.MAX_VALUE;
 	}
 
+	/**
+	 * A listener that publishes leadership changes as application events.
+	 */
 	private record Publishing(ApplicationEventPublisher events) implements LeadershipListener {
 
 		@Override

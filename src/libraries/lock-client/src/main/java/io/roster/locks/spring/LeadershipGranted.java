@@ -3,13 +3,12 @@ package io.roster.locks.spring;
 import io.roster.locks.client.Leadership;
 
 /**
- * An application event: this application leads now.
+ * Event published when this application becomes the leader.
  * <p>
- * The listeners run on the thread of the election, and must return soon. If a listener
- * throws an exception, the application gives up the leadership, and tries again after a
- * second.
+ * Listeners run on the election's thread and must return quickly. If a listener throws an
+ * exception, the application gives up the leadership and tries again after one second.
  *
- * @param leadership the new leadership, with its fencing token
+ * @param leadership the new leadership, which provides the fencing token
  */
 public record LeadershipGranted(Leadership leadership) {
 

@@ -3,15 +3,15 @@ package io.roster.locks.spring;
 import io.roster.locks.client.Leadership;
 
 /**
- * An application event: this application does not lead any more. It has lost or resigned
- * the leadership, or it stops.
+ * Event published when this application is no longer the leader, because it has lost the
+ * leadership, has resigned or is shutting down.
  * <p>
- * The listeners run on the thread of the election. Unless the leadership was lost, no
- * other process leads before the listeners have returned. A stop of the application waits
- * up to ten seconds for them.
+ * Listeners run on the election's thread. Unless the leadership was lost, no other
+ * process becomes the leader before the listeners have returned. On shutdown, the
+ * application waits up to ten seconds for them.
  *
- * @param leadership the leadership that has ended; {@link Leadership#loss()} says whether
- * it was lost, and why
+ * @param leadership the leadership that has ended; {@link Leadership#loss()} indicates
+ * whether and why it was lost
  */
 public record LeadershipRevoked(Leadership leadership) {
 

@@ -32,10 +32,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the {@link LockClient}, its health and
- * its metrics. For each lost lock, it publishes a {@link LostLock} as an application
- * event, on the client's thread for listeners. The client is closed with the application
- * context, after the beans that use the client.
+ * {@link AutoConfiguration Auto-configuration} for the {@link LockClient}, its health
+ * indicator and its metrics. Each lost lock is published as a {@link LostLock}
+ * application event on the client's listener thread. The client is closed with the
+ * application context, after the beans that use it.
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "roster.locks.client.enabled", matchIfMissing = true)
@@ -69,6 +69,11 @@ public final class LockClientAutoConfiguration {
 		return builder.build();
 	}
 
+	/**
+	 * Configures the builder with the SSL context of the named bundle, and with the
+	 * bundle's ciphers and protocols if it specifies any. The SSL context follows reloads
+	 * of the bundle.
+	 */
 	private static void useBundle(LockClientBuilder builder, String name, SslBundles bundles) {
 		FollowedBundle<SSLContext> contexts = FollowedBundle.of("roster.locks.client.ssl.bundle", name, bundles,
 				SslBundle::createSslContext);
@@ -79,17 +84,23 @@ public final class LockClientAutoConfiguration {
 		}
 	}
 
+	/**
+	 * Returns the default owner name, in the form {@code application@host:pid}.
+	 */
 	private static String defaultOwner(Environment environment) {
 		String application = environment.getProperty("spring.application.name", "application");
 		return application + "@" + host() + ":" + ProcessHandle.current().pid();
 	}
 
+	/**
+	 * Returns the local host name, or a placeholder if it cannot be resolved.
+	 */
 	private static String host() {
 		try {
 			return InetAddress.getLocalHost().getHostName();
 		}
 		catch (UnknownHostException ex) {
-			// The process id still tells the owners apart.
+			// The process id still distinguishes the owners.
 			return "unknown-host";
 		}
 	}
@@ -98,7 +109,10 @@ public final class LockClientAutoConfiguration {
 	@ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
 	static class HealthConfiguration {
 
-		/** The name has no prefix, because it names the health component. */
+		/**
+		 * Creates the health indicator. The bean name has no {@code roster} prefix,
+		 * because it determines the name of the health component.
+		 */
 		@Bean
 		@ConditionalOnMissingBean(name = "lockClientHealthIndicator")
 		@ConditionalOnEnabledHealthIndicator("lock-client")

@@ -3,16 +3,17 @@ package io.roster.locks.spring;
 import io.roster.locks.client.LockClientBuilder;
 
 /**
- * A bean of this type changes the auto-configured {@code LockClient}. It runs after the
- * properties were applied, so it can replace their values, for example with a token that
- * changes. Several customizers run in the order of {@code @Order}.
+ * Callback interface for beans that customize the auto-configured {@code LockClient}.
+ * Customizers run after the configuration properties have been applied, so they can
+ * override those values, for example to supply a rotating token. Multiple customizers are
+ * sorted by {@code @Order}.
  */
 @FunctionalInterface
 public interface LockClientBuilderCustomizer {
 
 	/**
-	 * Changes the settings of the client.
-	 * @param builder the builder of the client
+	 * Customizes the settings of the client.
+	 * @param builder the builder to customize
 	 */
 	void customize(LockClientBuilder builder);
 

@@ -6,10 +6,12 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * The health {@code lockClient}: {@code UP} if the lock service answered the last call,
- * otherwise {@code UNKNOWN}. It is never {@code DOWN}, because an outage of the lock
- * service must not take all its users out of service. Held locks stay held until their
- * deadline. Does not call the lock service.
+ * The {@code lockClient} health indicator. Reports {@code UP} if the lock service
+ * responded to the last call and {@code UNKNOWN} otherwise, along with the number of held
+ * locks. The check itself does not call the lock service.
+ * <p>
+ * The status is never {@code DOWN}, because an outage of the lock service must not take
+ * all its clients out of service. Held locks remain valid until their deadline.
  */
 final class LockClientHealthIndicator extends AbstractHealthIndicator {
 

@@ -19,8 +19,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;
 
 /**
- * The metrics of the lock client: the number of held locks, whether the lock service
- * answers, and the numbers of lost locks and of skipped occurrences by reason.
+ * A {@link MeterBinder} for the lock client. Exposes the number of held locks, whether
+ * the lock service is reachable, and counters of lost locks and skipped task occurrences,
+ * both tagged by reason.
  */
 final class LockClientMetrics implements MeterBinder {
 
@@ -59,6 +60,9 @@ final class LockClientMetrics implements MeterBinder {
 		this.tasks.ifAvailable((known) -> bindSkipped(known.skipped(), registry));
 	}
 
+	/**
+	 * Registers a counter of skipped task occurrences for each reason.
+	 */
 	private static void bindSkipped(SkippedOccurrences skipped, MeterRegistry registry) {
 		for (SkippedOccurrences.Reason reason : SkippedOccurrences.Reason.values()) {
 			FunctionCounter.builder("roster.locks.client.skipped", skipped, (counts) -> (double) counts.count(reason))

@@ -12,29 +12,30 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 
 /**
- * How the application calls the lock service.
+ * Configuration properties for the client of the lock service.
  *
- * @param enabled whether the application gets a LockClient
+ * @param enabled whether to create a LockClient
  * @param urls the base URLs of the replicas of the lock service, or of a load balancer in
  * front of them
- * @param owner the name that the lock service shows as the holder of a lock. By default
- * the name of the application, the host and the process id
+ * @param owner the name that the lock service shows as the holder of a lock. Defaults to
+ * the application name, the host and the process id
  * @param token the API key or JSON Web Token for the lock service. For a token that
  * changes, define a LockClientBuilderCustomizer
  * @param ssl the certificates for https URLs
- * @param ttl the time to live of a lease. When a holder dies, others wait for this time
- * and two seconds at most
+ * @param ttl the time to live of a lease. When a holder dies, waiters are blocked for at
+ * most this time plus two seconds
  * @param maxWait the maximum time to wait for a lock, if the caller does not specify one
- * @param onDeadlock what happens when an acquire would close a cycle of owners who wait
- * for each other: wait or refuse. With refuse, each thread that takes locks needs an
- * owner of its own. The locks of a LockRegistry have one
+ * @param onDeadlock what to do when a request for a lock would cause a deadlock between
+ * owners: wait or refuse. With refuse, each thread that acquires locks needs its own
+ * owner. A LockRegistry already uses one owner per thread
  * @param renewed whether held locks are renewed in the background
  * @param connectTimeout the maximum time to connect to a replica
- * @param answerTimeout the maximum time for the answer of a replica, in addition to the
- * requested wait
- * @param leadInLane whether an instance with roster.lane leads, and runs locked tasks
- * @param patience how long an acquire is repeated while no replica answers, if its own
- * wait is shorter
+ * @param answerTimeout the maximum time to wait for the response of a replica, in
+ * addition to the requested wait for the lock
+ * @param leadInLane whether an instance that sets roster.lane may become the leader and
+ * run locked tasks
+ * @param patience how long to retry a request for a lock while no replica responds.
+ * Applies if the requested wait is shorter
  */
 @ConfigurationProperties("roster.locks.client")
 record LockClientProperties(@DefaultValue("true") boolean enabled,

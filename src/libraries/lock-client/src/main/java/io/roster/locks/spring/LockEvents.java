@@ -14,9 +14,9 @@ import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
 /**
- * Publishes application events about locks to all listeners. Spring's own publisher stops
- * at the first listener that throws an exception. Then other listeners would not learn
- * that their lock is lost.
+ * Publishes lock events to all application listeners, even if some of them fail. Spring's
+ * own publisher stops at the first listener that throws an exception, so the remaining
+ * listeners would not be notified that their lock is lost.
  */
 final class LockEvents {
 
@@ -29,11 +29,11 @@ final class LockEvents {
 	}
 
 	/**
-	 * Calls all listeners of the application. If the application stops meanwhile, its
-	 * listeners may be gone.
-	 * @param event the event
-	 * @throws IllegalStateException if a listener throws an exception, after all were
-	 * called. The first exception is the cause, the others are suppressed
+	 * Publishes an event to all listeners. If the application context has been closed in
+	 * the meantime, its listeners may no longer exist, so a failure is only logged.
+	 * @param event the event to publish
+	 * @throws IllegalStateException if a listener fails, after all listeners have been
+	 * called. The first exception is the cause, and the others are suppressed
 	 */
 	void publish(Object event) {
 		try {
@@ -47,6 +47,10 @@ final class LockEvents {
 		}
 	}
 
+	/**
+	 * Calls every listener of the context and of its ancestors, and then throws an
+	 * {@link IllegalStateException} if any of them failed.
+	 */
 	private void callAll(Object event) {
 		List<Throwable> failures = new ArrayList<>();
 		for (ApplicationContext each = this.context; each != null; each = each.getParent()) {

@@ -17,9 +17,9 @@ import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for Spring Integration's
- * {@link LockRegistry}, with locks of the lock service. It comes last, so that it does
- * not replace the lock store of another library.
+ * {@link AutoConfiguration Auto-configuration} for a Spring Integration
+ * {@link LockRegistry} backed by the lock service. This auto-configuration is applied
+ * last, so that it does not replace the lock store of another library.
  */
 @AutoConfiguration(after = { LockClientAutoConfiguration.class, ZookeeperLockRegistryAutoConfiguration.class })
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

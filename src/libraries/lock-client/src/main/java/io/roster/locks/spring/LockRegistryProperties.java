@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The {@code LockRegistry} for Spring Integration.
+ * Configuration properties for Spring Integration's {@code LockRegistry}.
  *
  * @param registry how the LockRegistry takes locks: http for the lock service, zookeeper
  * for the application's own ZooKeeper connection. By default zookeeper if the application

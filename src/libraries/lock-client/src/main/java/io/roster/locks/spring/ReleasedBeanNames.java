@@ -9,8 +9,9 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.StringUtils;
 
 /**
- * Gives Roster's beans the names of earlier releases, where these are free. The name with
- * the prefix stays as an alias. An alias alone would not do for a released name, because
+ * Re-registers Roster's beans under the unprefixed names that earlier releases used,
+ * unless those names are taken. The name with the {@code roster} prefix remains as an
+ * alias. Registering the earlier name as a mere alias would not be enough, because
  * {@code @MockitoBean} replaces a bean by the name of its definition.
  */
 final class ReleasedBeanNames implements ImportBeanDefinitionRegistrar {

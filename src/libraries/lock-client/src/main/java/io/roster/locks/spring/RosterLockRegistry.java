@@ -14,12 +14,12 @@ import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
- * A {@code LockRegistry} for Spring Integration, with locks of the lock service. The key
- * of a lock is its name, a {@code String}. The client renews held locks in the
+ * A Spring Integration {@code LockRegistry} backed by the lock service. The key of a lock
+ * is its name and must be a {@code String}. The client renews held locks in the
  * background, so the registry needs no scheduler.
  * <p>
- * The registry forgets a lock that nobody holds or refers to. All methods may be called
- * by several threads at the same time.
+ * A lock that is neither held nor referenced is dropped from the registry's cache. This
+ * class is thread-safe.
  */
 public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLock>, RenewableLockRegistry<RosterLock> {
 
@@ -29,12 +29,16 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 
 	private final ReferenceQueue<ClientLock> forgotten = new ReferenceQueue<>();
 
-	/** A holder need not refer to its lock: it may obtain it again to unlock it. */
+	/**
+	 * Strong references to the held locks. A holder need not keep a reference to its
+	 * lock, because it may obtain the lock again in order to unlock it.
+	 */
 	private final Set<ClientLock> held = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates a registry.
-	 * @param client calls the lock service. The registry never closes the client
+	 * @param client the client used to call the lock service; never closed by the
+	 * registry
 	 */
 	public RosterLockRegistry(LockClient client) {
 		this.client = client;
@@ -45,6 +49,11 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 		return known(lockKey);
 	}
 
+	/**
+	 * Returns the cached lock for the given key, creating it if necessary, and records
+	 * the time of the access. Also purges the entries of garbage-collected locks.
+	 * @throws IllegalArgumentException if the key is not a non-empty {@code String}
+	 */
 	private ClientLock known(Object lockKey) {
 		if (!(lockKey instanceof String name) || name.isEmpty()) {
 			throw new IllegalArgumentException("the key of a lock is its name, a String, not '" + lockKey + "'");
@@ -70,8 +79,9 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	/**
 	 * Renews a lock that the current thread holds. The TTL of a lock cannot be changed.
 	 * @param lockKey the name of the lock
-	 * @param ttl the TTL with which the lock was acquired; {@code null} for any
-	 * @throws UnsupportedOperationException if the lock has another TTL
+	 * @param ttl the TTL with which the lock was acquired, or {@code null} to accept any
+	 * TTL
+	 * @throws UnsupportedOperationException if the lock has a different TTL
 	 */
 	@Override
 	public void renewLock(Object lockKey, @Nullable Duration ttl) {
@@ -79,9 +89,9 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	}
 
 	/**
-	 * Removes the locks that were not obtained for some time. Locks that a thread holds
-	 * or waits for stay.
-	 * @param age the time in milliseconds
+	 * Removes from the cache the locks that have not been obtained within the given time.
+	 * Locks that a thread holds or is waiting for are retained.
+	 * @param age the maximum time since a lock was last obtained, in milliseconds
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {
@@ -90,6 +100,9 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 		this.locks.values().removeIf((known) -> now - known.obtainedAt > nanos && !known.isUsed());
 	}
 
+	/**
+	 * A cache entry that references a lock weakly and records when it was last obtained.
+	 */
 	private static final class Known extends WeakReference<ClientLock> {
 
 		private final String name;
@@ -101,11 +114,18 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 			this.name = name;
 		}
 
+		/**
+		 * Returns whether the lock still exists and a thread holds it or is waiting for
+		 * it.
+		 */
 		boolean isUsed() {
 			ClientLock lock = get();
 			return lock != null && lock.isUsed();
 		}
 
+		/**
+		 * Records that the lock has just been obtained, and returns this entry.
+		 */
 		Known usedNow() {
 			this.obtainedAt = System.nanoTime();
 			return this;

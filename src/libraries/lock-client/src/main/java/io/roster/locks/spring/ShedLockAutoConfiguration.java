@@ -18,9 +18,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for a ShedLock {@link LockProvider} that
- * uses the lock service, unless the application defines a {@code LockProvider} itself. It
- * comes last, so that it does not replace the lock store of another library.
+ * {@link AutoConfiguration Auto-configuration} for a ShedLock {@link LockProvider} backed
+ * by the lock service, unless the application defines its own {@code LockProvider}. This
+ * auto-configuration is applied last, so that it does not replace the lock store of
+ * another library.
  */
 @AutoConfiguration(after = LockClientAutoConfiguration.class)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

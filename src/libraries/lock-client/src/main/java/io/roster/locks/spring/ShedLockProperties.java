@@ -4,10 +4,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The ShedLock {@code LockProvider} that uses the lock service.
+ * Configuration properties for the ShedLock {@code LockProvider}.
  *
- * @param enabled whether the application gets a ShedLock LockProvider, if it defines none
- * itself
+ * @param enabled whether to create a ShedLock LockProvider if the application does not
+ * define one
  */
 @ConfigurationProperties("roster.locks.shedlock")
 record ShedLockProperties(@DefaultValue("true") boolean enabled) {

@@ -17,17 +17,21 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Keeps the lock client open until the executors are destroyed. An executor may await its
- * tasks then, and the tasks need their locks.
+ * Adjusts the destruction order of beans so that the lock client stays open until all
+ * executors have been destroyed. An executor may wait for its tasks during destruction,
+ * and those tasks need their locks.
  * <p>
- * Spring destroys beans in the reverse order of their creation, but the dependents of a
- * bean first. If only the executors were dependents, they would end before beans whose
- * destroy methods still submit tasks. So all beans since the first executor become
- * dependents, in the order in which Spring would destroy them.
+ * Spring destroys beans in reverse order of creation, except that the dependents of a
+ * bean are destroyed first. If only the executors were registered as dependents, they
+ * would be destroyed before beans whose destroy methods still submit tasks. Therefore the
+ * first executor and all beans created after it are registered as dependents, in the
+ * order in which Spring would destroy them.
  */
 final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 
-	/** These beans have the client also in an application that takes no lock. */
+	/**
+	 * The beans that depend on the client even if the application never acquires a lock.
+	 */
 	private static final List<String> PASSIVE_BEANS = List.of("lockClientHealthIndicator", "rosterLeaderElections",
 			"rosterLockRegistry");
 
@@ -43,12 +47,19 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 		this.usage = usage;
 	}
 
+	/**
+	 * Registers the first executor and all later singletons as dependents of the
+	 * {@code rosterWithLockCalls} bean, which is closed before the client. Leaves out
+	 * that bean's own dependencies. Does nothing if another context is closing or the
+	 * application uses no locks.
+	 */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (!event.getApplicationContext().equals(this.context) || !usesLocks()) {
 			return;
 		}
-		// A queued task may make the first call, when Spring creates no more beans.
+		// Create the bean now: a queued task may make the first locked call at a time
+		// when Spring no longer creates beans.
 		String calls = definitionName("rosterWithLockCalls");
 		this.beans.getBean(calls);
 		Set<String> neededByClient = new HashSet<>();
@@ -65,6 +76,11 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 		return false;
 	}
 
+	/**
+	 * Returns whether the application has a unique lock client and uses it: there is a
+	 * {@link WithLock} method, a lock is held, or the client or the lock registry has
+	 * been injected into a bean.
+	 */
 	private boolean usesLocks() {
 		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();
 		if (client == null) {
@@ -74,18 +90,29 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 				|| Stream.of(this.beans.getBeanNamesForType(LockClient.class, false, false)).anyMatch(this::isInjected);
 	}
 
+	/**
+	 * Returns whether any bean other than the {@link #PASSIVE_BEANS} depends on the named
+	 * bean.
+	 */
 	private boolean isInjected(String name) {
 		List<String> passive = PASSIVE_BEANS.stream().map(this::definitionName).toList();
 		return !passive.containsAll(List.of(this.beans.getDependentBeans(definitionName(name))));
 	}
 
-	/** Resolves an alias. Spring lists the original name first among its aliases. */
+	/**
+	 * Resolves an alias to the name of its bean definition, and returns any other name
+	 * unchanged. When asked for the aliases of an alias, Spring lists the original name
+	 * first.
+	 */
 	private String definitionName(String name) {
 		String[] aliases = this.beans.getAliases(name);
 		boolean isAlias = aliases.length > 0 && !this.beans.containsBeanDefinition(name);
 		return isAlias ? aliases[0] : name;
 	}
 
+	/**
+	 * Adds the named bean and its transitive dependencies to the given set.
+	 */
 	private void addWithDependencies(String name, Set<String> names) {
 		if (names.add(name)) {
 			for (String dependency : this.beans.getDependenciesForBean(name)) {
@@ -94,6 +121,10 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 		}
 	}
 
+	/**
+	 * Returns the names of the first executor and of all singletons created after it, in
+	 * reverse order of creation.
+	 */
 	private Deque<String> singletonsBackToFirstExecutor() {
 		List<String> executors = List.of(this.beans.getBeanNamesForType(Executor.class, false, false));
 		Deque<String> names = new ArrayDeque<>();

@@ -12,7 +12,7 @@ import io.roster.locks.client.LockTimeoutException;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Runs a method of a bean under a lock of the lock service.
+ * Runs a bean method while holding a lock from the lock service.
  *
  * <pre>
  * &#64;WithLock(value = "order-#{#id}", fenced = true)
@@ -20,18 +20,20 @@ import org.springframework.aot.hint.annotation.Reflective;
  * void pay(long id) { ... }
  * </pre>
  *
- * The client renews the lock until the work has ended: the method, its transaction, the
- * caller's transaction, and a returned {@code CompletableFuture}, {@code Mono} or
- * {@code Flux}. A transaction whose lock was lost does not commit. A method that returns
- * a publisher, and a suspending function, run at the subscription, and no thread waits
- * for their lock.
+ * The client renews the lock until all of the work has completed: the method, its
+ * transaction, the caller's transaction, and any returned {@code CompletableFuture},
+ * {@code Mono} or {@code Flux}. A transaction whose lock has been lost does not commit.
+ * Methods that return a publisher and suspending functions run on subscription, and do
+ * not block a thread while they wait for the lock.
  * <p>
- * The lock is reentrant in one thread, and in one subscription. Futures and publishers
- * that share it in this way run one after another. As with {@code @Transactional}, a call
- * from the same bean takes no lock. {@link CurrentLock} has the fencing token.
+ * The lock is reentrant within a thread and within a subscription. Futures and publishers
+ * that share the lock in this way run one after another. As with {@code @Transactional},
+ * a call from within the same bean is not intercepted, so it acquires no lock. The
+ * fencing token is available from {@link CurrentLock}.
  * <p>
- * With {@code @Scheduled} and a cron or a fixed rate, one instance claims each occurrence
- * by its due time. The other instances skip this occurrence.
+ * If the method is also {@code @Scheduled} with a cron expression or a fixed rate, each
+ * occurrence is identified by its due time and claimed by one instance. The other
+ * instances skip that occurrence.
  */
 @Documented
 @Reflective
@@ -40,49 +42,55 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface WithLock {
 
 	/**
-	 * The name of the lock, with <code>${properties}</code> and
-	 * <code>#{#arguments}</code>. A part that is null or empty is refused. Several locks
-	 * are taken at once, all or none.
-	 * @return 1 to 16 templates
+	 * The name of the lock, which may contain <code>${property}</code> placeholders and
+	 * <code>#{#argument}</code> expressions. The call is rejected if an expression
+	 * evaluates to {@code null} or to empty text. If several names are given, either all
+	 * of the locks are acquired or none.
+	 * @return 1 to 16 name templates
 	 */
 	String[] value();
 
 	/**
-	 * The longest wait for the lock, such as {@code 500ms}. By default
-	 * {@code roster.locks.client.wait}, and no wait with {@code @Scheduled}.
-	 * @return a duration or a property
+	 * The maximum time to wait for the lock, such as {@code 500ms}. Defaults to
+	 * {@code roster.locks.client.wait}, or to no wait for a {@code @Scheduled} method.
+	 * @return a duration or a property placeholder
 	 */
 	String maxWait() default "";
 
 	/**
-	 * What happens if the lock is not free within the wait.
-	 * @return the reaction
+	 * The action to take if the lock does not become free within {@link #maxWait()}.
+	 * @return the action
 	 */
 	IfBusy ifBusy() default IfBusy.DEFAULT;
 
 	/**
-	 * Whether other holders with {@link Mode#SHARED} may run at the same time.
+	 * The lock mode. Several holders with {@link Mode#SHARED} may run at the same time.
 	 * @return the mode
 	 */
 	Mode mode() default Mode.EXCLUSIVE;
 
 	/**
-	 * Whether the database rejects the transaction of a holder that was paused and has
-	 * lost its lock. The token is checked before the method runs, in its JDBC or JPA
-	 * transaction. Needs {@code roster-fencing-guard} and its table.
+	 * Whether the database should reject the transaction of a holder that was paused and
+	 * has lost its lock. The fencing token is checked in the method's JDBC or JPA
+	 * transaction before the method runs. Requires {@code roster-fencing-guard} and its
+	 * table.
 	 * @return whether to check the fencing token
 	 */
 	boolean fenced() default false;
 
 	/**
-	 * How long others are kept out after the grant, even if the work ends earlier. By
-	 * default not at all, and at most {@code roster.locks.max-ttl}, which is 24 h. If the
-	 * time is no longer than the interval of a task, it ends before the next occurrence.
-	 * @return a duration or a property
+	 * The minimum time to keep the lock after it is granted, even if the work completes
+	 * earlier. There is no minimum by default. The value must not exceed
+	 * {@code roster.locks.max-ttl}, which defaults to 24 h. For a scheduled task, a value
+	 * that is no longer than the task's interval is shortened as needed to end before the
+	 * next occurrence.
+	 * @return a duration or a property placeholder
 	 */
 	String keepAtLeast() default "";
 
-	/** What happens if the lock is not free. */
+	/**
+	 * The action to take when the lock is not free.
+	 */
 	enum IfBusy {
 
 		/** {@link #SKIP} if the scheduler calls the method, otherwise {@link #FAIL}. */
@@ -92,8 +100,9 @@ public @interface WithLock {
 		FAIL,
 
 		/**
-		 * The method does not run. The result is {@code null}, or an empty
-		 * {@code Optional} or publisher, or a future of {@code null}.
+		 * The method is not invoked. Depending on the return type, the call returns
+		 * {@code null}, an empty {@code Optional}, an empty publisher, or a future
+		 * completed with {@code null}.
 		 */
 		SKIP
 

@@ -30,8 +30,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for {@link WithLock}. It has no condition:
- * without a {@link LockClient}, such a method fails, and never runs without its lock.
+ * {@link AutoConfiguration Auto-configuration} for {@link WithLock}. This configuration
+ * is deliberately unconditional: without a {@link LockClient}, an annotated method fails
+ * rather than running without its lock.
  */
 @AutoConfiguration
 @Import({ WithLockAutoConfiguration.Proxies.class, ReleasedBeanNames.class })
@@ -42,7 +43,7 @@ public final class WithLockAutoConfiguration {
 	static DefaultPointcutAdvisor rosterWithLockAdvisor(BeanFactory beans, Environment environment) {
 		LockAnnotation annotation = new LockAnnotation(WithLock.class, beans, environment);
 		DefaultPointcutAdvisor advisor = annotation.advisor(new LockInterceptor(annotation));
-		// Inside of method security, and outside of transactions.
+		// Run inside the method security advice and outside the transaction advice.
 		advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
 		return advisor;
 	}
@@ -66,7 +67,11 @@ public final class WithLockAutoConfiguration {
 		return new LockedTasks(new LockAnnotation(WithLock.class, beans, environment), beans);
 	}
 
-	/** Here, because it is also for a client that the application has made. */
+	/**
+	 * Creates the post-processor that puts lock clients into standby mode in a lane. The
+	 * bean is declared in this unconditional configuration because it also applies to a
+	 * client that the application defines itself.
+	 */
 	@Bean
 	static LaneStandby rosterLaneStandby(Environment environment) {
 		return new LaneStandby(environment);
@@ -95,7 +100,10 @@ public final class WithLockAutoConfiguration {
 		return new RepositoryPostProcessor(usage::whenFound);
 	}
 
-	/** Also with {@code spring.aop.auto=false}, as for transactions. */
+	/**
+	 * Registers the auto-proxy creator, so that {@link WithLock} also works with
+	 * {@code spring.aop.auto=false}, as transactions do.
+	 */
 	static final class Proxies implements ImportBeanDefinitionRegistrar {
 
 		@Override

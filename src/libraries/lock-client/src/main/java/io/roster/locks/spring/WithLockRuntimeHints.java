@@ -8,8 +8,9 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
- * Lets {@link WithLock} detect transactions, persistence libraries and the fencing guard
- * in a native image. Without these hints, it would treat them as absent.
+ * Registers the reflection hints that {@link WithLock} needs to detect transactions,
+ * persistence libraries and the fencing guard in a native image. Without these hints, the
+ * libraries would be treated as absent.
  */
 final class WithLockRuntimeHints implements RuntimeHintsRegistrar {
 

@@ -20,10 +20,10 @@ import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for Spring Integration's
- * {@link ZookeeperLockRegistry}, if the application has a ZooKeeper connection of its
- * own. The locks are ephemeral znodes of this session, in the same queues as the leases
- * of the lock service. It comes last, so that it does not replace the lock store of
- * another library.
+ * {@link ZookeeperLockRegistry}, if the application has its own ZooKeeper connection. The
+ * locks are ephemeral znodes of that connection's session, and share their queues with
+ * the leases of the lock service. This auto-configuration is applied last, so that it
+ * does not replace the lock store of another library.
  */
 @AutoConfiguration(afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration")
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

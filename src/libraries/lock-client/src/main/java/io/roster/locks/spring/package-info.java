@@ -1,10 +1,10 @@
 /**
- * The lock client in a Spring Boot application: a {@code LockClient} that is configured
- * with properties, and a {@code LockRegistry} for Spring Integration. The {@code
- * LockRegistry} uses the lock service or the ZooKeeper connection of the application.
- * Begin with {@code LockClientAutoConfiguration}.
+ * Spring Boot support for the lock client: a {@code LockClient} that is configured with
+ * properties, and a {@code LockRegistry} for Spring Integration. The {@code LockRegistry}
+ * uses either the lock service or the application's ZooKeeper connection. Begin with
+ * {@code LockClientAutoConfiguration}.
  * <p>
- * Rules about locks belong in other packages.
+ * The locking logic itself belongs in other packages.
  */
 @NullMarked
 package io.roster.locks.spring;

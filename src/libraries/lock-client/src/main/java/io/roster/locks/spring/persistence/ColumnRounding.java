@@ -11,8 +11,9 @@ import java.util.Date;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes values that a column has rounded or padded. A session keeps a value as the
- * application has written it, so such a difference is not the work of another writer.
+ * Recognizes values that a database column has rounded or padded. A Hibernate session
+ * keeps a value exactly as the application wrote it, so such a difference does not
+ * indicate a change by another writer.
  */
 final class ColumnRounding {
 
@@ -21,7 +22,10 @@ final class ColumnRounding {
 	private ColumnRounding() {
 	}
 
-	/** Returns whether a column can return the second value after it got the first. */
+	/**
+	 * Returns whether the stored value could be the written value after the column has
+	 * rounded it (decimals and times) or padded it with blanks (strings).
+	 */
 	static boolean explains(@Nullable Object written, @Nullable Object stored) {
 		if (written instanceof BigDecimal exact && stored instanceof BigDecimal rounded) {
 			return exact.setScale(rounded.scale(), RoundingMode.HALF_UP).compareTo(rounded) == 0;
@@ -39,7 +43,11 @@ final class ColumnRounding {
 		return false;
 	}
 
-	/** Returns whether the difference is less than the last digit of the rounded time. */
+	/**
+	 * Returns whether the two times differ by less than the precision of the rounded
+	 * time. The precision is the unit of its last non-zero fractional digit, or one
+	 * second if there is none.
+	 */
 	private static boolean isRounded(Temporal exact, Temporal rounded) {
 		long nanos = rounded.getLong(ChronoField.NANO_OF_SECOND);
 		long lastDigit = 1;

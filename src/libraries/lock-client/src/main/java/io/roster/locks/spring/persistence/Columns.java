@@ -8,16 +8,18 @@ import org.hibernate.metamodel.mapping.AttributeMapping;
 import org.hibernate.metamodel.mapping.BasicValuedModelPart;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 
-/** Describes the columns in which a property is stored. */
+/**
+ * Utility methods that inspect the database columns to which a property is mapped.
+ */
 final class Columns {
 
 	private Columns() {
 	}
 
 	/**
-	 * Returns whether a value may come back altered although nobody has changed it. A
-	 * column can round a number or a time, and a converter can encrypt with a random
-	 * salt.
+	 * Returns whether a value of the property may be read back differently even though no
+	 * writer has changed it. For example, a column can round a number or a time, and a
+	 * converter can encrypt with a random salt.
 	 */
 	static boolean mayAlterValuesOf(AttributeMapping property) {
 		if (!(property instanceof BasicValuedModelPart column)) {
@@ -52,6 +54,9 @@ final class Columns {
 		return property.getAttributeMetadata().isInsertable() || property.getAttributeMetadata().isUpdatable();
 	}
 
+	/**
+	 * Returns the table-qualified names of the columns to which the property is mapped.
+	 */
 	private static Set<String> namesOf(AttributeMapping property) {
 		Set<String> names = new HashSet<>();
 		property.forEachSelectable((index, column) -> names

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
-/** Finds the objects in an argument or a result that may be entities. Loads nothing. */
+/**
+ * Finds the objects that may be entities in a method argument or result. Never triggers
+ * lazy loading.
+ */
 final class EntityCandidates {
 
 	private EntityCandidates() {
@@ -38,7 +41,11 @@ final class EntityCandidates {
 		return candidates;
 	}
 
-	/** Returns the elements of a container, or else the value itself. */
+	/**
+	 * Returns the non-null elements of an array or of an in-memory collection, the values
+	 * of an in-memory map, or else the value itself. Unwraps an {@link Optional}. Returns
+	 * an empty list for {@code null} and for a lazy value that has not been loaded.
+	 */
 	static List<Object> in(@Nullable Object value) {
 		if (value == null || !Hibernate.isInitialized(value)) {
 			return List.of();
@@ -63,12 +70,18 @@ final class EntityCandidates {
 	}
 
 	/**
-	 * The collections of other libraries may be remote, or may compute their elements.
+	 * Returns whether the object is a Hibernate collection or of a JDK type, and is
+	 * therefore safe to iterate. The collections of other libraries may be remote or may
+	 * compute their elements.
 	 */
 	private static boolean isInMemory(Object container) {
 		return container instanceof PersistentCollection || container.getClass().getName().startsWith("java.");
 	}
 
+	/**
+	 * Adds the non-null values of the argument's accessible instance fields to the
+	 * candidates.
+	 */
 	private static void addFields(Object argument, List<Object> candidates) {
 		ReflectionUtils.doWithFields(argument.getClass(), (field) -> {
 			if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {

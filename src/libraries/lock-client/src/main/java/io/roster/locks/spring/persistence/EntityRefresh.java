@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
- * A refresh of outdated entities. Hibernate's refresh has two side effects that could
- * lose data. It cascades to other entities, and it replaces embeddables, collections and
- * other mutable values to which the application may still hold references.
+ * Collects outdated entities and refreshes them, guarding against two side effects of
+ * Hibernate's refresh that could lose data: it cascades to other entities, and it
+ * replaces embeddables, collections and other mutable values to which the application may
+ * still hold references.
  */
 final class EntityRefresh {
 
@@ -42,7 +43,11 @@ final class EntityRefresh {
 		this.method = method;
 	}
 
-	/** Adds an entity, if all entities that its refresh can reach are refreshable. */
+	/**
+	 * Adds an entity to this refresh, provided that it is not read-only and that every
+	 * entity the refresh can cascade to can be refreshed safely.
+	 * @return whether the entity was added
+	 */
 	boolean tryAdd(ManagedEntity root, StoredEntities stored) {
 		if (root.isReadOnly()) {
 			return false;
@@ -68,8 +73,10 @@ final class EntityRefresh {
 	}
 
 	/**
-	 * Returns the further rows that a refresh may read again. Hibernate 7.4 also follows
-	 * the cascades of the entities that it joins for an eager association.
+	 * Returns the keys of the given entity and of the entities to which its refresh may
+	 * cascade. Does not traverse entities that are already part of this refresh. Eager
+	 * associations are traversed too, because Hibernate 7.4 also follows the cascades of
+	 * the entities that it joins for them.
 	 */
 	private Set<EntityKey> reachOf(ManagedEntity root, StoredEntities stored) {
 		Set<EntityKey> reach = new LinkedHashSet<>(List.of(root.key()));
@@ -92,10 +99,20 @@ final class EntityRefresh {
 		return reach;
 	}
 
+	/**
+	 * Returns the entity with the given key in the application's session, or {@code null}
+	 * if it has not been loaded.
+	 */
 	private @Nullable ManagedEntity inSession(EntityKey key) {
 		return ManagedEntity.of(this.session, this.session.getPersistenceContext().getEntity(key));
 	}
 
+	/**
+	 * Refreshes the added entities, protects the application's references to replaced
+	 * values, and reloads the associations that had been loaded.
+	 * @throws ConcurrencyFailureException if the refresh changed the version of an
+	 * entity, in which case the transaction is marked for rollback
+	 */
 	void run() {
 		try {
 			for (ManagedEntity entity : this.outdated) {
@@ -117,8 +134,9 @@ final class EntityRefresh {
 	}
 
 	/**
-	 * Gives the entity its own objects back where the refresh has replaced them with
-	 * equal objects. A later change of any other replaced object fails the flush.
+	 * Restores the entity's original property values where the refresh has replaced them
+	 * with equal objects. For all other replaced values, registers a listener that fails
+	 * the flush if the application later modifies the old object.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private void protectReferences(ManagedEntity entity) {
@@ -147,7 +165,10 @@ final class EntityRefresh {
 		}
 	}
 
-	/** Loads the associations that were loaded, for use after the session has closed. */
+	/**
+	 * Reloads the associations that had been loaded before the refresh, so that they
+	 * remain usable after the session has closed.
+	 */
 	private void loadAgain(ManagedEntity entity) {
 		for (Property property : entity.properties()) {
 			if (ValueComparison.isFetched(property.current()) && Hibernate.isInitialized(property.current())) {
@@ -156,6 +177,10 @@ final class EntityRefresh {
 		}
 	}
 
+	/**
+	 * Creates the exception for an entity that was loaded before the lock was granted and
+	 * has since been changed by another writer.
+	 */
 	static ConcurrencyFailureException failure(ManagedEntity entity, String method, String reason,
 			@Nullable Throwable cause) {
 		return new ConcurrencyFailureException(
@@ -165,7 +190,10 @@ final class EntityRefresh {
 				cause);
 	}
 
-	/** Fails a flush that would miss the change of a replaced object. */
+	/**
+	 * A session listener that fails a flush if the application has modified an object
+	 * that a refresh replaced. The flush would otherwise miss that modification.
+	 */
 	private record ReplacedValues(String entity, List<Property> properties) implements SessionEventListener {
 
 		@Override

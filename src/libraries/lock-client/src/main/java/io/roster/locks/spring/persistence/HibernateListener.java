@@ -18,8 +18,9 @@ import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 
 /**
- * Reports the loads of a locked call to its {@link SessionCheck}. It runs after
- * Hibernate's own listeners, and does nothing outside of a locked call.
+ * A Hibernate event listener that reports the loads and queries of a locked call to the
+ * call's {@link SessionCheck}. The listener runs after Hibernate's own listeners, and
+ * does nothing outside a locked call.
  */
 final class HibernateListener
 		implements LoadEventListener, PostLoadEventListener, InitializeCollectionEventListener, AutoFlushEventListener {
@@ -38,7 +39,10 @@ final class HibernateListener
 		}
 	}
 
-	/** Checks the result of {@code find} and of {@code getReference}. */
+	/**
+	 * Checks whether the entity returned by {@code find} or {@code getReference} is
+	 * outdated. Makes {@code find} return {@code null} if the row has been deleted.
+	 */
 	@Override
 	public void onLoad(LoadEvent event, LoadType type) {
 		SessionCheck check = LoadedEntities.checkOf(event.getSession());
@@ -54,6 +58,10 @@ final class HibernateListener
 		}
 	}
 
+	/**
+	 * Records that the entity has just been read from the database and is therefore up to
+	 * date.
+	 */
 	@Override
 	public void onPostLoad(PostLoadEvent event) {
 		SessionCheck check = LoadedEntities.checkOf(event.getSession());
@@ -62,6 +70,10 @@ final class HibernateListener
 		}
 	}
 
+	/**
+	 * Inspects the elements of a newly loaded collection for outdated entities, without
+	 * refreshing them.
+	 */
 	@Override
 	public void onInitializeCollection(InitializeCollectionEvent event) {
 		SessionCheck check = LoadedEntities.checkOf(event.getSession());
@@ -70,7 +82,10 @@ final class HibernateListener
 		}
 	}
 
-	/** Records a query. In a transaction, this event precedes each query. */
+	/**
+	 * Records the tables of a query that runs outside a repository. Within a transaction,
+	 * Hibernate fires this event before each query.
+	 */
 	@Override
 	public void onAutoFlush(AutoFlushEvent event) {
 		SessionCheck check = LoadedEntities.checkOf(event.getSession());

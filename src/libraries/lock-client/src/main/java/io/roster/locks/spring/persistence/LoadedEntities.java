@@ -18,8 +18,9 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The entities that the Hibernate sessions of a thread have loaded before a locked call.
- * Each of them is checked when the call first receives or loads it.
+ * Guards a locked call against outdated entities, which the thread's Hibernate sessions
+ * loaded before the call. Each such entity is compared with the database when the call
+ * first receives or loads it.
  */
 public final class LoadedEntities {
 
@@ -36,6 +37,11 @@ public final class LoadedEntities {
 
 	private int runningRepositoryCalls;
 
+	/**
+	 * Creates a {@link SessionCheck} for each open Hibernate session of the current
+	 * thread that already contains entities, and registers the {@link HibernateListener}
+	 * with its factory.
+	 */
 	private LoadedEntities(Object method) {
 		this.method = method;
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
@@ -49,12 +55,15 @@ public final class LoadedEntities {
 	}
 
 	/**
-	 * Runs a locked method, and checks the entities that it receives or loads.
-	 * @param invocation the call, which holds its locks
-	 * @param method identifies the method, and names it in messages
-	 * @param hasNewLock {@code false} if the callers already held all locks of the call
+	 * Invokes a locked method and checks the entities that it receives or loads.
+	 * Afterwards, logs a warning if the method may have used an outdated entity.
+	 * @param invocation the invocation, whose locks are already held
+	 * @param method an object that identifies the method, and whose string form is used
+	 * in messages
+	 * @param hasNewLock {@code false} if the callers already held all locks of the call,
+	 * in which case the checks of the enclosing call are reused
 	 * @return the result of the method
-	 * @throws Throwable if the method fails, or an entity has conflicting changes
+	 * @throws Throwable if the method fails, or if an entity has conflicting changes
 	 */
 	public static @Nullable Object checkDuring(MethodInvocation invocation, Object method, boolean hasNewLock)
 			throws Throwable {
@@ -76,7 +85,10 @@ public final class LoadedEntities {
 		}
 	}
 
-	/** Runs a method of a repository. Inside of a locked call, checks the result. */
+	/**
+	 * Invokes a repository method. Within a locked call, also checks the entities in the
+	 * result, unless the method returns a {@link Stream}.
+	 */
 	static @Nullable Object checkResultOf(MethodInvocation repositoryCall) throws Throwable {
 		LoadedEntities entities = CURRENT.get();
 		if (entities == null || entities.checksBySession.isEmpty()
@@ -95,29 +107,47 @@ public final class LoadedEntities {
 		}
 	}
 
-	/** Returns the check of a session, or {@code null} if the session needs none. */
+	/**
+	 * Returns the {@link SessionCheck} of the current locked call for the given session,
+	 * or {@code null} if there is no such call or the session needs no check.
+	 */
 	static @Nullable SessionCheck checkOf(@Nullable Object session) {
 		LoadedEntities entities = CURRENT.get();
 		return (entities != null) ? entities.checksBySession.get(session) : null;
 	}
 
+	/**
+	 * Returns whether the current locked call is executing a repository method whose
+	 * result will be checked.
+	 */
 	static boolean isInRepositoryCall() {
 		LoadedEntities entities = CURRENT.get();
 		return entities != null && entities.runningRepositoryCalls > 0;
 	}
 
+	/**
+	 * Passes the possible entities in the invocation's arguments to the check of every
+	 * session.
+	 */
 	private void checkArguments(MethodInvocation invocation) {
 		for (SessionCheck check : this.checksBySession.values()) {
 			check.check(EntityCandidates.inArguments(invocation.getArguments(), check::isEntity));
 		}
 	}
 
+	/**
+	 * Passes the given possible entities to the check of every session.
+	 */
 	private void check(List<Object> candidates) {
 		for (SessionCheck check : this.checksBySession.values()) {
 			check.check(candidates);
 		}
 	}
 
+	/**
+	 * Logs a warning if the call may have used an outdated entity, at most once per
+	 * method.
+	 */
 	private void warnOnce() {
 		if (this.checksBySession.isEmpty() || WARNED_METHODS.contains(this.method)) {
 			return;

@@ -18,7 +18,11 @@ import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only view of an entity in a session, with the values that it has now. */
+/**
+ * A read-only view of an entity in a Hibernate session, with the property values that the
+ * entity had when the view was created. In the methods of this class, {@code copy} is the
+ * same entity as freshly read from the database.
+ */
 final class ManagedEntity {
 
 	/** The lock modes that a refresh keeps without a side effect on the version. */
@@ -46,8 +50,8 @@ final class ManagedEntity {
 		Object[] loaded = Objects.requireNonNullElse(entry.getLoadedState(), current);
 		entry.getPersister().getAttributeMappings().forEach((mapping) -> {
 			int position = mapping.getStateArrayPosition();
-			// The foreign key of a unidirectional collection is no property of the class,
-			// and neither is the virtual property of an @IdClass.
+			// Skip mappings that are not properties of the class: the foreign key of a
+			// unidirectional collection and the virtual property of an @IdClass.
 			if (mapping.getAttributeMetadata().isSelectable() && !mapping.isVirtual()) {
 				this.properties.add(new Property(mapping, loaded[position], current[position]));
 			}
@@ -55,8 +59,8 @@ final class ManagedEntity {
 	}
 
 	/**
-	 * Returns the view, or {@code null} unless the value is a loaded entity of the
-	 * session.
+	 * Returns a view of the given value, or {@code null} if the value is not a loaded
+	 * entity of the session.
 	 */
 	static @Nullable ManagedEntity of(SessionImplementor session, @Nullable Object value) {
 		if (value == null || !Hibernate.isInitialized(value)) {
@@ -79,16 +83,27 @@ final class ManagedEntity {
 		return this.properties;
 	}
 
-	/** Returns whether the entity is inserted, and the application has not removed it. */
+	/**
+	 * Returns whether the entity has been inserted into the database and has not been
+	 * removed by the application.
+	 */
 	boolean hasRow() {
 		return this.entry.isExistsInDatabase() && !this.entry.getStatus().isDeletedOrGone();
 	}
 
+	/**
+	 * Returns whether the entity uses optimistic locking, either with a version or by
+	 * comparing columns.
+	 */
 	boolean isVersioned() {
 		return this.entry.getPersister().isVersioned()
 				|| this.entry.getPersister().optimisticLockStyle().isAllOrDirty();
 	}
 
+	/**
+	 * Returns whether the current transaction has already inserted or updated the
+	 * entity's row.
+	 */
 	boolean isWrittenByTransaction() {
 		return this.entry.getLockMode() == LockMode.WRITE;
 	}
@@ -109,11 +124,18 @@ final class ManagedEntity {
 				&& plural.getCollectionDescriptor().isAffectedByEnabledFilters(this.session));
 	}
 
+	/**
+	 * Returns whether the entity is mapped to any of the given tables.
+	 */
 	boolean isStoredIn(Set<String> tables) {
 		return Stream.of(this.entry.getPersister().getPropertySpaces()).anyMatch(tables::contains);
 	}
 
-	/** Returns whether a refresh would renew what optimistic locking compares. */
+	/**
+	 * Returns whether the state that optimistic locking compares, either the version or
+	 * the columns, differs in the database. A refresh would replace that state. Returns
+	 * {@code false} for an entity without optimistic locking.
+	 */
 	boolean hasOtherVersionThan(ManagedEntity copy) {
 		EntityPersister type = this.entry.getPersister();
 		if (type.isVersioned()) {
@@ -122,13 +144,19 @@ final class ManagedEntity {
 		return isVersioned() && isChangedInDatabase(copy);
 	}
 
-	/** Returns whether the database has other values than the session has loaded. */
+	/**
+	 * Returns whether any value in the database differs from the value that the session
+	 * loaded. Ignores read-only properties whose columns another property writes.
+	 */
 	boolean differsFrom(ManagedEntity copy) {
 		return anyProperty(copy, (property) -> !Columns.isSecondMapping(property.mapping(), this.properties),
 				Property::isOutdated);
 	}
 
-	/** Returns whether a value that a flush can write has changed in the database. */
+	/**
+	 * Returns whether a value that a flush can write has changed in the database. Returns
+	 * {@code false} if the entity is read-only or the current transaction has written it.
+	 */
 	boolean isChangedInDatabase(ManagedEntity copy) {
 		return !isWrittenByTransaction() && !isReadOnly() && anyProperty(copy, Property::isChangedInDatabase);
 	}
@@ -138,11 +166,20 @@ final class ManagedEntity {
 		return isChangedInDatabase(copy) && anyProperty(copy, this::isPartOfUpdate, Property::conflictsWith);
 	}
 
+	/**
+	 * Returns whether an SQL update of the entity would write the property. With dynamic
+	 * updates, only changed properties are written.
+	 */
 	private boolean isPartOfUpdate(Property property) {
 		return !this.entry.getPersister().isDynamicUpdate() || property.isChanged();
 	}
 
-	/** Returns whether a refresh discards no change and renews no version. */
+	/**
+	 * Returns whether the entity can be refreshed without discarding unsaved changes and
+	 * without changing its version.
+	 * @param copy the entity as read from the database, or {@code null} if its row was
+	 * not found
+	 */
 	boolean isRefreshable(@Nullable ManagedEntity copy) {
 		if (!hasRow() || !REFRESHABLE_MODES.contains(this.entry.getLockMode())) {
 			return false;
@@ -157,13 +194,22 @@ final class ManagedEntity {
 		return !hasOtherVersionThan(copy) && !anyProperty(copy, Property::isUnsaved);
 	}
 
+	/**
+	 * Returns whether any property matches the predicate, which receives the property and
+	 * its value in the database.
+	 */
 	private boolean anyProperty(ManagedEntity copy, BiPredicate<Property, @Nullable Object> test) {
 		return anyProperty(copy, (property) -> true, test);
 	}
 
+	/**
+	 * Returns whether any of the included properties matches the predicate, which
+	 * receives the property and its value in the database. Embeddables are tested part by
+	 * part.
+	 */
 	private boolean anyProperty(ManagedEntity copy, Predicate<Property> included,
 			BiPredicate<Property, @Nullable Object> test) {
-		// Unlike the fields, the loaded state has no changes of @PostLoad methods.
+		// Unlike the fields, the loaded state is not affected by @PostLoad methods.
 		Object[] stored = copy.entry.getLoadedState();
 		if (stored == null || isReadOnly()) {
 			stored = this.entry.getPersister().getValues(copy.instance);
@@ -176,11 +222,18 @@ final class ManagedEntity {
 		return false;
 	}
 
-	/** Returns the entities to which some associations refer. Loads nothing. */
+	/**
+	 * Returns the already loaded entities that the matching associations refer to. Never
+	 * triggers lazy loading.
+	 */
 	List<Object> associatedEntities(Predicate<Property> associations) {
 		return parts().filter(associations).flatMap((part) -> part.entities().stream()).toList();
 	}
 
+	/**
+	 * Returns the keys of the already loaded entities that the matching associations
+	 * refer to.
+	 */
 	List<EntityKey> associatedKeys(Predicate<Property> associations) {
 		List<EntityKey> keys = new ArrayList<>();
 		for (Object associated : associatedEntities(associations)) {
@@ -192,12 +245,18 @@ final class ManagedEntity {
 		return keys;
 	}
 
+	/**
+	 * Initializes the matching associations.
+	 */
 	void load(Predicate<Property> associations) {
 		for (Property part : parts().filter(associations).toList()) {
 			Hibernate.initialize(part.current());
 		}
 	}
 
+	/**
+	 * Returns all properties, with each embeddable replaced by its innermost properties.
+	 */
 	private Stream<Property> parts() {
 		return this.properties.stream().flatMap((property) -> property.flatten().stream());
 	}

@@ -11,8 +11,9 @@ public final class MyBatisCaches {
 	}
 
 	/**
-	 * Clears the cached query results, as each update of MyBatis does. Objects that the
-	 * application already has are not changed, and batches are not executed.
+	 * Clears the cached query results, as MyBatis does on every update. Objects that the
+	 * application has already received are not changed, and pending batches are not
+	 * executed.
 	 */
 	public static void clear() {
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {

@@ -22,11 +22,11 @@ import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A persistent property of an entity or of an embeddable. The parameter {@code stored} of
- * a method is the value that the database has now.
+ * A persistent property of an entity or of an embeddable. In the methods of this record,
+ * {@code stored} is the property's current value in the database.
  *
- * @param mapping how the property is stored
- * @param loaded the value that the session has last read or written
+ * @param mapping Hibernate's mapping of the property
+ * @param loaded the value that the session last read or wrote
  * @param current the value in the application's object
  */
 record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Object current) {
@@ -47,7 +47,9 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Tests each of the {@link #flatten() innermost properties} with its stored value.
+	 * Returns whether any of the {@link #flatten() innermost properties} matches the
+	 * predicate, which receives that property and the corresponding part of the stored
+	 * value.
 	 */
 	boolean anyPart(@Nullable Object stored, BiPredicate<Property, @Nullable Object> test) {
 		List<Property> parts = flatten();
@@ -75,12 +77,19 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 		return ValueComparison.isFetched(this.current) && (this.current != null || this.loaded != null);
 	}
 
-	/** Returns whether a refresh would discard a change. */
+	/**
+	 * Returns whether the application has made a change that has not reached the
+	 * database, and that a refresh would therefore discard.
+	 */
 	boolean isUnsaved(@Nullable Object stored) {
 		return isChanged() && !isSavedByOtherSide(stored);
 	}
 
-	/** Returns whether the database has another value than the session has loaded. */
+	/**
+	 * Returns whether the value in the database differs from the value that the session
+	 * loaded. Ignores rounding, collections that have not been loaded, and changes that
+	 * the owning side of the association has saved.
+	 */
 	boolean isOutdated(@Nullable Object stored) {
 		if (this.mapping instanceof PluralAttributeMapping plural) {
 			return this.current instanceof PersistentCollection<?> collection && collection.wasInitialized()
@@ -91,8 +100,9 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Returns whether writing the value would undo a change of another writer. A conflict
-	 * fails the call, so a difference with another explanation does not count.
+	 * Returns whether writing the current value would undo a change by another writer. A
+	 * conflict fails the call, so a difference is ignored if it may have another cause,
+	 * such as a restriction on a collection or a column that alters values.
 	 */
 	boolean conflictsWith(@Nullable Object stored) {
 		if (!isChangedInDatabase(stored) || ValueComparison.AS_STORED.isSame(this.mapping, this.current, stored)) {
@@ -106,8 +116,8 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 
 	/**
 	 * Returns whether a value that a flush can write has changed in the database.
-	 * Formulas, inverse sides, defaults and the text of JSON do not count, because they
-	 * can also differ after the session's own writes.
+	 * Formulas, inverse sides of associations, column defaults and JSON columns are
+	 * ignored, because they can also differ after the session's own writes.
 	 */
 	boolean isChangedInDatabase(@Nullable Object stored) {
 		if (isInverse()) {
@@ -127,13 +137,18 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Hibernate keeps the loaded value of an inverse side when it writes the other side.
+	 * Returns whether this property is the inverse side of an association and its current
+	 * value already matches the database. Hibernate does not update the loaded value of
+	 * the inverse side when it writes the owning side.
 	 */
 	private boolean isSavedByOtherSide(@Nullable Object stored) {
 		return isInverse() && Hibernate.isInitialized(this.current)
 				&& ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
 	}
 
+	/**
+	 * Returns whether this property is the inverse (non-owning) side of an association.
+	 */
 	private boolean isInverse() {
 		if (this.mapping instanceof PluralAttributeMapping plural) {
 			return plural.getCollectionDescriptor().isInverse();
@@ -151,11 +166,18 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 		return refersToEntities() && this.mapping.getMappedFetchOptions().getTiming() == FetchTiming.IMMEDIATE;
 	}
 
-	/** Returns the loaded entities of an association. */
+	/**
+	 * Returns the already loaded entities that this property refers to, or an empty list
+	 * if it is not an association.
+	 */
 	List<Object> entities() {
 		return refersToEntities() ? EntityCandidates.in(this.current) : List.of();
 	}
 
+	/**
+	 * Returns whether this property is an association to an entity or to a collection of
+	 * entities.
+	 */
 	boolean refersToEntities() {
 		ModelPart target = (this.mapping instanceof PluralAttributeMapping plural) ? plural.getElementDescriptor()
 				: this.mapping;

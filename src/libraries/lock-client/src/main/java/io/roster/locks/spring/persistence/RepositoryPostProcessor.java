@@ -9,8 +9,9 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.data.repository.core.support.RepositoryFactoryBeanSupport;
 
 /**
- * Lets Spring Data repositories report their results to {@link LoadedEntities}. Hibernate
- * has no event for a query that returns an entity which the session already contains.
+ * A {@link BeanPostProcessor} that makes Spring Data repositories report their results to
+ * {@link LoadedEntities}. This is necessary because Hibernate fires no event when a query
+ * returns an entity that the session already contains.
  */
 public final class RepositoryPostProcessor implements BeanPostProcessor {
 
@@ -18,7 +19,8 @@ public final class RepositoryPostProcessor implements BeanPostProcessor {
 
 	/**
 	 * Creates the post-processor.
-	 * @param whenNeeded runs an action once the application has a locked method
+	 * @param whenNeeded a callback that defers an action until the application is known
+	 * to have a locked method
 	 */
 	public RepositoryPostProcessor(Consumer<Runnable> whenNeeded) {
 		this.whenNeeded = whenNeeded;
@@ -33,9 +35,13 @@ public final class RepositoryPostProcessor implements BeanPostProcessor {
 		return bean;
 	}
 
+	/**
+	 * Adds the advice that checks results to a repository proxy, as soon as the
+	 * application is known to have a locked method.
+	 */
 	private void adviseWhenNeeded(ProxyFactory proxy) {
-		// Spring Data appends the interceptors that run the query, and they do not
-		// proceed.
+		// Remember the position now: Spring Data later appends the interceptors that run
+		// the query, and they do not proceed to any advice behind them.
 		int position = proxy.getAdvisorCount();
 		MethodInterceptor advice = LoadedEntities::checkResultOf;
 		this.whenNeeded.accept(() -> proxy.addAdvice(position, advice));

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
- * Checks the entities of one session during one locked call. An entity that equals its
- * row is never touched. An outdated entity is refreshed if that discards no change and
- * renews no version. Otherwise the entity is left alone.
+ * Compares the entities of one Hibernate session with the database during one locked
+ * call. An entity that matches its row is never modified. An outdated entity is
+ * refreshed, provided that the refresh neither discards unsaved changes nor changes a
+ * version. Otherwise the entity is left as it is.
  */
 final class SessionCheck {
 
@@ -44,11 +45,20 @@ final class SessionCheck {
 	/** The checked entities whose rows no longer exist. */
 	private final Set<Object> deleted = identitySet();
 
-	/** The outdated entities that were left alone, each with a text for the warning. */
+	/**
+	 * The outdated entities that were not refreshed, each with a description for the
+	 * warning.
+	 */
 	private final IdentityHashMap<Object, String> problems = new IdentityHashMap<>();
 
+	/**
+	 * The tables that the call has queried outside repositories.
+	 */
 	private final Set<String> queriedTables = new HashSet<>();
 
+	/**
+	 * Whether a comparison or a refresh is in progress, whose loads must not be checked.
+	 */
 	private boolean comparing;
 
 	SessionCheck(SessionImplementor session, String method) {
@@ -60,11 +70,19 @@ final class SessionCheck {
 		return Collections.newSetFromMap(new IdentityHashMap<>());
 	}
 
+	/**
+	 * Returns whether the value is a Hibernate proxy or an instance of a mapped entity
+	 * class.
+	 */
 	boolean isEntity(Object value) {
 		return value instanceof HibernateProxy
 				|| this.session.getFactory().getMappingMetamodel().isEntityClass(value.getClass());
 	}
 
+	/**
+	 * Records that an entity has been read from the database during the call, and clears
+	 * any problem recorded for it.
+	 */
 	void recordRead(Object entity) {
 		this.read.add(entity);
 		this.problems.remove(entity);
@@ -76,7 +94,8 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Checks the result of a {@code find}. Returns {@code null} if its row is deleted.
+	 * Checks the entity that a {@code find} has returned, refreshing it if necessary.
+	 * @return the given entity, or {@code null} if its row has been deleted
 	 */
 	@Nullable Object checkFound(Object found) {
 		if (!isIdle()) {
@@ -92,9 +111,11 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Checks the entities among the candidates, and those to which they cascade a
-	 * refresh.
-	 * @throws ConcurrencyFailureException if saving an entity would overwrite a change of
+	 * Compares the entities among the candidates, and the entities to which they cascade
+	 * a refresh, with the database. Refreshes outdated entities where that is safe, and
+	 * {@linkplain #inspect inspects} their other associations. Each entity is checked
+	 * only once.
+	 * @throws ConcurrencyFailureException if saving an entity would overwrite a change by
 	 * another writer
 	 */
 	void check(List<Object> candidates) {
@@ -122,6 +143,13 @@ final class SessionCheck {
 		forgetDetachedEntities();
 	}
 
+	/**
+	 * Compares each entity with its database copy and adds the outdated entities to the
+	 * refresh. Records a problem for an entity that has been deleted, has an outdated
+	 * version or cannot be refreshed.
+	 * @throws ConcurrencyFailureException if an entity cannot be refreshed and saving it
+	 * would overwrite a change by another writer
+	 */
 	private void findOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
 			this.problems.remove(entity.instance());
@@ -142,6 +170,11 @@ final class SessionCheck {
 		}
 	}
 
+	/**
+	 * Records a problem for an entity whose row was not found, unless the current
+	 * transaction has written the row. Also marks the entity as deleted, unless a
+	 * restriction may merely be hiding the row.
+	 */
 	private void recordDeleted(ManagedEntity entity) {
 		if (entity.isWrittenByTransaction()) {
 			return;
@@ -156,7 +189,10 @@ final class SessionCheck {
 		}
 	}
 
-	/** Looks for outdated columns in entities that Roster does not refresh. */
+	/**
+	 * Compares the unprotected entities among the candidates with the database, and
+	 * records a problem for each outdated entity. Does not refresh them.
+	 */
 	void inspect(List<Object> candidates) {
 		if (!isIdle()) {
 			return;
@@ -179,8 +215,10 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Returns {@code false} if the copies cannot be read outside of a transaction, as the
-	 * large objects of PostgreSQL. The next load of such an entity checks it again.
+	 * Reads database copies of the entities and passes them to the given comparison.
+	 * @return {@code false} if the copies cannot be read outside a transaction, as with
+	 * PostgreSQL's large objects. In that case a problem is recorded for each entity, and
+	 * the entity is checked again the next time it is loaded
 	 */
 	private boolean tryCompare(List<ManagedEntity> entities, Consumer<StoredEntities> comparison) {
 		try {
@@ -199,7 +237,12 @@ final class SessionCheck {
 		}
 	}
 
-	/** Runs work on some entities. The loads of this work cause no further checks. */
+	/**
+	 * Runs the given work with checks suspended, so that its own loads trigger no further
+	 * checks. Does nothing if the list of entities is empty.
+	 * @throws ConcurrencyFailureException if the work finds that a required row has been
+	 * deleted
+	 */
 	private void withoutChecks(List<ManagedEntity> entities, Runnable work) {
 		if (entities.isEmpty()) {
 			return;
@@ -217,7 +260,10 @@ final class SessionCheck {
 		}
 	}
 
-	/** Describes an entity that may still be outdated at the end of the call, if any. */
+	/**
+	 * Returns a description of an entity that may still be outdated at the end of the
+	 * call, or {@code null} if there is none.
+	 */
 	@Nullable String findProblem() {
 		if (!this.session.isOpen()) {
 			return null;
@@ -238,19 +284,28 @@ final class SessionCheck {
 		return null;
 	}
 
+	/**
+	 * Returns whether the entity has a row and was loaded before the locked call rather
+	 * than during it.
+	 */
 	private boolean isOlderThanLock(ManagedEntity entity) {
 		return entity.hasRow() && !this.read.contains(entity.instance());
 	}
 
-	/** Returns whether neither a check, a version nor a row lock protects the entity. */
+	/**
+	 * Returns whether the entity was loaded before the locked call and is not protected
+	 * by a check, by optimistic locking or by a row lock.
+	 */
 	private boolean isUnprotected(ManagedEntity entity) {
 		return isOlderThanLock(entity) && !this.checked.contains(entity.instance()) && !entity.isVersioned()
 				&& !entity.isWrittenByTransaction();
 	}
 
 	/**
-	 * Returns whether a load comes from the method itself. Merges, flushes and entity
-	 * callbacks also load entities, and a refresh must not interrupt them.
+	 * Returns whether the session is open and not in the middle of another operation,
+	 * which means that a load comes from the locked method itself. Comparisons, merges,
+	 * flushes and entity callbacks also load entities, and a refresh must not interrupt
+	 * them.
 	 */
 	private boolean isIdle() {
 		if (this.comparing || !this.session.isOpen()) {
@@ -261,7 +316,11 @@ final class SessionCheck {
 		return !isMerging && !context.isFlushing() && context.getCascadeLevel() == 0 && context.isLoadFinished();
 	}
 
-	/** Frees the entities of a batch job that clears its session from time to time. */
+	/**
+	 * Removes detached entities from any tracking set that has grown to more than twice
+	 * the size of the session. This frees the entities of a batch job that clears its
+	 * session periodically.
+	 */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();
 		for (Set<Object> entities : List.of(this.read, this.checked, this.inspected)) {

@@ -19,9 +19,10 @@ import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies of entities with the state that the database has now. A temporary session reads
- * the copies on the connection of the application's session. So it sees the writes of the
- * open transaction, and takes no second connection from the pool. It is never flushed.
+ * Provides copies of entities with their current state in the database. A temporary
+ * session, which is never flushed, reads the copies over the connection of the
+ * application's session. It therefore sees the writes of the open transaction and needs
+ * no second connection from the pool.
  */
 final class StoredEntities {
 
@@ -34,7 +35,10 @@ final class StoredEntities {
 		this.session = session;
 	}
 
-	/** Reads copies of the entities. The copies are valid until the action returns. */
+	/**
+	 * Opens a temporary session, and calls the action with access to copies of the given
+	 * entities. The copies are valid until the action returns.
+	 */
 	static void read(SessionImplementor original, List<ManagedEntity> entities, Consumer<StoredEntities> action) {
 		original.doWork((connection) -> {
 			try (Session temporary = open(original, connection)) {
@@ -45,6 +49,11 @@ final class StoredEntities {
 		});
 	}
 
+	/**
+	 * Opens a temporary session on the given connection, with the tenant, time zone and
+	 * filters of the original session. The new session bypasses the second-level cache
+	 * and does not flush automatically.
+	 */
 	private static Session open(SessionImplementor original, Connection connection) {
 		Session session = original.getFactory()
 			.withOptions()
@@ -80,7 +89,10 @@ final class StoredEntities {
 		}
 	}
 
-	/** Creates references, which Hibernate then loads in batches. */
+	/**
+	 * Creates lazy references to the entities in the temporary session, so that Hibernate
+	 * later loads them in batches.
+	 */
 	private void prepareBatches(List<ManagedEntity> entities) {
 		for (ManagedEntity entity : entities) {
 			EntityPersister type = entity.key().getPersister();
@@ -95,7 +107,10 @@ final class StoredEntities {
 		return ManagedEntity.of(this.session, find(key));
 	}
 
-	/** Returns the keys of the rows to which some associations of a row refer. */
+	/**
+	 * Loads the matching associations of an entity's copy, and returns the keys of the
+	 * entities that they refer to. Returns an empty list if the row does not exist.
+	 */
 	List<EntityKey> associatedKeys(EntityKey key, Predicate<Property> associations) {
 		ManagedEntity copy = copyOf(key);
 		if (copy == null) {
@@ -105,6 +120,10 @@ final class StoredEntities {
 		return copy.associatedKeys(associations);
 	}
 
+	/**
+	 * Loads an entity in the temporary session and returns it unproxied, or returns
+	 * {@code null} if its row does not exist.
+	 */
 	private @Nullable Object find(EntityKey key) {
 		try {
 			return Hibernate.unproxy(this.session.find(key.getEntityName(), key.getIdentifier()));

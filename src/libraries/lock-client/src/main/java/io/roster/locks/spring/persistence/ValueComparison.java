@@ -30,20 +30,28 @@ import org.hibernate.type.descriptor.java.JavaType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares two values of a property, which may come from different sessions. Hibernate's
- * dirty check cannot do that: it relies on {@code equals}, which many classes lack.
+ * Strategies for comparing two values of a property, which may come from different
+ * sessions. Hibernate's dirty checking is not suitable for this, because it relies on
+ * {@code equals}, which many classes do not override.
  */
 enum ValueComparison {
 
-	/** Finds every change. Values that cannot be compared count as different. */
+	/**
+	 * Detects every change. Values that cannot be compared are considered different.
+	 */
 	EXACT,
 
 	/**
-	 * Ignores that the database has rounded or padded the second value. Values that
-	 * cannot be compared count as equal.
+	 * Tolerates rounding or padding of the second value by the database. Values that
+	 * cannot be compared are considered equal.
 	 */
 	AS_STORED;
 
+	/**
+	 * Returns whether two values of the given mapping are equal under this strategy.
+	 * Collections are compared by element, embeddables by property, and associated
+	 * entities by key.
+	 */
 	@SuppressWarnings("ReferenceEquality")
 	boolean isSame(ModelPart mapping, @Nullable Object first, @Nullable Object second) {
 		if (first == second) {
@@ -67,11 +75,18 @@ enum ValueComparison {
 		return this == AS_STORED;
 	}
 
-	/** Returns {@code false} for a lazy column that has not been loaded. */
+	/**
+	 * Returns {@code true} unless the value is Hibernate's marker for a lazy column that
+	 * has not been loaded.
+	 */
 	static boolean isFetched(@Nullable Object value) {
 		return !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(value);
 	}
 
+	/**
+	 * Returns the value of the embeddable's property at the given position. If the
+	 * embeddable is {@code null} or has not been loaded, returns it unchanged.
+	 */
 	static @Nullable Object partOf(EmbeddableMappingType type, @Nullable Object embeddable, int position) {
 		if (embeddable == null || !isFetched(embeddable)) {
 			return embeddable;
@@ -79,6 +94,9 @@ enum ValueComparison {
 		return type.getValues(embeddable)[position];
 	}
 
+	/**
+	 * Returns whether two embeddables have equal values in all their properties.
+	 */
 	private boolean hasSameParts(EmbeddableMappingType type, @Nullable Object first, @Nullable Object second) {
 		for (int i = 0; i < type.getNumberOfAttributeMappings(); i++) {
 			if (!isSame(type.getAttributeMapping(i), partOf(type, first, i), partOf(type, second, i))) {
@@ -88,6 +106,11 @@ enum ValueComparison {
 		return true;
 	}
 
+	/**
+	 * Returns whether two values of a basic column are equal as Java values, as JSON or
+	 * XML text, or after conversion to their database representation. Large objects
+	 * cannot be compared.
+	 */
 	@SuppressWarnings("unchecked")
 	private boolean isSameColumn(JdbcMapping column, @Nullable Object first, @Nullable Object second) {
 		JavaType<Object> type = (JavaType<Object>) column.getJavaTypeDescriptor();
@@ -119,7 +142,10 @@ enum ValueComparison {
 		return (id != null) ? new EntityKey(id, type) : entity;
 	}
 
-	/** Compares two collections or maps, or Hibernate's snapshots of them. */
+	/**
+	 * Returns whether two collections or maps, or Hibernate's snapshots of them, have
+	 * equal elements. Positions and keys matter only if the mapping has an index.
+	 */
 	boolean hasSameElements(PluralAttributeMapping mapping, @Nullable Object first, @Nullable Object second) {
 		if (!isFetched(second)) {
 			return this == AS_STORED;
@@ -149,6 +175,11 @@ enum ValueComparison {
 		return keys;
 	}
 
+	/**
+	 * Removes the first candidate that has the same value as the given element and, if
+	 * the mapping has an index, the same index.
+	 * @return whether such a candidate was found
+	 */
 	private boolean removeMatch(PluralAttributeMapping mapping, Element element, Deque<Element> candidates) {
 		CollectionPart index = mapping.getIndexDescriptor();
 		for (Iterator<Element> remaining = candidates.iterator(); remaining.hasNext();) {
@@ -162,7 +193,10 @@ enum ValueComparison {
 		return false;
 	}
 
-	/** Hibernate does not store {@code null} elements, so they are left out. */
+	/**
+	 * Returns the elements of a map or collection, each with its key or position. Omits
+	 * {@code null} elements, because Hibernate does not store them.
+	 */
 	private static List<Element> elementsOf(@Nullable Object container) {
 		List<Element> elements = new ArrayList<>();
 		if (container instanceof Map<?, ?> map) {

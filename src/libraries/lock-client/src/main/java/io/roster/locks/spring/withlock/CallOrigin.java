@@ -11,8 +11,9 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
 
 /**
- * Whether a call of a locked method comes from a scheduled task. The invocation keeps its
- * origin, because {@code @Async} and {@code @Retryable} may continue on another thread.
+ * Describes whether a call of a locked method comes from a scheduled task. The origin is
+ * stored in the method invocation, because {@code @Async} and {@code @Retryable} may
+ * continue the call on another thread.
  */
 final class CallOrigin {
 
@@ -30,11 +31,17 @@ final class CallOrigin {
 
 	private final AtomicBoolean attempted = new AtomicBoolean();
 
+	/**
+	 * Determines the origin of an invocation from the current thread.
+	 */
 	private CallOrigin(MethodInvocation invocation, TaskDetector detector) {
 		this.occurrence = CURRENT.get();
 		this.isTask = this.occurrence != null || detector.detectsTask(invocation);
 	}
 
+	/**
+	 * Runs a task with the given occurrence bound to the current thread.
+	 */
 	static void run(Occurrence occurrence, Runnable task) {
 		CURRENT.set(occurrence);
 		try {
@@ -45,7 +52,11 @@ final class CallOrigin {
 		}
 	}
 
-	/** Returns the outermost advice of a bean, which runs on the caller's thread. */
+	/**
+	 * Returns an interceptor that stores the bean name and the origin in each invocation.
+	 * The interceptor must be the bean's outermost advice, so that it runs on the
+	 * caller's thread.
+	 */
 	static MethodInterceptor recorder(String beanName, TaskDetector detector) {
 		return (invocation) -> {
 			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
@@ -55,6 +66,11 @@ final class CallOrigin {
 		};
 	}
 
+	/**
+	 * Returns the origin stored in the invocation, determining and storing it first if
+	 * there is none. For a reactive method, the stored origin is replaced if the current
+	 * subscription comes from a task.
+	 */
 	static CallOrigin of(MethodInvocation invocation, LockedMethod method, TaskDetector detector) {
 		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
 		CallOrigin recorded = (CallOrigin) call.getUserAttribute(ORIGIN);
@@ -70,7 +86,10 @@ final class CallOrigin {
 		return current;
 	}
 
-	/** Returns the name of the called bean, or of its class if the proxy is frozen. */
+	/**
+	 * Returns the name of the invoked bean, or its class name if no bean name was
+	 * recorded because the proxy is frozen.
+	 */
 	static String beanNameOf(MethodInvocation invocation) {
 		if (((ProxyMethodInvocation) invocation).getUserAttribute(BEAN_NAME) instanceof String beanName) {
 			return beanName;
@@ -78,7 +97,10 @@ final class CallOrigin {
 		return AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis())).getName();
 	}
 
-	/** Records an attempt, and returns whether it is the first of the call. */
+	/**
+	 * Records an attempt to run the call, and returns {@code true} for the first attempt
+	 * or {@code false} for a retry.
+	 */
 	boolean beginAttempt() {
 		return !this.attempted.getAndSet(true);
 	}

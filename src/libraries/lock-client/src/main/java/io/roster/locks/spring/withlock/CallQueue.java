@@ -3,23 +3,28 @@ package io.roster.locks.spring.withlock;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets the calls inside of one call or transaction use its lock, one after another. They
- * could overlap otherwise, because futures and publishers go on after their methods.
+ * A queue of nested calls that reuse the lock of an enclosing call or transaction, one
+ * after another. Without the queue, such calls could overlap, because futures and
+ * publishers keep running after their methods have returned.
  */
 final class CallQueue {
 
 	/**
-	 * A call takes its turns at all its locks in one step, so no two wait for each other.
+	 * The monitor under which a call joins the queues of all its locks in one step, so
+	 * that no two calls wait for each other.
 	 */
 	static final Object ORDER = new Object();
 
 	final CountedLock hold;
 
+	/**
+	 * A future that completes when all calls queued so far have ended.
+	 */
 	private CompletableFuture<?> last;
 
 	/**
-	 * Shares a lock.
-	 * @param first the first call may begin when this has completed
+	 * Creates an empty queue for the given lock.
+	 * @param first a future that must complete before the first queued call may begin
 	 */
 	CallQueue(CountedLock hold, CompletableFuture<?> first) {
 		this.hold = hold;
@@ -27,9 +32,9 @@ final class CallQueue {
 	}
 
 	/**
-	 * Joins the queue. Call it under {@link #ORDER}.
-	 * @param ended completes when the call has ended, or has given up
-	 * @return completes when it is the call's turn
+	 * Adds a call to the end of the queue. The caller must synchronize on {@link #ORDER}.
+	 * @param ended a future that completes when the call has ended or has stopped waiting
+	 * @return a future that completes when all earlier calls have ended
 	 */
 	CompletableFuture<?> take(CompletableFuture<?> ended) {
 		CompletableFuture<?> before = this.last;

@@ -14,13 +14,20 @@ import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
 
 /**
- * A lock that calls and transactions share. The last of them releases it. Thread-safe.
+ * A reference-counted lock that is shared by calls and transactions. The lock is released
+ * with its last reference. This class is thread-safe.
  */
 final class CountedLock {
 
+	/**
+	 * The sequence number of the most recent grant in this process.
+	 */
 	static final AtomicLong GRANTS = new AtomicLong();
 
-	/** Numbers the grants of this process from 1, to order them with transactions. */
+	/**
+	 * The sequence number of this grant within the process, starting at 1. Used to
+	 * determine whether a transaction began before the grant.
+	 */
 	final long grant = GRANTS.incrementAndGet();
 
 	final LockClient client;
@@ -29,10 +36,14 @@ final class CountedLock {
 
 	final AcquireOptions options;
 
-	/** The open transaction that has checked the token, by the name of the lock. */
+	/**
+	 * Map from lock name to the open transaction that has checked the fencing token.
+	 */
 	final Map<String, Object> fencedBy = new ConcurrentHashMap<>();
 
-	/** Completes when the last user has left. */
+	/**
+	 * A future that completes when the last reference has been released.
+	 */
 	final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
 	private final Observation observation;
@@ -46,16 +57,31 @@ final class CountedLock {
 		this.observation = observation;
 	}
 
-	/** Adds a user, unless the last one has left. */
+	/**
+	 * Adds a reference to the lock.
+	 * @return {@code false} if no reference was added because the lock has already been
+	 * released
+	 */
 	boolean retain() {
 		return this.users.getAndUpdate((count) -> (count > 0) ? count + 1 : 0) > 0;
 	}
 
+	/**
+	 * Releases one reference to the lock of each queue.
+	 * @return a future that completes when all locks that lost their last reference have
+	 * been released
+	 */
 	static CompletableFuture<Void> releaseAll(Collection<CallQueue> locks) {
 		return CompletableFuture
 			.allOf(locks.stream().map((queue) -> queue.hold.release()).toArray(CompletableFuture<?>[]::new));
 	}
 
+	/**
+	 * Releases one reference. For the last reference, also releases the lock
+	 * asynchronously, stops the observation and completes {@link #ended}.
+	 * @return the future of the lock's release, or a completed future if references
+	 * remain
+	 */
 	private CompletableFuture<?> release() {
 		if (this.users.decrementAndGet() > 0) {
 			return CompletableFuture.completedFuture(null);
@@ -67,6 +93,11 @@ final class CountedLock {
 		return released;
 	}
 
+	/**
+	 * Asserts that the lock is still held.
+	 * @param otherwise the consequence of the loss, for the exception message
+	 * @throws LeaseLostException if the lock has been lost
+	 */
 	void requireHeld(String otherwise) {
 		if (!this.lock.isHeld()) {
 			throw new LeaseLostException("lock %s was lost, so %s".formatted(this.lock.lock(), otherwise));

@@ -8,20 +8,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time of an occurrence, which is the same in all instances.
+ * The scheduled time of a task occurrence, which is the same in all instances.
  *
- * @param instant when the occurrence is due
- * @param next when the following occurrence is due, if there is one
- * @param rate the fixed rate of the task, or zero for a cron
+ * @param instant the time at which the occurrence is due
+ * @param next the time at which the following occurrence is due, or {@code null} if there
+ * is none
+ * @param rate the fixed rate of the task, or zero for a cron task
  */
 record DueTime(Instant instant, @Nullable Instant next, Duration rate) {
 
-	/** The lock service ends a lease up to two seconds after its time. */
+	/**
+	 * The maximum delay with which the lock service expires a lease.
+	 */
 	private static final Duration EXPIRY_DELAY = Duration.ofSeconds(2);
 
 	/**
-	 * Shortens {@code keepAtLeast} so that the lock is free for the next occurrence. A
-	 * time that is longer than the interval is meant to skip occurrences, and stays.
+	 * Returns {@code keepAtLeast}, shortened if necessary so that the lock is free for
+	 * the next occurrence. A duration that is longer than the interval is meant to skip
+	 * occurrences, and is returned unchanged.
 	 */
 	Duration limit(Duration keepAtLeast, Instant now) {
 		if (this.next == null || this.instant.plus(keepAtLeast).isAfter(this.next)) {

@@ -18,8 +18,10 @@ import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
- * Gives each run of a locked task its due time. All other tasks reach the application's
- * scheduler unchanged.
+ * A {@link TaskScheduler} decorator that wraps each {@code @WithLock} task in a
+ * {@link LockedTask} and supplies the due time of each run. Only cron and fixed-rate
+ * tasks have due times. Tasks without a lock, and tasks with a custom trigger, are passed
+ * to the application's scheduler unchanged.
  */
 final class DueTimeScheduler implements TaskScheduler {
 
@@ -42,7 +44,8 @@ final class DueTimeScheduler implements TaskScheduler {
 		if (!(trigger instanceof CronTrigger) || !this.tasks.contains(task)) {
 			return this.scheduler.schedule(task, trigger);
 		}
-		// With virtual threads, the scheduler asks for the next time before a run begins.
+		// A queue is needed: with virtual threads, the scheduler requests the next time
+		// before the current run begins.
 		Queue<DueTime> dueTimes = new ConcurrentLinkedQueue<>();
 		LockedTask locked = new LockedTask(task, dueTimes::poll, this.scheduler);
 		ScheduledFuture<?> schedule = this.scheduler.schedule(locked, (context) -> {
@@ -83,6 +86,14 @@ final class DueTimeScheduler implements TaskScheduler {
 		return submit(task, () -> null, (work) -> this.scheduler.scheduleWithFixedDelay(work, delay));
 	}
 
+	/**
+	 * Schedules a task, first wrapping it in a {@link LockedTask} if it calls a locked
+	 * method.
+	 * @param dueTimes supplies the due time of each run, or {@code null} for a run that
+	 * has none
+	 * @param submission the function that passes the runnable to the application's
+	 * scheduler
+	 */
 	private ScheduledFuture<?> submit(Runnable task, Supplier<@Nullable DueTime> dueTimes,
 			Function<Runnable, ScheduledFuture<?>> submission) {
 		if (!this.tasks.contains(task)) {
@@ -94,7 +105,11 @@ final class DueTimeScheduler implements TaskScheduler {
 		return schedule;
 	}
 
-	/** Instances start at different times, so all count their periods from 1970. */
+	/**
+	 * Returns a supplier of the successive due times of a fixed-rate task, beginning with
+	 * the period that contains the start time. Periods are counted from the epoch, so
+	 * that instances agree on them even though they start at different times.
+	 */
 	private static Supplier<@Nullable DueTime> periods(Instant start, Duration period) {
 		AtomicLong runs = new AtomicLong();
 		return () -> {

@@ -22,7 +22,12 @@ final class JdbcFence {
 	private JdbcFence() {
 	}
 
-	/** Inside of the transactions of several databases, each of them checks. */
+	/**
+	 * Checks the fencing token in every database that has a transaction on the current
+	 * thread.
+	 * @param beganEarlier whether a transaction began before the lock was granted
+	 * @throws IllegalStateException if there is no transactional JDBC connection
+	 */
 	static void check(String lock, long token, boolean beganEarlier) {
 		boolean checked = false;
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
@@ -35,6 +40,13 @@ final class JdbcFence {
 		}
 	}
 
+	/**
+	 * Checks the fencing token in one database. If the transaction began before the lock
+	 * was granted, first verifies that its snapshot is current. An {@link SQLException}
+	 * is translated to Spring's exception hierarchy.
+	 * @return {@code false} if nothing was checked because the connection is in
+	 * auto-commit mode
+	 */
 	private static boolean check(DataSource database, String lock, long token, boolean beganEarlier) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {

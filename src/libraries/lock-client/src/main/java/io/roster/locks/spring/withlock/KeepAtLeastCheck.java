@@ -10,7 +10,10 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 
-/** Fails the start if the lock service says that a {@code keepAtLeast} is too long. */
+/**
+ * A startup check that a {@code keepAtLeast} value does not exceed the maximum TTL of the
+ * lock service.
+ */
 final class KeepAtLeastCheck {
 
 	private static final Logger log = LoggerFactory.getLogger(KeepAtLeastCheck.class);
@@ -20,6 +23,12 @@ final class KeepAtLeastCheck {
 	private KeepAtLeastCheck() {
 	}
 
+	/**
+	 * Validates the method's {@code keepAtLeast} value. Calls the lock service only if
+	 * the value exceeds the default limit of 24 hours.
+	 * @throws IllegalStateException if the lock service reports that the value is too
+	 * long
+	 */
 	static void check(LockedMethod method, BeanFactory beans) {
 		if (method.keepAtLeast().compareTo(DEFAULT_MAX_TTL) <= 0) {
 			return;
@@ -31,6 +40,11 @@ final class KeepAtLeastCheck {
 		}
 	}
 
+	/**
+	 * Returns the lock service's reason for rejecting the method's {@code keepAtLeast}
+	 * value. Returns empty if the value is accepted, the thread is interrupted or the
+	 * request fails; a failure is logged as a warning.
+	 */
 	private static Optional<String> findViolation(LockedMethod method, BeanFactory beans) {
 		try {
 			return LeaseLimit.findViolation(beans.getBean(LockClient.class), method.keepAtLeast());

@@ -14,15 +14,17 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * The annotation {@code @WithLock} in one application.
+ * Finds and parses {@code @WithLock} annotations in the context of one application.
  *
- * @param type the type of the annotation
- * @param beans the beans that the name of a lock may use
- * @param environment the properties that the attributes may use
+ * @param type the annotation type
+ * @param beans the bean factory used to resolve bean references in lock names
+ * @param environment the environment used to resolve placeholders in the attributes
  */
 public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans, Environment environment) {
 
-	/** Applies an advice to all methods with the annotation. */
+	/**
+	 * Creates an advisor that applies the given advice to all annotated methods.
+	 */
 	public DefaultPointcutAdvisor advisor(MethodInterceptor advice) {
 		return new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, this.type, true), advice);
 	}
@@ -32,8 +34,10 @@ public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans
 	}
 
 	/**
-	 * Reads the annotation of a method, as the class of a bean implements it.
-	 * @throws IllegalStateException if the annotation cannot work
+	 * Parses and validates the annotation on the bean class's implementation of the given
+	 * method.
+	 * @throws IllegalStateException if the annotation is invalid or cannot be applied to
+	 * the method
 	 */
 	LockedMethod read(Method declared, Class<?> beanClass) {
 		Method method = AopUtils.getMostSpecificMethod(declared, beanClass);

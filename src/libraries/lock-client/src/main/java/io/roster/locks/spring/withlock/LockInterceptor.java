@@ -30,7 +30,10 @@ import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Takes the locks of a {@code @WithLock} method, outside of the method's transaction. */
+/**
+ * The interceptor that acquires and releases the locks of a {@code @WithLock} method.
+ * Runs outside the method's transaction.
+ */
 public final class LockInterceptor implements MethodInterceptor {
 
 	private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
@@ -43,7 +46,10 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	private final TaskDetector detector;
 
-	/** These beans are looked up late, because advisors are created first. */
+	/**
+	 * A lazy bean reference, like the two fields below, because advisors are created
+	 * before ordinary beans.
+	 */
 	private final Supplier<RunningCalls> running;
 
 	private final Supplier<ObservationRegistry> observations;
@@ -60,6 +66,11 @@ public final class LockInterceptor implements MethodInterceptor {
 			.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
 	}
 
+	/**
+	 * Invokes the method under its locks. A reactive method acquires the locks on
+	 * subscription. For a method that returns a future, a {@link LockException} is
+	 * returned as a failed future, and a skipped call as a future of {@code null}.
+	 */
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
@@ -80,7 +91,15 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
-	/** Returns {@code null} if the call is a task that runs elsewhere, or later. */
+	/**
+	 * Resolves the lock names and creates the {@link LockedCall} for an invocation,
+	 * without acquiring the locks yet. For a scheduled task, first claims the occurrence.
+	 * @return the call, or {@code null} if the method must not run now because this
+	 * instance is in standby mode, another instance has claimed the occurrence, or the
+	 * occurrence is postponed
+	 * @throws IllegalStateException if a scheduled method is called directly in standby
+	 * mode and may not be skipped
+	 */
 	private @Nullable LockedCall callOf(LockedMethod method, MethodInvocation invocation) throws InterruptedException {
 		List<String> names = method.names(invocation.getArguments());
 		LockClient client = this.running.get().client;
@@ -102,7 +121,9 @@ public final class LockInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * Returns the occurrence if the method is the task, and is not called by the task.
+	 * Binds the origin's occurrence to the method and returns it, if the method is the
+	 * scheduled task itself. Returns {@code null} if there is no occurrence or the method
+	 * is merely called by the task.
 	 */
 	private @Nullable Occurrence occurrenceOf(LockedMethod method, MethodInvocation invocation, CallOrigin origin,
 			List<String> names) {
@@ -115,6 +136,11 @@ public final class LockInterceptor implements MethodInterceptor {
 				: null;
 	}
 
+	/**
+	 * Warns, once per method, if a scheduled task takes an exclusive lock but may still
+	 * run in every instance. That is the case if the task claims no occurrences, or if
+	 * its fixed rate is longer than claims are retained.
+	 */
 	private void warnIfOnlyLocked(LockedMethod method, CallOrigin origin) {
 		if (!origin.isTask || method.mode() == Mode.SHARED || LockedCall.onThisThread() != null) {
 			return;
@@ -135,6 +161,15 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
+	/**
+	 * Blocks until the locks are acquired, invokes a non-reactive method and releases the
+	 * locks. If the method returns a future, the locks are released when that future
+	 * completes.
+	 * @return the result of the method, or {@code null} or an empty {@link Optional} if
+	 * the call is skipped
+	 * @throws IllegalStateException if the method returns a publisher without declaring
+	 * it as the return type
+	 */
 	private @Nullable Object run(LockedMethod method, MethodInvocation invocation) throws Throwable {
 		Object skipped = (method.resultType() == Optional.class) ? Optional.empty() : null;
 		LockedCall call = callOf(method, invocation);
@@ -166,6 +201,12 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
+	/**
+	 * Waits for the call's locks, and returns whether the method may run. Rethrows the
+	 * cause of a failure, adding a hint about the connection pool to a timeout within a
+	 * transaction.
+	 * @throws IllegalStateException if the thread is interrupted
+	 */
 	private static boolean await(CompletableFuture<Boolean> granted, LockedCall call) throws Throwable {
 		try {
 			return call.await(granted);
@@ -180,12 +221,17 @@ public final class LockInterceptor implements MethodInterceptor {
 				throw new LockTimeoutException(failure.getMessage() + ". The caller waited inside of a transaction: "
 						+ "if such callers take all connections of the pool, the holder gets none");
 			}
-			// It was made on a thread of the client.
+			// The exception was created on a client thread, so give it the caller's stack
+			// trace.
 			throw failure.fillInStackTrace();
 		}
 	}
 
-	/** Cancelling a future does not stop its work, so the caller gets another future. */
+	/**
+	 * Ends the call when its asynchronous work completes, and returns a new future that
+	 * then receives the outcome of the work. The caller is given a separate future
+	 * because cancelling the original would release the locks without stopping the work.
+	 */
 	private static CompletableFuture<?> endAfter(CompletionStage<?> work, LockedCall call) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletionStage<?> unused = work.handle((value, failure) -> call.end()

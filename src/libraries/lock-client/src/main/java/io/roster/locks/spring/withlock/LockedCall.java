@@ -33,8 +33,9 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a {@code LockedMethod}, from the wait for its locks to their release. It
- * shares the locks that its callers hold, and acquires the others.
+ * A single call of a {@code @WithLock} method, from the wait for its locks until their
+ * release. The call reuses the locks that enclosing calls and transactions already hold,
+ * and acquires the remaining locks from the lock service.
  */
 public final class LockedCall {
 
@@ -60,21 +61,35 @@ public final class LockedCall {
 
 	private final ObservationRegistry observations;
 
-	/** By the name of the lock. Complete before the method runs. */
+	/**
+	 * The locks of this call by name, each with its queue of nested calls. Fully
+	 * populated before the method runs.
+	 */
 	private final Map<String, CallQueue> locks = new ConcurrentHashMap<>();
 
-	/** Completes when the work has ended, or the call has given up. */
+	/**
+	 * A future that completes when the work has ended or the call has stopped waiting.
+	 */
 	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
 	private @Nullable LockedCall outer;
 
-	/** A chain of calls or a transaction is one owner, for the search for deadlocks. */
+	/**
+	 * The owner name sent to the lock service. Nested calls and the calls of one
+	 * transaction share an owner, for the purpose of deadlock detection.
+	 */
 	private String owner;
 
 	private volatile long grant;
 
+	/**
+	 * The latest request to the lock service.
+	 */
 	private CompletableFuture<Optional<HeldLock>> acquisition = CompletableFuture.completedFuture(Optional.empty());
 
+	/**
+	 * A future that completes with whether this call holds all its locks.
+	 */
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
 	LockedCall(LockedMethod method, List<String> names, @Nullable Occurrence occurrence, boolean isDue,
@@ -88,17 +103,28 @@ public final class LockedCall {
 		this.owner = running.client.owner() + "/" + method.method().getName() + "#" + OWNERS.incrementAndGet();
 	}
 
+	/**
+	 * Returns the innermost call that is running on the current thread, or {@code null}
+	 * if there is none.
+	 */
 	static @Nullable LockedCall onThisThread() {
 		return CURRENT.get();
 	}
 
-	/** The locks of the current call and of its callers. */
+	/**
+	 * Returns the locks of the current thread's call and of its enclosing calls, omitting
+	 * calls that have ended.
+	 */
 	static Stream<CallQueue> locksOfThisThread() {
 		return Stream.iterate(CURRENT.get(), Objects::nonNull, (call) -> call.outer)
 			.filter((call) -> !call.ended.isDone())
 			.flatMap((call) -> call.locks.values().stream());
 	}
 
+	/**
+	 * Returns the innermost call that is running on the current thread.
+	 * @throws IllegalStateException if there is no such call
+	 */
 	public static LockedCall current() {
 		LockedCall call = CURRENT.get();
 		if (call == null) {
@@ -110,10 +136,13 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Begins to acquire the locks. Call {@link #end()} in every case.
-	 * @param caller the call in which this one runs
-	 * @param ofTransactions the locks that the open transactions of the caller keep
-	 * @return whether the method may run; {@code false} if it is skipped
+	 * Starts to acquire the locks, without blocking. Reuses the locks that are already
+	 * held, requests the others, and then waits for earlier calls that reuse the same
+	 * locks. {@link #end()} must be called whatever the outcome.
+	 * @param caller the enclosing call, or {@code null} if there is none
+	 * @param ofTransactions the locks retained by the caller's open transactions, by name
+	 * @return a future that completes with {@code true} if the method may run, with
+	 * {@code false} if it is skipped, or exceptionally if the call fails
 	 */
 	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller, Map<String, CallQueue> ofTransactions) {
 		// A subscriber may have cancelled already.
@@ -151,6 +180,11 @@ public final class LockedCall {
 			});
 	}
 
+	/**
+	 * Handles a failed acquisition. Postpones the occurrence if this is the first attempt
+	 * of a task and the lock service did not respond. Otherwise reports the occurrence,
+	 * if any, as skipped and throws the failure in a {@link CompletionException}.
+	 */
 	private void onFailure(Throwable failure) {
 		boolean isUnanswered = failure instanceof LockUnavailableException || failure instanceof TimeoutException;
 		if (this.occurrence != null && this.isDue && isUnanswered) {
@@ -161,6 +195,12 @@ public final class LockedCall {
 		throw new CompletionException(failure);
 	}
 
+	/**
+	 * Handles a wait that was cancelled or timed out, reporting the occurrence, if any,
+	 * as skipped.
+	 * @throws LockTimeoutException if the wait timed out and the method may not be
+	 * skipped
+	 */
 	private void onNotGranted(Duration maxWait) {
 		if (this.ended.isDone()) {
 			reportSkip(Reason.STOPPED, "the wait for its lock was cancelled");
@@ -174,6 +214,10 @@ public final class LockedCall {
 		}
 	}
 
+	/**
+	 * Reports the occurrence as skipped if this call is the first attempt of a scheduled
+	 * task.
+	 */
 	private void reportSkip(Reason reason, String detail) {
 		if (this.occurrence != null && this.isDue) {
 			this.occurrence.skip(reason, detail);
@@ -181,8 +225,9 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Waits for the result of {@link #begin}. A task stops waiting when the lock service
-	 * is unreachable, and is postponed.
+	 * Waits for the result of {@link #begin}, and returns whether the method may run. A
+	 * scheduled task stops waiting and is postponed if the lock service becomes
+	 * unreachable.
 	 */
 	boolean await(CompletableFuture<Boolean> mayRun) throws InterruptedException, ExecutionException {
 		if (this.occurrence != null && this.isDue && !this.occurrence.await(mayRun, Instant.MAX)) {
@@ -191,15 +236,32 @@ public final class LockedCall {
 		return mayRun.get();
 	}
 
+	/**
+	 * Fails the pending request to the lock service with a {@link TimeoutException}.
+	 */
 	private synchronized void abandonAcquisition() {
 		this.acquisition.completeExceptionally(new TimeoutException("the lock service does not answer"));
 	}
 
+	/**
+	 * Returns the queue of the named lock from this call or the nearest enclosing call
+	 * that holds it and has not ended, or {@code null} if there is none.
+	 */
 	private @Nullable CallQueue find(String name) {
 		CallQueue own = this.ended.isDone() ? null : this.locks.get(name);
 		return (own != null || this.outer == null) ? own : this.outer.find(name);
 	}
 
+	/**
+	 * Tries to reuse a lock that an enclosing call or a transaction holds, by adding a
+	 * reference to it. Throws an exception if that lock has been lost, or if it is shared
+	 * and this call needs it exclusively.
+	 * @param queue the queue of the held lock, or {@code null} if the lock is not held
+	 * @param shared the queues in which this call must wait; the given queue is added if
+	 * its lock is exclusive
+	 * @return {@code false} if the lock is not held, belongs to another client or has
+	 * already been released
+	 */
 	private boolean share(String name, @Nullable CallQueue queue, List<CallQueue> shared) {
 		if (queue == null || !queue.hold.client.equals(this.running.client) || !queue.hold.retain()) {
 			return false;
@@ -216,10 +278,18 @@ public final class LockedCall {
 		return true;
 	}
 
+	/**
+	 * Records a lock as held by this call, with an empty queue for nested calls.
+	 */
 	private void use(String name, CountedLock hold) {
 		this.locks.put(name, new CallQueue(hold, CompletableFuture.completedFuture(true)));
 	}
 
+	/**
+	 * Joins the given queues without blocking.
+	 * @return a future that completes with {@code true} when all earlier calls in the
+	 * queues have ended, or with {@code false} if the wait times out
+	 */
 	private CompletableFuture<Boolean> awaitTurn(List<CallQueue> shared, Duration maxWait) {
 		if (shared.isEmpty()) {
 			return CompletableFuture.completedFuture(true);
@@ -234,12 +304,19 @@ public final class LockedCall {
 				: turn.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS).handleAsync((done, late) -> late == null);
 	}
 
+	/**
+	 * Requests the given locks from the lock service, and records them once they are
+	 * granted. Creates observations for the wait time and the hold time.
+	 * @return a future that completes with {@code true} if the locks are granted, or with
+	 * {@code false} if they are busy or the request is cancelled
+	 */
 	private CompletableFuture<Boolean> acquire(List<String> missing, AcquireOptions options) {
 		LockClient client = this.running.client;
 		this.acquisition = (missing.size() == 1) ? client.tryAcquireAsync(missing.get(0), options)
 				: client.tryAcquireAllAsync(missing, options);
 		Observation wait = observation(WAIT_OBSERVATION, "failed").start();
-		// Made here: the thread that starts it does not know its parent.
+		// Create the observation here, because the thread that starts it has no access to
+		// the parent observation.
 		Observation hold = observation(HOLD_OBSERVATION, "released");
 		return this.acquisition.exceptionallyCompose((failure) -> joinMutex(missing.get(0), options, failure))
 			.handle((lock, failure) -> {
@@ -258,8 +335,11 @@ public final class LockedCall {
 	}
 
 	/**
-	 * An undeclared lock is a mutex while a writer uses it, and a mutex refuses readers.
-	 * The reader then waits in that queue, and holds the lock alone.
+	 * Retries a shared request in exclusive mode if the lock service rejected it with a
+	 * conflict. A lock whose type has not been declared is a mutex while a writer uses
+	 * it, and a mutex rejects readers. The reader then waits in the mutex's queue and
+	 * holds the lock exclusively.
+	 * @return the new request, or the failed request if it is not retried
 	 */
 	private synchronized CompletableFuture<Optional<HeldLock>> joinMutex(String name, AcquireOptions options,
 			Throwable failure) {
@@ -270,13 +350,21 @@ public final class LockedCall {
 		return this.acquisition;
 	}
 
+	/**
+	 * Creates an observation that has not been started, tagged with the lock name
+	 * templates and an initial outcome.
+	 */
 	private Observation observation(String name, String outcome) {
 		return Observation.createNotStarted(name, this.observations)
 			.lowCardinalityKeyValue("lock", this.method.tag())
 			.lowCardinalityKeyValue("outcome", outcome);
 	}
 
-	/** Each name counts as a user of the hold. */
+	/**
+	 * Records a new grant under each of the acquired names, registers it with
+	 * {@link RunningCalls}, and applies {@code keepAtLeast}. Each name counts as one
+	 * reference to the lock.
+	 */
 	private void keep(List<String> acquired, CountedLock hold) {
 		acquired.forEach((name) -> use(name, hold));
 		this.grant = hold.grant;
@@ -285,7 +373,9 @@ public final class LockedCall {
 		hold.lock.keepAtLeast((this.occurrence != null) ? this.occurrence.keepAtLeast() : this.method.keepAtLeast());
 	}
 
-	/** Runs the method, as the current call of this thread. */
+	/**
+	 * Proceeds with the invocation while this call is bound to the current thread.
+	 */
 	@Nullable Object proceed(MethodInvocation invocation) throws Throwable {
 		LockedCall before = CURRENT.get();
 		CURRENT.set(this);
@@ -297,16 +387,25 @@ public final class LockedCall {
 		}
 	}
 
-	/** The number of this call's grant, or 0 if its callers held all its locks. */
+	/**
+	 * Returns the sequence number of this call's grant, or 0 if all its locks were
+	 * already held.
+	 */
 	long grant() {
 		return this.grant;
 	}
 
+	/**
+	 * Returns the held lock for the first name in the annotation.
+	 */
 	public HeldLock firstLock() {
 		return Objects.requireNonNull(this.locks.get(this.names.get(0))).hold.lock;
 	}
 
-	/** Ordered by name, so that two transactions lock their rows in the same order. */
+	/**
+	 * Returns the locks of this call sorted by name, so that all transactions lock their
+	 * fencing rows in the same order.
+	 */
 	Map<String, CountedLock> holds() {
 		Map<String, CountedLock> holds = new TreeMap<>();
 		this.locks.forEach((name, queue) -> holds.put(name, queue.hold));
@@ -314,7 +413,9 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Keeps a lock of this call for a transaction, whose next call comes after this one.
+	 * Adds a reference to a lock on behalf of a transaction.
+	 * @return a queue in which later calls of the transaction wait until this call has
+	 * ended
 	 */
 	CallQueue keepForTransaction(CountedLock hold) {
 		hold.retain();
@@ -322,9 +423,11 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Leaves the queue, or gives up the locks, also those that are granted just now. Call
-	 * it once. Does not block.
-	 * @return completes when the lock service has answered, or after a few seconds
+	 * Ends the call without blocking. Cancels a pending request and releases the call's
+	 * references to its locks, including locks that are being granted concurrently. Must
+	 * be called exactly once.
+	 * @return a future that completes when the lock service has responded, or after a few
+	 * seconds
 	 */
 	synchronized CompletableFuture<?> end() {
 		this.ended.complete(true);

@@ -31,7 +31,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
-/** What {@code @WithLock} says of one method. Checked when its bean is made. */
+/**
+ * The parsed {@code @WithLock} settings of one method. The settings are validated on
+ * construction, which happens when the method's bean is created.
+ */
 final class LockedMethod {
 
 	static final String WITHOUT_PROXY = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
@@ -72,6 +75,12 @@ final class LockedMethod {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
 	}
 
+	/**
+	 * Parses a duration attribute of the annotation, resolving its placeholders.
+	 * @return the duration, or empty if the attribute is not set
+	 * @throws IllegalArgumentException if the duration is malformed, is negative or lacks
+	 * a unit
+	 */
 	private Optional<Duration> duration(String attribute, Environment environment) {
 		String text = this.annotation.getString(attribute);
 		if (text.isEmpty()) {
@@ -84,6 +93,11 @@ final class LockedMethod {
 		return Optional.of(duration);
 	}
 
+	/**
+	 * Validates that a proxy can intercept the method, and that the annotation's
+	 * attributes are compatible with each other and with the return type.
+	 * @throws IllegalArgumentException if the annotation cannot work on this method
+	 */
 	private void check(Class<? extends Annotation> annotationType) {
 		int modifiers = this.method.getModifiers();
 		Class<?> result = this.method.getReturnType();
@@ -111,21 +125,34 @@ final class LockedMethod {
 		}
 	}
 
+	/**
+	 * Returns whether the method or its declaring class is annotated with {@link Async}.
+	 */
 	private boolean isAsync() {
 		return AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
 				|| AnnotatedElementUtils.hasAnnotation(this.method.getDeclaringClass(), Async.class);
 	}
 
+	/**
+	 * Throws an {@link IllegalArgumentException} with the given message if the condition
+	 * is {@code false}.
+	 */
 	static void require(boolean condition, String otherwise) {
 		Assert.isTrue(condition, otherwise);
 	}
 
-	/** The names for a call, each once. */
+	/**
+	 * Returns the distinct lock names for a call with the given arguments.
+	 */
 	List<String> names(@Nullable Object[] arguments) {
 		return this.templates.stream().map((template) -> template.name(arguments)).distinct().toList();
 	}
 
-	/** The lease is always renewed, and its TTL is at least the time to keep it. */
+	/**
+	 * Returns the options for acquiring the locks, combining the annotation with the
+	 * given defaults. The lease is always renewed, and its TTL is no shorter than
+	 * {@code keepAtLeast}.
+	 */
 	AcquireOptions options(AcquireOptions defaults, String owner) {
 		Duration ttl = (this.keepAtLeast.compareTo(defaults.ttl()) > 0) ? this.keepAtLeast : defaults.ttl();
 		return new AcquireOptions(ttl, Objects.requireNonNullElse(this.maxWait, defaults.maxWait()), mode(), true,
@@ -140,7 +167,10 @@ final class LockedMethod {
 		return isReactive(this.method);
 	}
 
-	/** Whether a method returns a publisher, or suspends. */
+	/**
+	 * Returns whether the method returns a publisher or is a Kotlin suspending function.
+	 * A {@link CompletionStage} is not considered a publisher.
+	 */
 	static boolean isReactive(Method method) {
 		Class<?> result = method.getReturnType();
 		return KotlinDetector.isSuspendingFunction(method) || (!CompletionStage.class.isAssignableFrom(result)
@@ -167,7 +197,11 @@ final class LockedMethod {
 		return !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class).isEmpty();
 	}
 
-	/** By default, a busy lock skips only the scheduler's first attempt. */
+	/**
+	 * Returns whether a call is skipped, rather than failed, when its lock is busy. By
+	 * default, only the scheduler's first attempt is skipped.
+	 * @param isDue whether the call is the scheduler's first attempt to run the task
+	 */
 	boolean skips(boolean isDue) {
 		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isDue);
 	}
@@ -176,7 +210,10 @@ final class LockedMethod {
 		return this.annotation.getBoolean("fenced");
 	}
 
-	/** The templates as they are written: a tag that has few values. */
+	/**
+	 * Returns the unresolved name templates, separated by commas, for use as a
+	 * low-cardinality metric tag.
+	 */
 	String tag() {
 		return String.join(",", this.annotation.getStringArray("value"));
 	}

@@ -17,10 +17,16 @@ import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/** The runnable of a locked task. Creates an {@link Occurrence} for each run. */
+/**
+ * A wrapper around the runnable of a scheduled {@code @WithLock} method. Creates an
+ * {@link Occurrence} for each run and binds it to the running thread.
+ */
 final class LockedTask implements SchedulingAwareRunnable {
 
-	/** Waits for the lock service. Its one thread ends after 10 s without work. */
+	/**
+	 * The executor on which occurrences wait for the lock service. Its single thread
+	 * terminates after 10 seconds of idleness.
+	 */
 	final Executor background;
 
 	private final Runnable work;
@@ -29,7 +35,11 @@ final class LockedTask implements SchedulingAwareRunnable {
 
 	private final TaskScheduler scheduler;
 
-	/** The scheduler decides whether regular runs overlap. A resumed run is alone. */
+	/**
+	 * The lock that prevents a resumed run, which takes the write lock, from overlapping
+	 * any other run. Regular runs take the read lock, so the scheduler decides whether
+	 * they overlap.
+	 */
 	private final ReadWriteLock runs = new ReentrantReadWriteLock();
 
 	private volatile @Nullable Occurrence latest;
@@ -45,6 +55,10 @@ final class LockedTask implements SchedulingAwareRunnable {
 		this.background = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
 	}
 
+	/**
+	 * Stores the future that the scheduler returned for this task, which is used to
+	 * detect cancellation.
+	 */
 	void setSchedule(@Nullable Future<?> schedule) {
 		this.schedule = schedule;
 	}
@@ -56,7 +70,9 @@ final class LockedTask implements SchedulingAwareRunnable {
 		runWith(this.runs.readLock(), () -> CallOrigin.run(occurrence, this.work));
 	}
 
-	/** Submits a postponed occurrence to the task's scheduler. */
+	/**
+	 * Submits a postponed occurrence to the task's scheduler for immediate execution.
+	 */
 	void resume(Occurrence occurrence) {
 		Future<?> unused = this.scheduler.schedule(new ResumedRun(occurrence), now());
 	}
@@ -71,6 +87,10 @@ final class LockedTask implements SchedulingAwareRunnable {
 		}
 	}
 
+	/**
+	 * Returns whether no newer occurrence of this task has started since the given
+	 * occurrence.
+	 */
 	boolean isLatest(Occurrence occurrence) {
 		return occurrence.equals(this.latest);
 	}
@@ -80,6 +100,9 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return known != null && known.isCancelled();
 	}
 
+	/**
+	 * Returns the current time according to the scheduler's clock.
+	 */
 	Instant now() {
 		return this.scheduler.getClock().instant();
 	}
@@ -94,6 +117,10 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return this.work.toString();
 	}
 
+	/**
+	 * Runs the task for a postponed occurrence, while no other run of the task is in
+	 * progress.
+	 */
 	private final class ResumedRun implements SchedulingAwareRunnable {
 
 		private final Occurrence occurrence;

@@ -26,8 +26,9 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
 
 /**
- * The methods of an application that have both {@code @Scheduled} and {@code @WithLock}.
- * Installs the {@link DueTimeScheduler} if there are any. Thread-safe.
+ * A registry of the application's locked tasks, which are the methods annotated with both
+ * {@code @Scheduled} and {@code @WithLock}. Installs the {@link DueTimeScheduler} if
+ * there are any. This class is thread-safe.
  */
 public final class LockedTasks implements BeanPostProcessor, SmartInitializingSingleton {
 
@@ -43,7 +44,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 
 	private final Map<Class<?>, Set<Method>> methodsByClass = new ConcurrentHashMap<>();
 
-	/** Each {@code class.method} by which Spring may describe one of the tasks. */
+	/**
+	 * All strings of the form {@code class.method} that Spring may use to describe one of
+	 * the tasks.
+	 */
 	private final Set<String> descriptions = ConcurrentHashMap.newKeySet();
 
 	private final Map<String, Set<String>> beanNamesByTask = new ConcurrentHashMap<>();
@@ -63,12 +67,20 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return bean;
 	}
 
-	/** The product of a {@code FactoryBean} gets only this callback. */
+	/**
+	 * Registers the bean's locked tasks after initialization as well, because an object
+	 * created by a {@code FactoryBean} receives only this callback.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		return postProcessBeforeInitialization(bean, beanName);
 	}
 
+	/**
+	 * Registers the locked tasks of beans that have not been created yet. If the
+	 * application has any locked task, registers a {@link SchedulingConfigurer} that
+	 * installs the {@link DueTimeScheduler}.
+	 */
 	@Override
 	public void afterSingletonsInstantiated() {
 		for (String beanName : this.beans.getBeanNamesForType(Object.class, true, false)) {
@@ -77,8 +89,9 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 			}
 		}
 		if (!this.descriptions.isEmpty()) {
-			// Other configurers may set a scheduler, and have the lowest precedence by
-			// default. Spring lists a registered singleton after all defined beans.
+			// This configurer must run last, because other configurers may set a
+			// scheduler. They already have the lowest precedence by default, but Spring
+			// lists a manually registered singleton after all defined beans.
 			SchedulingConfigurer configurer = this::wrapScheduler;
 			this.beans.registerSingleton("rosterWithLockDueTimes", configurer);
 			if (!this.beans.containsBean("withLockDueTimes")) {
@@ -94,7 +107,11 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
-	/** Adds a lazy or scoped bean, whose tasks Spring schedules later. */
+	/**
+	 * Registers the locked tasks of a lazy or scoped bean without creating the bean.
+	 * Spring schedules such tasks later. A failure to inspect the bean's type is only
+	 * logged.
+	 */
 	private void addUncreated(String beanName) {
 		try {
 			Class<?> type = this.beans.getType(beanName, false);
@@ -107,6 +124,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
+	/**
+	 * Registers each locked task of a bean, recording the bean name and every description
+	 * that Spring may give to the task's runnable.
+	 */
 	private void add(String beanName, Class<?> beanClass) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
 		for (Method method : this.methodsByClass.computeIfAbsent(type, this::findTasks)) {
@@ -150,9 +171,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	}
 
 	/**
-	 * Returns the name of the lock that stores the claims of a task. Instances of all
-	 * releases must compute the same name, so it includes the bean only if another bean
-	 * would get the same name.
+	 * Returns the name of the lock that stores the claims of a task. The name consists of
+	 * the class name, the method name, and a hash of the lock names and the rate.
+	 * Instances of all releases must compute the same name, so the bean name is used only
+	 * if another bean would otherwise get the same claim name.
 	 */
 	String claimName(Method method, String beanName, List<String> locks, Duration rate) {
 		String owner = method.getDeclaringClass().getSimpleName();
@@ -165,6 +187,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return "task:%.80s.%.80s:%08x".formatted(owner, method.getName(), hashed.hashCode());
 	}
 
+	/**
+	 * Returns a key made of the simple class name, the method name and the lock name
+	 * templates. The key is used to detect beans whose claim names would collide.
+	 */
 	private String identityOf(Method method) {
 		AnnotationAttributes attributes = Objects.requireNonNull(
 				AnnotatedElementUtils.findMergedAnnotationAttributes(method, this.annotation.type(), false, false));

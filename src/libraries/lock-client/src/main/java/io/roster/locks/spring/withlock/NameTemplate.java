@@ -36,14 +36,23 @@ import org.springframework.util.StringUtils;
 
 import static io.roster.locks.spring.withlock.LockedMethod.require;
 
-/** The name of a lock in {@code @WithLock}, with expressions over the arguments. */
+/**
+ * A lock name template from {@code @WithLock}, made of literal text and SpEL expressions
+ * that refer to the method's arguments.
+ */
 final class NameTemplate {
 
 	private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
 
-	/** An argument as {@code @Cacheable} names it. */
+	/**
+	 * Matches an argument reference without enclosing braces, such as {@code #id}, as it
+	 * would be written for {@code @Cacheable}.
+	 */
 	private static final Pattern BARE_ARGUMENT = Pattern.compile("#(\\w+)(\\.\\w+(\\(\\))?)*");
 
+	/**
+	 * Matches text that is not a valid lock name.
+	 */
 	private static final Pattern NO_NAME = Pattern
 		.compile("^ | $|^(\\.\\.?|zookeeper)$|[\\p{Cc}\\p{Cf}\\x{10000}-\\x{10FFFF}]");
 
@@ -58,8 +67,9 @@ final class NameTemplate {
 	private final List<Expression> parts;
 
 	/**
-	 * Parses a template whose properties are resolved.
-	 * @throws RuntimeException if it cannot work for any arguments
+	 * Parses and validates a template whose property placeholders have already been
+	 * resolved.
+	 * @throws RuntimeException if the template is invalid regardless of the arguments
 	 */
 	NameTemplate(String text, Method method, BeanFactory beans) {
 		require(!text.isBlank(), "the name of the lock is empty");
@@ -87,6 +97,10 @@ final class NameTemplate {
 				"no lock can have the name '" + text + "'. Use up to 200 characters, without outer spaces or emoji");
 	}
 
+	/**
+	 * Rejects an expression that is just an argument with no usable string form: an
+	 * array, a collection, or a final class that does not override {@code toString()}.
+	 */
 	private void checkText(SpelNode node) {
 		Class<?> type = (node instanceof VariableReference) ? typeOf(node) : Object.class;
 		require(!type.isArray() && !Collection.class.isAssignableFrom(type), node.toStringAST() + " " + COLLECTION);
@@ -95,12 +109,21 @@ final class NameTemplate {
 				node.toStringAST() + " is a " + type.getSimpleName() + " without toString(). Name its id");
 	}
 
+	/**
+	 * Rejects an expression that begins with a plain property name, which indicates an
+	 * argument that lacks its {@code #} prefix.
+	 */
 	private static void checkBeginning(SpelNode node) {
 		SpelNode first = (node instanceof CompoundExpression) ? node.getChild(0) : node;
 		require(!(first instanceof PropertyOrFieldReference),
 				"write an argument with '#': #{#" + node.toStringAST() + "}");
 	}
 
+	/**
+	 * Verifies recursively that the parameters and beans that an expression refers to
+	 * exist, as well as the first property or method accessed on a parameter. Methods are
+	 * verified only on final types.
+	 */
 	private void checkVariables(SpelNode node) {
 		if (node instanceof VariableReference) {
 			typeOf(node);
@@ -125,6 +148,11 @@ final class NameTemplate {
 		}
 	}
 
+	/**
+	 * Returns the type of the method parameter with the given name or positional alias
+	 * ({@code p0}, {@code a0}), or {@code null} if there is none. Returns {@code Object}
+	 * for {@code this}.
+	 */
 	private @Nullable Class<?> parameter(String name) {
 		String[] names = PARAMETERS.getParameterNames(this.method);
 		for (int i = 0; i < this.method.getParameterCount(); i++) {
@@ -136,6 +164,10 @@ final class NameTemplate {
 		return name.equals("this") ? Object.class : null;
 	}
 
+	/**
+	 * Returns the type of the method parameter that a variable refers to.
+	 * @throws IllegalArgumentException if there is no such parameter
+	 */
 	private Class<?> typeOf(SpelNode variable) {
 		String name = variable.toStringAST().substring(1);
 		Class<?> type = parameter(name);
@@ -147,6 +179,10 @@ final class NameTemplate {
 				? "The method has " + Arrays.toString(names) : "Compile with -parameters, or write #p0"));
 	}
 
+	/**
+	 * Rejects a property for which the type has neither a field nor an accessor. Accepts
+	 * any property on {@code Object} and on arrays.
+	 */
 	private static void checkProperty(Class<?> type, String name) {
 		String capitalized = StringUtils.capitalize(name);
 		boolean exists = ReflectionUtils.findField(type, name) != null
@@ -157,8 +193,9 @@ final class NameTemplate {
 	}
 
 	/**
-	 * Makes the name for a call.
-	 * @throws IllegalArgumentException if a part has no text that all processes share
+	 * Evaluates the template with the arguments of a call, and returns the lock name.
+	 * @throws IllegalArgumentException if an expression fails, or does not yield text
+	 * that is the same in all processes
 	 */
 	String name(@Nullable Object[] arguments) {
 		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(null, this.method, arguments,
@@ -171,6 +208,12 @@ final class NameTemplate {
 		return name.toString();
 	}
 
+	/**
+	 * Evaluates one expression and returns its value as text, unwrapping an
+	 * {@link Optional}.
+	 * @throws IllegalArgumentException if the evaluation fails, or if the value is
+	 * {@code null}, is blank, is a collection or has the default {@code toString()}
+	 */
 	private String evaluate(Expression part, EvaluationContext context) {
 		Object value;
 		try {
@@ -192,6 +235,10 @@ final class NameTemplate {
 		return value.toString();
 	}
 
+	/**
+	 * Creates the exception for an expression that yields no usable text for the lock
+	 * name.
+	 */
 	private IllegalArgumentException refused(Expression part, String why, @Nullable Exception cause) {
 		return new IllegalArgumentException("the lock '%s' of %s has no name: %s %s".formatted(this.text,
 				ClassUtils.getQualifiedMethodName(this.method), part.getExpressionString(), why), cause);

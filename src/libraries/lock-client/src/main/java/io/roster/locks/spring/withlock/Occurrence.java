@@ -20,29 +20,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a locked task in this instance, with all its attempts. Thread-safe.
+ * One scheduled run of a locked task in this instance, including all its attempts.
+ * Instances compete to claim an occurrence at the lock service, and only the winner runs
+ * it. This class is thread-safe.
  * <p>
- * If the lock service does not answer, the occurrence is postponed. The call returns
- * without running the method, which frees the scheduler's thread. When the lock service
- * answers, the scheduler calls the task again with the same occurrence.
+ * If the lock service does not respond, the occurrence is postponed: the call returns
+ * without running the method, which frees the scheduler's thread. Once the lock service
+ * responds, the scheduler calls the task again with the same occurrence.
  */
 final class Occurrence {
 
 	private static final Logger log = LoggerFactory.getLogger(Occurrence.class);
 
-	/** How long the scheduler's thread waits for a claim. */
+	/**
+	 * The maximum time for which the scheduler's thread waits for a claim.
+	 */
 	private static final Duration CLAIM_WAIT = Duration.ofSeconds(1);
 
 	private static final long POLL_MILLIS = 50;
 
 	private final LockedTask task;
 
-	/** {@code null} if instances have no time in common, as with a fixed delay. */
+	/**
+	 * The due time, or {@code null} if the instances have no common schedule, as with a
+	 * fixed delay.
+	 */
 	private final @Nullable DueTime due;
 
 	private volatile @Nullable Target target;
 
-	/** Completes with whether this instance runs the occurrence. */
+	/**
+	 * A future that completes with whether this instance runs the occurrence, or
+	 * {@code null} if no decision has been started.
+	 */
 	private volatile @Nullable CompletableFuture<Boolean> decision;
 
 	private volatile boolean isClaimed;
@@ -54,13 +64,17 @@ final class Occurrence {
 		this.due = due;
 	}
 
+	/**
+	 * Returns the fixed rate of the task, or zero if it has none.
+	 */
 	Duration rate() {
 		return (this.due != null) ? this.due.rate() : Duration.ZERO;
 	}
 
 	/**
-	 * Assigns the occurrence to the first method that is called.
-	 * @return {@code false} for other methods, which the task calls in turn
+	 * Binds this occurrence to the given method, unless it is already bound.
+	 * @return {@code true} if the occurrence is bound to the given method, or
+	 * {@code false} for any other method that the task goes on to call
 	 */
 	synchronized boolean bind(LockedMethod method, String beanName, List<String> locks, LockClient client,
 			LockedTasks tasks) {
@@ -75,7 +89,12 @@ final class Occurrence {
 		return Objects.requireNonNull(this.target);
 	}
 
-	/** Returns whether this instance runs the method now. Blocks for a second at most. */
+	/**
+	 * Claims the occurrence if a claim is needed, blocking for at most one second.
+	 * Postpones the occurrence if the lock service does not respond in that time.
+	 * @return {@code true} if this instance should run the method now, or {@code false}
+	 * if another instance has the claim or the occurrence is postponed
+	 */
 	boolean claim() throws InterruptedException {
 		CompletableFuture<Boolean> pending = this.decision;
 		if (pending == null) {
@@ -97,23 +116,35 @@ final class Occurrence {
 			throw ex;
 		}
 		catch (CompletionException ex) {
-			// A further attempt asks again.
+			// Discard the failure, so that a retry sends a new request.
 			this.decision = null;
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
 		}
 	}
 
-	/** Readers run in all instances. */
+	/**
+	 * Returns whether the occurrence has a due time, uses an exclusive lock and has not
+	 * been claimed yet. A task with a shared lock runs in all instances.
+	 */
 	private boolean needsClaim() {
 		return this.due != null && target().method().mode() == Mode.EXCLUSIVE && !this.isClaimed;
 	}
 
+	/**
+	 * Starts {@link #decide()} on the given executor, and stores and returns its future.
+	 */
 	private CompletableFuture<Boolean> decideOn(Executor executor) {
 		CompletableFuture<Boolean> pending = CompletableFuture.supplyAsync(this::decide, executor);
 		this.decision = pending;
 		return pending;
 	}
 
+	/**
+	 * Claims the occurrence at the lock service or, if no claim is needed, waits until
+	 * the service is reachable. Blocks and retries for as long as the occurrence
+	 * {@linkplain #isWanted() is still wanted}.
+	 * @return whether this instance runs the occurrence
+	 */
 	private boolean decide() {
 		LockClient client = target().client();
 		try {
@@ -131,14 +162,19 @@ final class Occurrence {
 		}
 	}
 
+	/**
+	 * Returns whether requests for this occurrence should still be retried. A postponed
+	 * occurrence is abandoned once a newer occurrence has started or the task has been
+	 * cancelled.
+	 */
 	private boolean isWanted() {
 		return !this.isPostponed || (this.task.isLatest(this) && !this.task.isCancelled());
 	}
 
 	/**
-	 * Waits for an answer until a time of the scheduler's clock, but only while the lock
-	 * service is reachable.
-	 * @return whether the answer has arrived
+	 * Waits until the future completes, the deadline passes on the scheduler's clock, or
+	 * the lock service becomes unreachable.
+	 * @return whether the future has completed
 	 */
 	boolean await(CompletableFuture<?> answer, Instant deadline) throws InterruptedException {
 		CountDownLatch answered = new CountDownLatch(1);
@@ -151,23 +187,37 @@ final class Occurrence {
 		return answer.isDone();
 	}
 
-	/** Postpones the occurrence after the request for its lock got no answer. */
+	/**
+	 * Logs a warning and postpones the occurrence, after the request for its lock
+	 * received no response. The occurrence is resumed when the lock service responds
+	 * again, but not before one second has passed.
+	 */
 	void postpone(Throwable cause) {
 		log.warn("Task {} is postponed: {}", target().method(), cause.getMessage());
 		// The pause prevents a busy loop if only the requests for the lock fail.
 		resumeAfter(decideOn(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, this.task.background)));
 	}
 
+	/**
+	 * Marks the occurrence as postponed, and resumes it when the pending decision
+	 * completes with {@code true} or fails.
+	 */
 	private void resumeAfter(CompletableFuture<Boolean> pending) {
 		this.isPostponed = true;
 		CompletableFuture<?> unused = pending.whenComplete((runsHere, failure) -> {
-			// The resumed call throws a failure to the scheduler's error handler.
+			// Resume after a failure too, so that the resumed call throws it to the
+			// scheduler's error handler.
 			if (failure != null || runsHere) {
 				resume();
 			}
 		});
 	}
 
+	/**
+	 * Submits the postponed occurrence to the scheduler. Instead reports that it does not
+	 * run if the task has been cancelled, a newer occurrence has started, or the
+	 * scheduler rejects it.
+	 */
 	private void resume() {
 		if (this.task.isCancelled()) {
 			skip(Reason.STOPPED, "the task was cancelled");
@@ -189,7 +239,10 @@ final class Occurrence {
 		}
 	}
 
-	/** Reports that the method does not run, if this instance has the claim. */
+	/**
+	 * Logs and counts the occurrence as skipped, provided that this instance has claimed
+	 * it.
+	 */
 	void skip(Reason reason, String detail) {
 		if (this.isClaimed) {
 			Instant instant = Objects.requireNonNull(this.due).instant();
@@ -197,12 +250,20 @@ final class Occurrence {
 		}
 	}
 
-	/** Returns how long to keep a lock that is granted now. */
+	/**
+	 * Returns the minimum time to keep a lock that is granted now. For a claimed
+	 * occurrence, the declared time may be shortened so that the lock is free for the
+	 * next occurrence.
+	 */
 	Duration keepAtLeast() {
 		Duration declared = target().method().keepAtLeast();
 		return this.isClaimed ? Objects.requireNonNull(this.due).limit(declared, this.task.now()) : declared;
 	}
 
+	/**
+	 * The method to which an occurrence is bound, together with the objects needed to
+	 * claim the occurrence and to report a skip.
+	 */
 	private record Target(LockedMethod method, String claimName, LockClient client, SkippedOccurrences skipped) {
 	}
 

@@ -13,10 +13,16 @@ import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** One transaction of this thread, with the locks that it keeps until its end. */
+/**
+ * An open transaction of the current thread, together with the locks that it retains
+ * until it completes.
+ */
 final class OpenTransaction implements TransactionSynchronization {
 
-	/** The outermost comes first. Suspended transactions stay in the list. */
+	/**
+	 * The open transactions of each thread, outermost first, including suspended
+	 * transactions.
+	 */
 	private static final ThreadLocal<List<OpenTransaction>> OPEN = ThreadLocal.withInitial(ArrayList::new);
 
 	private final Map<String, CallQueue> holds = new HashMap<>();
@@ -24,12 +30,23 @@ final class OpenTransaction implements TransactionSynchronization {
 	/** The connections and sessions that this transaction has bound to the thread. */
 	private final List<Object> resources = new ArrayList<>(TransactionSynchronizationManager.getResourceMap().values());
 
-	/** The number of the last grant before the begin, or 0 if that is unknown. */
+	/**
+	 * The sequence number of the last grant before this transaction began, or 0 if
+	 * unknown.
+	 */
 	private long lastGrant;
 
+	/**
+	 * Whether this transaction is writable and declares {@code REPEATABLE_READ}
+	 * isolation.
+	 */
 	private boolean writesOnSnapshot;
 
-	/** A manager that is no bean reports no begin, so its transaction is added here. */
+	/**
+	 * Returns the instance for the current transaction, creating and registering it if
+	 * necessary. This also covers a transaction manager that is not a bean and therefore
+	 * does not report when its transactions begin.
+	 */
 	static OpenTransaction current() {
 		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
 			if (registered instanceof OpenTransaction open) {
@@ -44,12 +61,21 @@ final class OpenTransaction implements TransactionSynchronization {
 		return added;
 	}
 
+	/**
+	 * Records the state at the start of the transaction: the sequence number of the
+	 * latest grant, and whether the transaction writes with {@code REPEATABLE_READ}
+	 * isolation.
+	 */
 	void begin(boolean readOnly) {
 		Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
 		this.writesOnSnapshot = !readOnly && isolation != null && isolation == Connection.TRANSACTION_REPEATABLE_READ;
 		this.lastGrant = CountedLock.GRANTS.get();
 	}
 
+	/**
+	 * Returns the locks retained by all open transactions of the current thread, by name.
+	 * The outermost transaction takes precedence.
+	 */
 	static Map<String, CallQueue> keptLocks() {
 		Map<String, CallQueue> kept = new HashMap<>();
 		OPEN.get().forEach((open) -> open.holds.forEach(kept::putIfAbsent));
@@ -57,8 +83,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Gives the locks of a call to each transaction in which the call can write: the
-	 * current one, and those of other managers around it.
+	 * Makes each transaction in which the call can write retain the call's locks. These
+	 * are the current transaction and the enclosing transactions of other transaction
+	 * managers. For a fenced method, also checks the fencing tokens.
 	 */
 	static void join(LockedCall call) {
 		OpenTransaction current = TransactionHolds.isInTransaction() ? current() : null;
@@ -77,6 +104,11 @@ final class OpenTransaction implements TransactionSynchronization {
 		}
 	}
 
+	/**
+	 * Retains the call's locks until this transaction completes. If the method is not
+	 * fenced and the transaction began before the grant, first checks whether the
+	 * transaction's snapshot may be older than the lock.
+	 */
 	private void keep(LockedCall call) {
 		if (TransactionHolds.HAS_JDBC && !call.method.isFenced() && call.grant() > this.lastGrant) {
 			UnfencedSnapshots.check(this.resources, this.writesOnSnapshot, call.method);
@@ -84,7 +116,12 @@ final class OpenTransaction implements TransactionSynchronization {
 		call.holds().forEach((name, hold) -> this.holds.computeIfAbsent(name, (key) -> call.keepForTransaction(hold)));
 	}
 
-	/** Each call checks: a rollback to a savepoint undoes the check before. */
+	/**
+	 * Checks the fencing token of a lock in this transaction. The check is repeated for
+	 * every call, because a rollback to a savepoint undoes an earlier check.
+	 * @throws IllegalStateException if another open transaction has checked the same
+	 * token, because this check would wait for that transaction forever
+	 */
 	private void fence(String name, CountedLock hold, LockedMethod method, boolean beganEarlier) {
 		if (!hold.fencedBy.computeIfAbsent(name, (key) -> this).equals(this)) {
 			throw new IllegalStateException(("%s would wait for ever: another open transaction of its caller "
@@ -94,19 +131,31 @@ final class OpenTransaction implements TransactionSynchronization {
 		JdbcFence.check(name, hold.lock.fencingToken(), beganEarlier);
 	}
 
+	/**
+	 * Prevents the commit by throwing an exception if a lock of this transaction, or of a
+	 * call that is running on the current thread, has been lost.
+	 */
 	@Override
 	public void beforeCommit(boolean readOnly) {
 		Stream.concat(this.holds.values().stream(), LockedCall.locksOfThisThread())
 			.forEach((queue) -> queue.hold.requireHeld("the transaction does not commit"));
 	}
 
-	/** Listeners that run after the commit can neither write here, nor wait for a row. */
+	/**
+	 * Clears the records of this transaction's resources and fencing checks. Listeners
+	 * that run after the commit can no longer write in this transaction, and do not have
+	 * to wait for its row locks.
+	 */
 	@Override
 	public void beforeCompletion() {
 		this.resources.clear();
 		this.holds.forEach((name, queue) -> queue.hold.fencedBy.remove(name, this));
 	}
 
+	/**
+	 * Removes this transaction from the thread's list, releases its references to the
+	 * locks, and waits for the release.
+	 */
 	@Override
 	public void afterCompletion(int status) {
 		OPEN.get().remove(this);

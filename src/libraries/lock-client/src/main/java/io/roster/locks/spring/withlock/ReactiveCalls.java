@@ -20,15 +20,23 @@ import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
 /**
- * Holds the locks of a method for each subscription to its publisher. For a suspending
- * function, Spring's proxy passes a {@code Mono}, or a {@code Flux} for a {@code Flow}.
+ * Support for reactive {@code @WithLock} methods, which hold their locks for the duration
+ * of each subscription. For a suspending function, Spring's proxy passes a {@code Mono},
+ * or a {@code Flux} if the function returns a {@code Flow}.
  */
 final class ReactiveCalls {
 
 	private ReactiveCalls() {
 	}
 
-	/** The outer advice. A Callable makes the call at once, so no cancel can lose it. */
+	/**
+	 * Returns a publisher that, for each subscription, acquires the locks, invokes the
+	 * method, and releases the locks on termination or cancellation. Implements the outer
+	 * advice, which runs outside the transaction.
+	 * @param calls creates the call for a subscription, or returns {@code null} to skip
+	 * the method. A {@link Callable} creates the call immediately, so that the call
+	 * cannot be lost to a cancellation
+	 */
 	static Object locked(Callable<@Nullable LockedCall> calls, ProxyMethodInvocation invocation) {
 		return asResult(invocation.getMethod(),
 				Flux.usingWhen(Mono.fromCallable(calls),
@@ -36,6 +44,11 @@ final class ReactiveCalls {
 						(call) -> Mono.fromFuture(call.end(), true)));
 	}
 
+	/**
+	 * Returns a publisher that acquires the call's locks, reusing those of enclosing
+	 * calls and transactions, and then invokes the method with the call and its first
+	 * lock in Reactor's context. The publisher is empty if the call is skipped.
+	 */
 	private static Flux<Object> run(LockedCall call, ContextView context, ProxyMethodInvocation invocation) {
 		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.onThisThread());
 		Mono<Map<String, CallQueue>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
@@ -51,8 +64,13 @@ final class ReactiveCalls {
 	}
 
 	/**
-	 * The inner advice. A transaction may have begun on another thread, and only
-	 * Reactor's publishers have a context.
+	 * Returns a publisher that makes the subscriber's transaction, if any, retain the
+	 * call's locks, and then invokes the method. Implements the inner advice, which runs
+	 * inside the transaction.
+	 * <p>
+	 * The call is taken from Reactor's context, because the transaction may have begun on
+	 * another thread. The current thread's call is the fallback, because only Reactor's
+	 * publishers have a context.
 	 */
 	static Object inTransaction(ProxyMethodInvocation invocation) {
 		LockedCall onThread = LockedCall.onThisThread();
@@ -63,6 +81,10 @@ final class ReactiveCalls {
 		}));
 	}
 
+	/**
+	 * Proceeds with a clone of the invocation and adapts its result to a {@link Flux}. An
+	 * exception becomes an error signal.
+	 */
 	private static Flux<Object> proceed(LockedCall call, ProxyMethodInvocation invocation) {
 		try {
 			Object result = call.proceed(invocation.invocableClone());
@@ -74,6 +96,10 @@ final class ReactiveCalls {
 		}
 	}
 
+	/**
+	 * Adapts a {@link Flux} to the method's reactive return type, or to the publisher
+	 * that Spring's proxy expects for a suspending function.
+	 */
 	private static Object asResult(Method method, Flux<Object> values) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
 			String result = new MethodParameter(method, -1).getParameterType().getName();

@@ -10,19 +10,29 @@ import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
-/** The locks of one reactive transaction, as {@link TransactionHolds} has them. */
+/**
+ * A synchronization that retains locks until a reactive transaction completes, and
+ * prevents the commit if any of them has been lost. The reactive counterpart of
+ * {@link OpenTransaction}.
+ */
 final class ReactiveTransactionHolds implements TransactionSynchronization {
 
 	private final Map<String, CallQueue> holds = new ConcurrentHashMap<>();
 
-	/** The locks that the subscriber's transaction keeps, by their names. */
+	/**
+	 * Returns the locks that the subscriber's transaction retains, by name, or an empty
+	 * map if there are none.
+	 */
 	static Mono<Map<String, CallQueue>> find() {
 		return transaction().flatMap((transaction) -> Mono.justOrEmpty(of(transaction)))
 			.map((kept) -> kept.holds)
 			.defaultIfEmpty(Map.of());
 	}
 
-	/** Keeps the locks of a call, if the subscriber has a transaction. */
+	/**
+	 * Makes the subscriber's transaction retain the locks of the given call. Does nothing
+	 * if there is no transaction.
+	 */
 	static Mono<Void> add(LockedCall call) {
 		return transaction().doOnNext((transaction) -> {
 			ReactiveTransactionHolds kept = of(transaction).orElseGet(ReactiveTransactionHolds::new);
@@ -32,12 +42,20 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 		}).then();
 	}
 
+	/**
+	 * Returns the synchronization manager of the subscriber's active transaction, or an
+	 * empty {@link Mono} if there is none.
+	 */
 	private static Mono<TransactionSynchronizationManager> transaction() {
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.onErrorComplete(NoTransactionException.class)
 			.filter((transaction) -> transaction.isActualTransactionActive() && transaction.isSynchronizationActive());
 	}
 
+	/**
+	 * Returns the instance of this class that is registered with the given transaction,
+	 * if any.
+	 */
 	private static Optional<ReactiveTransactionHolds> of(TransactionSynchronizationManager transaction) {
 		return transaction.getSynchronizations()
 			.stream()

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locks that {@code @WithLock} methods hold. This bean is closed before the client,
- * which would release them while their work still runs.
+ * Tracks the locks that {@code @WithLock} methods currently hold, so that a shutdown can
+ * wait for their work. This bean is closed before the client, which would otherwise
+ * release the locks while the work is still running.
  */
 public final class RunningCalls implements AutoCloseable {
 
@@ -28,11 +29,19 @@ public final class RunningCalls implements AutoCloseable {
 		this.client = client;
 	}
 
+	/**
+	 * Tracks the given lock until it is released.
+	 */
 	void add(CountedLock hold) {
 		this.holds.add(hold);
 		CompletableFuture<?> unused = hold.ended.thenRun(() -> this.holds.remove(hold));
 	}
 
+	/**
+	 * Waits up to ten seconds for the tracked locks to be released. For each remaining
+	 * lock, logs a warning and keeps the lock for its TTL, so that closing the client
+	 * does not free it.
+	 */
 	@Override
 	public void close() {
 		CompletableFuture.allOf(this.holds.stream().map((hold) -> hold.ended).toArray(CompletableFuture<?>[]::new))

@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and counts the occurrences that this instance has claimed and not run. */
+/**
+ * Logs and counts the occurrences of scheduled tasks that this instance claimed but did
+ * not run.
+ */
 public final class SkippedOccurrences {
 
 	private static final Logger log = LoggerFactory.getLogger(SkippedOccurrences.class);
@@ -26,7 +29,9 @@ public final class SkippedOccurrences {
 		return this.counts.getOrDefault(reason, 0L);
 	}
 
-	/** Why a claimed occurrence did not run. */
+	/**
+	 * The reason why a claimed occurrence did not run.
+	 */
 	public enum Reason {
 
 		/** The lock was not free. */

@@ -16,14 +16,18 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Searches the stack for a scheduled task. The search is expensive, so it ends after the
- * first calls of a method if only a warning depends on it. Thread-safe.
+ * Detects whether a call comes from a scheduled task by searching the call stack. The
+ * search is expensive, so it is limited to the first calls of a method if only a warning
+ * depends on the result. This class is thread-safe.
  */
 final class TaskDetector {
 
 	private static final int CALLS_THAT_MAY_WARN = 100;
 
-	/** Spring runs each registered task through an inner class of {@link Task}. */
+	/**
+	 * The class name prefix of a task's stack frame. Spring runs each registered task
+	 * through an inner class of {@link Task}.
+	 */
 	private static final String TASK_FRAME = Task.class.getName() + "$";
 
 	private final Map<MethodClassKey, Usage> usages = new ConcurrentHashMap<>();
@@ -41,6 +45,11 @@ final class TaskDetector {
 		return Optional.ofNullable(this.annotation.beans().getBeanProvider(LockClient.class).getIfUnique());
 	}
 
+	/**
+	 * Returns whether a scheduled task is on the current call stack. After the first
+	 * {@value #CALLS_THAT_MAY_WARN} calls of a method, returns {@code false} without
+	 * searching, unless the result affects how the method runs.
+	 */
 	boolean detectsTask(MethodInvocation invocation) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		Usage usage = this.usages.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
@@ -52,14 +61,26 @@ final class TaskDetector {
 			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().startsWith(TASK_FRAME)));
 	}
 
+	/**
+	 * Returns whether the method behaves differently when a task calls it. That applies
+	 * to a scheduled method and, in standby mode, to a method that is skipped when its
+	 * lock is busy.
+	 */
 	private boolean treatsTasksDifferently(LockedMethod method) {
 		return method.isScheduled() || (method.skips(false) && isStandingBy());
 	}
 
+	/**
+	 * Returns whether the application has a unique lock client and that client is in
+	 * standby mode.
+	 */
 	private boolean isStandingBy() {
 		return this.client.get().filter(LockClient::isStandingBy).isPresent();
 	}
 
+	/**
+	 * A locked method and the number of its calls so far.
+	 */
 	private record Usage(LockedMethod method, AtomicLong calls) {
 	}
 

@@ -12,9 +12,9 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Keeps the locks of a call until the transaction has ended in which the call runs. This
- * advice is the innermost, so it finds the method's own transaction and the caller's
- * alike.
+ * An interceptor that retains the locks of a call until the transaction in which the call
+ * runs has completed. As the innermost advice, it sees both the method's own transaction
+ * and the caller's.
  */
 final class TransactionHolds implements MethodInterceptor {
 
@@ -34,11 +34,20 @@ final class TransactionHolds implements MethodInterceptor {
 				&& TransactionSynchronizationManager.isSynchronizationActive();
 	}
 
-	/** The locks that the transactions of this thread keep, by their names. */
+	/**
+	 * Returns the locks that the transactions of the current thread retain, by name.
+	 */
 	static Map<String, CallQueue> kept() {
 		return HAS_TRANSACTIONS ? OpenTransaction.keptLocks() : Map.of();
 	}
 
+	/**
+	 * Makes the open transactions retain the current call's locks, and then invokes the
+	 * method. For a non-reactive method, also checks the fencing tokens if requested,
+	 * clears the MyBatis caches after a new grant, and checks Hibernate entities that
+	 * were loaded before the lock.
+	 * @throws IllegalStateException if the method is fenced and there is no transaction
+	 */
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		if (LockedMethod.isReactive(invocation.getMethod())) {

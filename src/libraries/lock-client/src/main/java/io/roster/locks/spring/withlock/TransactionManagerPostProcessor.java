@@ -12,8 +12,9 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /**
- * Lets each transaction manager report the begin and the commit of its transactions, once
- * the application has a {@code @WithLock} method.
+ * A {@link BeanPostProcessor} that makes each transaction manager report the start and
+ * the commit of its transactions to {@link OpenTransaction}. The listener is added only
+ * once the application is known to have a {@code @WithLock} method.
  */
 public final class TransactionManagerPostProcessor implements BeanPostProcessor {
 
@@ -26,14 +27,19 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		if (bean instanceof AbstractPlatformTransactionManager manager) {
-			// The action may stay pending for longer than a scoped manager lives.
+			// Use a weak reference, because the pending action may outlive a scoped
+			// manager.
 			WeakReference<AbstractPlatformTransactionManager> reference = new WeakReference<>(manager);
 			this.usage.whenFound(() -> addListener(reference.get()));
 		}
 		return bean;
 	}
 
-	/** Copies the listeners, because running transactions may iterate over them. */
+	/**
+	 * Adds the listener to a transaction manager, unless the manager has been
+	 * garbage-collected. The list of listeners is copied, because running transactions
+	 * may be iterating over it.
+	 */
 	private static void addListener(@Nullable AbstractPlatformTransactionManager manager) {
 		if (manager != null) {
 			List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
@@ -42,7 +48,11 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 		}
 	}
 
-	/** No bean, because Spring Boot would add it to reactive managers too. */
+	/**
+	 * A listener that forwards the start and the commit of each new transaction to its
+	 * {@link OpenTransaction}. The listener is not a bean, because Spring Boot would then
+	 * add it to reactive transaction managers too.
+	 */
 	private static final class Events implements TransactionExecutionListener {
 
 		@Override
@@ -52,7 +62,11 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 			}
 		}
 
-		/** Comes after all synchronizations, which may take long or take locks. */
+		/**
+		 * Verifies once more that the transaction's locks are still held. This callback
+		 * runs after all synchronizations, which may be slow or may acquire further
+		 * locks.
+		 */
 		@Override
 		public void beforeCommit(TransactionExecution transaction) {
 			if (transaction.isNewTransaction() && TransactionHolds.isInTransaction()) {

@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 
 /**
- * Checks a transaction that began before the lock of a method that is not fenced. No row
- * shows whether another holder has written since the transaction's snapshot.
+ * Checks the database snapshot of a transaction that began before an unfenced method was
+ * granted its lock. Without fencing, there is no row that reveals whether another holder
+ * has written since the snapshot was taken.
  */
 final class UnfencedSnapshots {
 
@@ -29,6 +30,14 @@ final class UnfencedSnapshots {
 	private UnfencedSnapshots() {
 	}
 
+	/**
+	 * Checks each JDBC connection among the resources of a transaction.
+	 * @param refuses {@code true} to fail if the transaction may already have a snapshot,
+	 * or {@code false} to warn, once per method, if the isolation level is
+	 * {@code REPEATABLE_READ} or higher
+	 * @throws IllegalStateException if the transaction is rejected or a connection cannot
+	 * be checked
+	 */
 	static void check(List<Object> resources, boolean refuses, LockedMethod method) {
 		try {
 			for (Object resource : resources) {
@@ -48,7 +57,12 @@ final class UnfencedSnapshots {
 		}
 	}
 
-	/** These statements change nothing, and are allowed only before the first query. */
+	/**
+	 * Verifies that the transaction has not taken a snapshot yet, by executing a
+	 * statement that changes nothing and is allowed only before the first query.
+	 * @throws SQLException if the transaction has already run a query, or if the database
+	 * is not PostgreSQL, MySQL or MariaDB
+	 */
 	private static void requireNoSnapshot(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
 			statement.execute(switch (connection.getMetaData().getDatabaseProductName()) {

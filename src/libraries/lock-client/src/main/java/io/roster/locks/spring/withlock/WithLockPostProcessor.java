@@ -20,8 +20,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Checks the {@code @WithLock} methods of each bean, and adds {@link TransactionHolds}
- * behind all other advice. No order of an advisor comes after that of transactions.
+ * A post-processor that validates the {@code @WithLock} methods of each bean and adds
+ * {@link TransactionHolds} after all other advice. An ordinary advisor cannot do this,
+ * because no order value comes after that of the transaction advisor.
  */
 public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
 		implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton {
@@ -43,6 +44,13 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		this.advisor = annotation.advisor(new TransactionHolds());
 	}
 
+	/**
+	 * Validates the bean's locked methods and records that the application uses
+	 * {@code @WithLock}. Adds the {@link CallOrigin} recorder as the bean's first advice
+	 * and {@link TransactionHolds} as its last.
+	 * @throws IllegalStateException if an annotation is invalid, or if a scheduled locked
+	 * method has no proxy
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		List<LockedMethod> methods = this.checked.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean), this::check);
@@ -62,6 +70,10 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		return super.postProcessAfterInitialization(bean, beanName);
 	}
 
+	/**
+	 * Searches the beans that have not been created yet for locked methods, and validates
+	 * the longest {@code keepAtLeast} against the limit of the lock service.
+	 */
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.usage.searchUncreatedBeans(this::isEligible);
@@ -72,6 +84,9 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			.ifPresent((longest) -> KeepAtLeastCheck.check(longest, this.annotation.beans()));
 	}
 
+	/**
+	 * Parses, validates and returns the locked methods of the given type.
+	 */
 	private List<LockedMethod> check(Class<?> type) {
 		List<LockedMethod> methods = new ArrayList<>();
 		if (AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
@@ -81,6 +96,10 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		return methods;
 	}
 
+	/**
+	 * Rejects {@code @WithLock} on the bean's init and destroy methods, which Spring
+	 * calls without the proxy.
+	 */
 	@Override
 	public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String beanName) {
 		Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())

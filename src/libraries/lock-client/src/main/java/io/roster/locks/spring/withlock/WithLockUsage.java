@@ -11,9 +11,9 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Whether an application has a {@code @WithLock} method. The class of a bean may be
- * unknown until the bean is created, so the first method can appear at any time.
- * Thread-safe.
+ * Tracks whether the application has a {@code @WithLock} method. The class of a bean may
+ * be unknown until the bean is created, so the first such method can be found at any
+ * time. This class is thread-safe.
  */
 public final class WithLockUsage {
 
@@ -33,7 +33,10 @@ public final class WithLockUsage {
 		return this.found;
 	}
 
-	/** Runs an action when the first locked method is found, or now if one is known. */
+	/**
+	 * Runs the action when the first locked method is found, or immediately if one has
+	 * already been found.
+	 */
 	public synchronized void whenFound(Runnable action) {
 		if (this.found) {
 			action.run();
@@ -43,7 +46,10 @@ public final class WithLockUsage {
 		}
 	}
 
-	/** Also marks the parent context, whose transactions the method may use. */
+	/**
+	 * Records that a locked method has been found, and runs the pending actions. Does the
+	 * same in the parent context, whose transactions the method may use.
+	 */
 	void markFound() {
 		BeanFactory parent = this.beans.getParentBeanFactory();
 		if (parent != null) {
@@ -56,7 +62,11 @@ public final class WithLockUsage {
 		}
 	}
 
-	/** Searches lazy and scoped beans, which may be created inside of a transaction. */
+	/**
+	 * Searches the types of lazy and scoped beans, and calls {@link #markFound()} if one
+	 * of them has a locked method. Waiting for their creation could be too late, because
+	 * they may be created inside a transaction.
+	 */
 	void searchUncreatedBeans(Predicate<Class<?>> hasLockedMethod) {
 		for (String name : this.beans.getBeanNamesForType(Object.class, true, false)) {
 			if (!isFound() && !this.beans.containsSingleton(name) && typeMatches(name, hasLockedMethod)) {
@@ -65,6 +75,10 @@ public final class WithLockUsage {
 		}
 	}
 
+	/**
+	 * Tests the type of the named bean without creating the bean. Returns {@code false}
+	 * if the type cannot be determined or inspected.
+	 */
 	private boolean typeMatches(String name, Predicate<Class<?>> condition) {
 		try {
 			Class<?> type = this.beans.getType(name, false);

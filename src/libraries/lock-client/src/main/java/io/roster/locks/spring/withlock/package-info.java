@@ -1,12 +1,12 @@
 /**
- * What runs behind {@code @WithLock}. Applications do not use this package. The
- * auto-configuration passes the annotation's type in, so the dependency has one
- * direction.
+ * The implementation of {@code @WithLock}. This package is not intended for use by
+ * applications. The auto-configuration passes in the annotation type, which avoids a
+ * dependency cycle between the packages.
  * <ol>
- * <li>{@code WithLockPostProcessor} checks each {@code LockedMethod} at the start.
- * <li>{@code DueTimeScheduler} gives a task its {@code Occurrence}, to claim it.
- * <li>{@code LockInterceptor} makes a {@code LockedCall}, which acquires the locks.
- * <li>{@code TransactionHolds} gives the locks to each {@code OpenTransaction}, and
+ * <li>{@code WithLockPostProcessor} validates each {@code LockedMethod} on startup.
+ * <li>{@code DueTimeScheduler} gives each run of a task an {@code Occurrence} to claim.
+ * <li>{@code LockInterceptor} creates a {@code LockedCall}, which acquires the locks.
+ * <li>{@code TransactionHolds} makes each {@code OpenTransaction} retain the locks, and
  * checks the {@code LoadedEntities}.
  * </ol>
  */
