@@ -34,9 +34,11 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 		MutablePropertySources sources = environment.getPropertySources();
 		// Start nothing during AOT processing: the threads of the ZooKeeper server would
 		// keep the build process alive.
-		boolean processing = Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
-		if (!processing && environment.getProperty(ENABLED, boolean.class, false)
-				&& !sources.contains(LazyProperties.NAME)) {
+		if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
+			return;
+		}
+		boolean isEnabled = environment.getProperty(ENABLED, boolean.class, false);
+		if (isEnabled && !sources.contains(LazyProperties.NAME)) {
 			sources.addAfter(TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME,
 					new LazyProperties(properties()));
 		}

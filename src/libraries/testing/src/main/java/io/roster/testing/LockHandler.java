@@ -92,7 +92,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 */
 	private static Answer failed(Throwable cause) {
 		Answer known = LeaseAnswers.failed(cause);
-		return (known != null) ? known : LockProblem.INTERNAL_ERROR.because(cause.toString());
+		if (known != null) {
+			return known;
+		}
+		return LockProblem.INTERNAL_ERROR.because(cause.toString());
 	}
 
 	/**
@@ -151,7 +154,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 * JSON object.
 	 */
 	private static <T> T read(JsonNode body, Class<T> type) {
-		return json.treeToValue(isMissing(body) ? json.createObjectNode() : body, type);
+		if (isMissing(body)) {
+			return json.treeToValue(json.createObjectNode(), type);
+		}
+		return json.treeToValue(body, type);
 	}
 
 	private static boolean isMissing(JsonNode body) {
@@ -169,7 +175,8 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		body.put("type", "urn:roster:problem:" + problem.name().toLowerCase(Locale.ROOT).replace('_', '-'));
 		body.put("title", problem.title());
 		body.put("status", problem.status());
-		body.put("detail", fact + (fact.endsWith(".") ? " " : ". ") + problem.advice());
+		String separator = fact.endsWith(".") ? " " : ". ";
+		body.put("detail", fact + separator + problem.advice());
 		body.putAll(refusal.members());
 		if (refusal.retryAfterSeconds() > 0) {
 			exchange.getResponseHeaders().set("Retry-After", Integer.toString(refusal.retryAfterSeconds()));

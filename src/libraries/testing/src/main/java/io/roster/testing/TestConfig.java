@@ -86,18 +86,20 @@ public final class TestConfig {
 			else {
 				this.client.delete().quietly().forPath(path);
 			}
-			Stat stat = Objects.requireNonNullElseGet(
-					this.client.checkExists().forPath((value != null) ? path : this.context), Stat::new);
-			objection = objection(awaitReport(Math.max(stat.getMzxid(), stat.getPzxid())), path);
+			String changedPath = (value != null) ? path : this.context;
+			Stat stat = Objects.requireNonNullElseGet(this.client.checkExists().forPath(changedPath), Stat::new);
+			long revision = Math.max(stat.getMzxid(), stat.getPzxid());
+			objection = objection(awaitReport(revision), path);
 		}
 		catch (Exception ex) {
 			ThreadUtils.checkInterrupted(ex);
 			throw new IllegalStateException(path + " was not pushed: " + ex.getMessage(), ex);
 		}
 		if (objection.isPresent()) {
-			throw new IllegalStateException("The application does not take " + property + ": "
-					+ this.imported.flatMap((config) -> config.loggedReason(this.context, property))
-						.orElse(objection.get()));
+			Optional<String> loggedReason = this.imported
+				.flatMap((config) -> config.loggedReason(this.context, property));
+			String reason = loggedReason.orElse(objection.get());
+			throw new IllegalStateException("The application did not apply " + property + ": " + reason);
 		}
 	}
 

@@ -44,13 +44,17 @@ public final class TestServices {
 		String id = registration.registered().orTimeout(BOUND_SECONDS, TimeUnit.SECONDS).join();
 		CompletableFuture<Void> found = new CompletableFuture<>();
 		try (Subscription unused = this.directory.subscribe(service, (event) -> {
-			if (this.directory.instances(service).instances().stream().map(Instance::id).anyMatch(id::equals)) {
+			if (isDiscovered(service, id)) {
 				found.complete(null);
 			}
 		})) {
 			found.orTimeout(BOUND_SECONDS, TimeUnit.SECONDS).join();
 		}
 		return registration;
+	}
+
+	private boolean isDiscovered(String service, String instanceId) {
+		return this.directory.instances(service).instances().stream().map(Instance::id).anyMatch(instanceId::equals);
 	}
 
 }

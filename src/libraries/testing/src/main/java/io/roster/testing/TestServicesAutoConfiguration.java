@@ -38,9 +38,8 @@ public final class TestServicesAutoConfiguration {
 	TestConfig rosterTestConfig(CuratorFramework client, Environment environment, Optional<ImportedConfig> imported) {
 		String name = environment.getProperty("spring.cloud.zookeeper.config.name",
 				environment.getProperty("spring.application.name", "application"));
-		return new TestConfig(client,
-				ZKPaths.makePath(environment.getProperty("spring.cloud.zookeeper.config.root", "config"), name),
-				imported);
+		String root = environment.getProperty("spring.cloud.zookeeper.config.root", "config");
+		return new TestConfig(client, ZKPaths.makePath(root, name), imported);
 	}
 
 	/**

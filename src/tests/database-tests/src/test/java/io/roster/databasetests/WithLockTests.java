@@ -341,7 +341,7 @@ class WithLockTests {
 			assertThat(isFree()).isFalse();
 			assertThat(methods(one).fenced(this.id, HeldLock::fencingToken)).isEqualTo(token);
 			assertThatIllegalStateException().isThrownBy(() -> methods(one).fencedAlone(this.id))
-				.withMessageContaining("would wait for ever");
+				.withMessageContaining("would wait forever");
 			transaction.setRollbackOnly();
 		});
 		assertThat(isFree()).isTrue();

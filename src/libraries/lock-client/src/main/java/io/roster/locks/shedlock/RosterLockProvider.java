@@ -68,7 +68,7 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new LockException("interrupted while lock " + configuration.getName() + " was acquired", ex);
+			throw new LockException("interrupted while lock " + configuration.getName() + " was being acquired", ex);
 		}
 	}
 

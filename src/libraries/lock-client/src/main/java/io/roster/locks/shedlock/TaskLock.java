@@ -44,7 +44,7 @@ final class TaskLock extends AbstractSimpleLock {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new LockException("interrupted while lock " + configuration.getName() + " was extended", ex);
+			throw new LockException("interrupted while lock " + configuration.getName() + " was being extended", ex);
 		}
 	}
 

@@ -176,7 +176,10 @@ final class ClientLock implements RosterLock {
 			return acquisition.join();
 		}
 		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof RuntimeException known) ? known : new IllegalStateException(ex.getCause());
+			if (ex.getCause() instanceof RuntimeException cause) {
+				throw cause;
+			}
+			throw new IllegalStateException(ex.getCause());
 		}
 	}
 
@@ -198,7 +201,7 @@ final class ClientLock implements RosterLock {
 		}
 		if (!kept) {
 			throw new ConcurrentModificationException("lock " + this.name
-					+ " was lost before it was given back; what it protects may have been changed by another holder");
+					+ " was lost before it was released; the protected data may have been changed by another holder");
 		}
 	}
 
@@ -226,14 +229,14 @@ final class ClientLock implements RosterLock {
 		HeldLock current = requireHeld();
 		if (ttl != null && !ttl.equals(current.ttl())) {
 			throw new UnsupportedOperationException(
-					"a lease keeps the TTL that it was acquired with, %s, and not %s".formatted(current.ttl(), ttl));
+					"the TTL of a lease cannot be changed from %s to %s".formatted(current.ttl(), ttl));
 		}
 		try {
 			current.renew();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new IllegalStateException("interrupted while lock " + this.name + " was renewed", ex);
+			throw new IllegalStateException("interrupted while lock " + this.name + " was being renewed", ex);
 		}
 	}
 

@@ -85,8 +85,12 @@ final class HoldingLock implements Lock {
 		if (this.count == 0) {
 			this.holder = null;
 		}
-		this.held.computeIfPresent(this.name,
-				(key, hold) -> (hold.count > 1) ? new Hold(hold.lock, hold.count - 1) : null);
+		this.held.computeIfPresent(this.name, (key, hold) -> {
+			if (hold.count > 1) {
+				return new Hold(hold.lock, hold.count - 1);
+			}
+			return null;
+		});
 		this.delegate.unlock();
 	}
 

@@ -52,10 +52,13 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	@Override
 	public Lock obtain(Object lockKey) {
 		if (!(lockKey instanceof String name)) {
-			throw new IllegalArgumentException("the key of a lock is its name, a String, not " + lockKey);
+			throw new IllegalArgumentException("the key of a lock must be its name as a String, not " + lockKey);
 		}
 		HoldingLock.Hold hold = this.held.get(name);
-		return (hold != null) ? hold.lock() : new HoldingLock(name, super.obtain(name), this.held);
+		if (hold != null) {
+			return hold.lock();
+		}
+		return new HoldingLock(name, super.obtain(name), this.held);
 	}
 
 	/**
@@ -102,14 +105,15 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		private QueuePath {
 			if (!root.startsWith("/") || root.length() == 1 || root.endsWith("/")) {
 				throw new IllegalArgumentException(
-						"roster.locks.root is a path such as /locks, without a slash at its end, not '" + root + "'");
+						"roster.locks.root must be a path such as /locks, without a trailing slash, not '" + root
+								+ "'");
 			}
 		}
 
 		@Override
 		public String pathFor(String key) {
 			if (key.isEmpty()) {
-				throw new IllegalArgumentException("the name of a lock has at least one character");
+				throw new IllegalArgumentException("the name of a lock must have at least one character");
 			}
 			return this.root + "/" + LockNames.stored(key);
 		}

@@ -13,7 +13,8 @@ final class InvalidUrlFailureAnalyzer extends AbstractFailureAnalyzer<InvalidUrl
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidUrlException cause) {
-		return new FailureAnalysis("The lock client cannot ask '" + cause.url() + "': " + cause.getMessage() + ".",
+		return new FailureAnalysis(
+				"The lock client cannot use the URL '" + cause.url() + "': " + cause.getMessage() + ".",
 				"Correct roster.locks.client.urls, a list such as http://lock-1:8770,http://lock-2:8770, or switch the "
 						+ "lock client off with roster.locks.client.enabled=false.",
 				cause);

@@ -28,14 +28,19 @@ final class LaneStandby implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
-		if (bean instanceof LockClient client && StringUtils.hasText(this.environment.getProperty("roster.lane"))
-				&& !this.environment.getProperty(LEAD, Boolean.class, false)) {
+		if (bean instanceof LockClient client && requiresStandby()) {
 			log.info(
 					"This instance is in a lane: it does not lead, and skips locked tasks. To change this, set {}=true",
 					LEAD);
 			client.standBy();
 		}
 		return bean;
+	}
+
+	/** Returns whether this instance runs in a lane and is not allowed to lead there. */
+	private boolean requiresStandby() {
+		boolean isInLane = StringUtils.hasText(this.environment.getProperty("roster.lane"));
+		return isInLane && !this.environment.getProperty(LEAD, Boolean.class, false);
 	}
 
 }

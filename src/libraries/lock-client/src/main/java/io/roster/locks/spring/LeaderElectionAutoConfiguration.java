@@ -1,5 +1,7 @@
 package io.roster.locks.spring;
 
+import java.util.function.ToDoubleFunction;
+
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.locks.client.LockClient;
@@ -41,12 +43,15 @@ public final class LeaderElectionAutoConfiguration {
 		 */
 		@Bean
 		MeterBinder rosterLeaderElectionMetrics(LeaderElections elections) {
-			return (registry) -> elections.locks()
-				.forEach((lock) -> Gauge
-					.builder("roster.locks.client.leader", elections, (all) -> all.isLeader(lock) ? 1 : 0)
-					.description("1 while this process is the leader, otherwise 0")
-					.tag("lock", lock)
-					.register(registry));
+			return (registry) -> {
+				for (String lock : elections.locks()) {
+					ToDoubleFunction<LeaderElections> leaderFlag = (source) -> source.isLeader(lock) ? 1 : 0;
+					Gauge.builder("roster.locks.client.leader", elections, leaderFlag)
+						.description("1 while this process is the leader, otherwise 0")
+						.tag("lock", lock)
+						.register(registry);
+				}
+			};
 		}
 
 	}

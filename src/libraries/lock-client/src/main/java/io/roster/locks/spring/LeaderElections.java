@@ -60,10 +60,12 @@ public final class LeaderElections implements SmartLifecycle {
 	 * @return the leadership, or empty if this application is not the leader
 	 */
 	public Optional<Leadership> leadership(String lock) {
-		return this.running.stream()
-			.filter((election) -> election.lock().equals(lock))
-			.findFirst()
-			.flatMap(LeaderElection::leadership);
+		for (LeaderElection election : this.running) {
+			if (election.lock().equals(lock)) {
+				return election.leadership();
+			}
+		}
+		return Optional.empty();
 	}
 
 	/**

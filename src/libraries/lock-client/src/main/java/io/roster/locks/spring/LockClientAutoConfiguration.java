@@ -52,11 +52,16 @@ public final class LockClientAutoConfiguration {
 			.withTtl(properties.ttl())
 			.withMaxWait(properties.maxWait())
 			.withOnDeadlock(properties.onDeadlock());
-		LockClientBuilder builder = LockClient.builder()
-			.urls(properties.urls())
-			.owner((owner != null) ? owner : defaultOwner(environment))
+		LockClientBuilder builder = LockClient.builder().urls(properties.urls());
+		if (owner == null) {
+			owner = defaultOwner(environment);
+		}
+		if (!properties.renewed()) {
+			defaults = defaults.withoutRenewal();
+		}
+		builder.owner(owner)
 			.bearerToken(properties::token)
-			.defaults(properties.renewed() ? defaults : defaults.withoutRenewal())
+			.defaults(defaults)
 			.connectTimeout(properties.connectTimeout())
 			.answerTimeout(properties.answerTimeout())
 			.patience(properties.patience())
@@ -65,7 +70,9 @@ public final class LockClientAutoConfiguration {
 		if (bundle != null && !bundle.isBlank()) {
 			useBundle(builder, bundle, bundles.getObject());
 		}
-		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
+		for (LockClientBuilderCustomizer customizer : customizers.orderedStream().toList()) {
+			customizer.customize(builder);
+		}
 		return builder.build();
 	}
 

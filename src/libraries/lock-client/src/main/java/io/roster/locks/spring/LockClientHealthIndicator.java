@@ -25,8 +25,13 @@ final class LockClientHealthIndicator extends AbstractHealthIndicator {
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		boolean reachable = this.client.isReachable();
-		(reachable ? builder.up() : builder.unknown()).withDetail("reachable", reachable)
-			.withDetail("heldLocks", this.client.heldLocks().size());
+		if (reachable) {
+			builder.up();
+		}
+		else {
+			builder.unknown();
+		}
+		builder.withDetail("reachable", reachable).withDetail("heldLocks", this.client.heldLocks().size());
 	}
 
 }

@@ -1,10 +1,10 @@
 package io.roster.locks.spring;
 
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToDoubleFunction;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -34,7 +34,9 @@ final class LockClientMetrics implements MeterBinder {
 	LockClientMetrics(ObjectProvider<LockClient> client, ObjectProvider<LockedTasks> tasks) {
 		this.tasks = tasks;
 		this.client = client;
-		List.of(LostLock.Reason.values()).forEach((reason) -> this.losses.put(reason, new AtomicLong()));
+		for (LostLock.Reason reason : LostLock.Reason.values()) {
+			this.losses.put(reason, new AtomicLong());
+		}
 	}
 
 	@EventListener
@@ -44,20 +46,29 @@ final class LockClientMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		this.client.ifAvailable((known) -> {
-			Gauge.builder("roster.locks.client.held", known, (locks) -> locks.heldLocks().size())
-				.description("Locks that this process holds")
-				.register(registry);
-			Gauge.builder("roster.locks.client.reachable", known, (locks) -> locks.isReachable() ? 1 : 0)
-				.description("1 if the lock service answered the last call, otherwise 0")
-				.register(registry);
-		});
-		this.losses.forEach(
-				(reason, count) -> FunctionCounter.builder("roster.locks.client.lost", count, AtomicLong::doubleValue)
-					.description("Held locks that this process lost")
-					.tag("reason", reason.name())
-					.register(registry));
-		this.tasks.ifAvailable((known) -> bindSkipped(known.skipped(), registry));
+		this.client.ifAvailable((lockClient) -> bindClientGauges(lockClient, registry));
+		this.losses.forEach((reason, count) -> bindLossCounter(reason, count, registry));
+		this.tasks.ifAvailable((lockedTasks) -> bindSkipped(lockedTasks.skipped(), registry));
+	}
+
+	/**
+	 * Registers the gauges for held locks and for the reachability of the lock service.
+	 */
+	private static void bindClientGauges(LockClient client, MeterRegistry registry) {
+		Gauge.builder("roster.locks.client.held", client, (source) -> source.heldLocks().size())
+			.description("Locks that this process holds")
+			.register(registry);
+		ToDoubleFunction<LockClient> reachableFlag = (source) -> source.isReachable() ? 1 : 0;
+		Gauge.builder("roster.locks.client.reachable", client, reachableFlag)
+			.description("1 if the lock service answered the last call, otherwise 0")
+			.register(registry);
+	}
+
+	private static void bindLossCounter(LostLock.Reason reason, AtomicLong count, MeterRegistry registry) {
+		FunctionCounter.builder("roster.locks.client.lost", count, AtomicLong::doubleValue)
+			.description("Held locks that this process lost")
+			.tag("reason", reason.name())
+			.register(registry);
 	}
 
 	/**

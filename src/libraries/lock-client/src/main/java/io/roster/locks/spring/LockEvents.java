@@ -43,7 +43,7 @@ final class LockEvents {
 			if (((ConfigurableApplicationContext) this.context).isActive()) {
 				throw ex;
 			}
-			log.debug("The application has stopped, and not all its listeners were told of {}", event, ex);
+			log.debug("The application has stopped, and not all its listeners were notified of {}", event, ex);
 		}
 	}
 
@@ -68,7 +68,9 @@ final class LockEvents {
 		if (!failures.isEmpty()) {
 			IllegalStateException failure = new IllegalStateException(
 					"a listener of " + event.getClass().getSimpleName() + " failed", failures.get(0));
-			failures.stream().skip(1).forEach(failure::addSuppressed);
+			for (Throwable suppressed : failures.subList(1, failures.size())) {
+				failure.addSuppressed(suppressed);
+			}
 			throw failure;
 		}
 	}

@@ -56,15 +56,19 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	 */
 	private ClientLock known(Object lockKey) {
 		if (!(lockKey instanceof String name) || name.isEmpty()) {
-			throw new IllegalArgumentException("the key of a lock is its name, a String, not '" + lockKey + "'");
+			throw new IllegalArgumentException("the key of a lock must be its name as a String, not '" + lockKey + "'");
 		}
 		while (this.forgotten.poll() instanceof Known gone) {
 			this.locks.remove(gone.name, gone);
 		}
 		while (true) {
-			Known known = this.locks.compute(name, (key, before) -> (before == null || before.refersTo(null))
-					? new Known(key, new ClientLock(this.client, key, this.held), this.forgotten) : before.usedNow());
-			ClientLock lock = known.get();
+			Known entry = this.locks.compute(name, (key, existing) -> {
+				if (existing == null || existing.refersTo(null)) {
+					return new Known(key, new ClientLock(this.client, key, this.held), this.forgotten);
+				}
+				return existing.usedNow();
+			});
+			ClientLock lock = entry.get();
 			if (lock != null) {
 				return lock;
 			}

@@ -86,8 +86,11 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 		if (client == null) {
 			return false;
 		}
-		return this.usage.isFound() || !client.heldLocks().isEmpty() || isInjected("rosterLockRegistry")
-				|| Stream.of(this.beans.getBeanNamesForType(LockClient.class, false, false)).anyMatch(this::isInjected);
+		if (this.usage.isFound() || !client.heldLocks().isEmpty() || isInjected("rosterLockRegistry")) {
+			return true;
+		}
+		String[] clientNames = this.beans.getBeanNamesForType(LockClient.class, false, false);
+		return Stream.of(clientNames).anyMatch(this::isInjected);
 	}
 
 	/**
@@ -96,7 +99,8 @@ final class StopOrder implements ApplicationListener<ContextClosedEvent> {
 	 */
 	private boolean isInjected(String name) {
 		List<String> passive = PASSIVE_BEANS.stream().map(this::definitionName).toList();
-		return !passive.containsAll(List.of(this.beans.getDependentBeans(definitionName(name))));
+		List<String> dependents = List.of(this.beans.getDependentBeans(definitionName(name)));
+		return !passive.containsAll(dependents);
 	}
 
 	/**

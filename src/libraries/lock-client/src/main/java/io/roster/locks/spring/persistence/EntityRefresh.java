@@ -142,7 +142,8 @@ final class EntityRefresh {
 	private void protectReferences(ManagedEntity entity) {
 		List<Property> replaced = new ArrayList<>();
 		for (Property property : entity.properties()) {
-			if (property.current() == null || !ValueComparison.isFetched(property.current()) || property.isChanged()) {
+			boolean hasValue = property.current() != null && ValueComparison.isFetched(property.current());
+			if (!hasValue || property.isChanged()) {
 				continue;
 			}
 			AttributeMapping mapping = property.mapping();

@@ -45,13 +45,26 @@ public final class LoadedEntities {
 	private LoadedEntities(Object method) {
 		this.method = method;
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-			if (resource instanceof EntityManagerHolder holder && holder.getEntityManager().isOpen()
-					&& holder.getEntityManager().getDelegate() instanceof SessionImplementor session
-					&& session.getStatistics().getEntityCount() > 0) {
+			SessionImplementor session = findOpenSession(resource);
+			if (session != null && session.getStatistics().getEntityCount() > 0) {
 				HibernateListener.registerWith(session.getFactory());
 				this.checksBySession.put(session, new SessionCheck(session, method.toString()));
 			}
 		}
+	}
+
+	/**
+	 * Returns the open Hibernate session of a thread-bound resource, or {@code null} if
+	 * it has none.
+	 */
+	private static @Nullable SessionImplementor findOpenSession(Object resource) {
+		if (!(resource instanceof EntityManagerHolder holder) || !holder.getEntityManager().isOpen()) {
+			return null;
+		}
+		if (holder.getEntityManager().getDelegate() instanceof SessionImplementor session) {
+			return session;
+		}
+		return null;
 	}
 
 	/**
@@ -91,8 +104,10 @@ public final class LoadedEntities {
 	 */
 	static @Nullable Object checkResultOf(MethodInvocation repositoryCall) throws Throwable {
 		LoadedEntities entities = CURRENT.get();
-		if (entities == null || entities.checksBySession.isEmpty()
-				|| repositoryCall.getMethod().getReturnType() == Stream.class) {
+		if (entities == null || entities.checksBySession.isEmpty()) {
+			return repositoryCall.proceed();
+		}
+		if (repositoryCall.getMethod().getReturnType() == Stream.class) {
 			return repositoryCall.proceed();
 		}
 		entities.runningRepositoryCalls++;

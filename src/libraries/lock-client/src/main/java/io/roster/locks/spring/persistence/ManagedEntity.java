@@ -119,9 +119,15 @@ final class ManagedEntity {
 
 	/** Returns whether an enabled filter applies to a loaded collection. */
 	boolean hasFilteredCollection() {
-		return parts().anyMatch((part) -> part.mapping() instanceof PluralAttributeMapping plural
-				&& Hibernate.isInitialized(part.current())
-				&& plural.getCollectionDescriptor().isAffectedByEnabledFilters(this.session));
+		for (Property part : parts().toList()) {
+			if (part.mapping() instanceof PluralAttributeMapping plural) {
+				boolean isLoaded = Hibernate.isInitialized(part.current());
+				if (isLoaded && plural.getCollectionDescriptor().isAffectedByEnabledFilters(this.session)) {
+					return true;
+				}
+			}
+		}
+		return false;
 	}
 
 	/**

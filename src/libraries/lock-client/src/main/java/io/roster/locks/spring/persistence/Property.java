@@ -71,8 +71,11 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 			return !ValueComparison.EXACT.isSame(this.mapping, this.loaded, this.current);
 		}
 		if (this.current instanceof PersistentCollection<?> collection) {
-			return collection.isDirty() || (collection.wasInitialized()
-					&& !ValueComparison.EXACT.hasSameElements(plural, collection.getStoredSnapshot(), collection));
+			if (collection.isDirty()) {
+				return true;
+			}
+			return collection.wasInitialized()
+					&& !ValueComparison.EXACT.hasSameElements(plural, collection.getStoredSnapshot(), collection);
 		}
 		return ValueComparison.isFetched(this.current) && (this.current != null || this.loaded != null);
 	}
@@ -92,9 +95,12 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 */
 	boolean isOutdated(@Nullable Object stored) {
 		if (this.mapping instanceof PluralAttributeMapping plural) {
-			return this.current instanceof PersistentCollection<?> collection && collection.wasInitialized()
-					&& !ValueComparison.AS_STORED.hasSameElements(plural, collection.getStoredSnapshot(), stored)
-					&& !isSavedByOtherSide(stored);
+			if (!(this.current instanceof PersistentCollection<?> collection) || !collection.wasInitialized()) {
+				return false;
+			}
+			boolean matchesDatabase = ValueComparison.AS_STORED.hasSameElements(plural, collection.getStoredSnapshot(),
+					stored);
+			return !matchesDatabase && !isSavedByOtherSide(stored);
 		}
 		return !ValueComparison.AS_STORED.isSame(this.mapping, this.loaded, stored) && !isSavedByOtherSide(stored);
 	}
@@ -171,7 +177,10 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * if it is not an association.
 	 */
 	List<Object> entities() {
-		return refersToEntities() ? EntityCandidates.in(this.current) : List.of();
+		if (!refersToEntities()) {
+			return List.of();
+		}
+		return EntityCandidates.in(this.current);
 	}
 
 	/**
@@ -179,8 +188,10 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * entities.
 	 */
 	boolean refersToEntities() {
-		ModelPart target = (this.mapping instanceof PluralAttributeMapping plural) ? plural.getElementDescriptor()
-				: this.mapping;
+		ModelPart target = this.mapping;
+		if (this.mapping instanceof PluralAttributeMapping plural) {
+			target = plural.getElementDescriptor();
+		}
 		return target instanceof EntityValuedModelPart || target instanceof DiscriminatedAssociationModelPart;
 	}
 

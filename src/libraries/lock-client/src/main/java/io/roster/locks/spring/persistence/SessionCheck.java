@@ -136,7 +136,8 @@ final class SessionCheck {
 			}
 		}
 		EntityRefresh refresh = new EntityRefresh(this.session, this.method);
-		if (tryCompare(older, (stored) -> findOutdated(older, stored, refresh))) {
+		boolean wasCompared = tryCompare(older, (stored) -> findOutdated(older, stored, refresh));
+		if (wasCompared) {
 			withoutChecks(older, refresh::run);
 		}
 		inspect(associated);

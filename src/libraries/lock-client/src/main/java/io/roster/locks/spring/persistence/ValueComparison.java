@@ -128,7 +128,10 @@ enum ValueComparison {
 		}
 		Object written = column.convertToRelationalValue(first);
 		Object stored = column.convertToRelationalValue(second);
-		return Objects.deepEquals(written, stored) || (this == AS_STORED && ColumnRounding.explains(written, stored));
+		if (Objects.deepEquals(written, stored)) {
+			return true;
+		}
+		return this == AS_STORED && ColumnRounding.explains(written, stored);
 	}
 
 	/** Returns the key of an entity, or the entity itself if it has no id yet. */
@@ -138,8 +141,17 @@ enum ValueComparison {
 		}
 		EntityPersister type = association.getEntityMappingType().getEntityPersister();
 		LazyInitializer proxy = HibernateProxy.extractLazyInitializer(entity);
-		Object id = (proxy != null) ? proxy.getInternalIdentifier() : type.getIdentifierMapping().getIdentifier(entity);
-		return (id != null) ? new EntityKey(id, type) : entity;
+		Object id;
+		if (proxy != null) {
+			id = proxy.getInternalIdentifier();
+		}
+		else {
+			id = type.getIdentifierMapping().getIdentifier(entity);
+		}
+		if (id == null) {
+			return entity;
+		}
+		return new EntityKey(id, type);
 	}
 
 	/**

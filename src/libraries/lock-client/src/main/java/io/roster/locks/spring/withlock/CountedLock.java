@@ -1,6 +1,8 @@
 package io.roster.locks.spring.withlock;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,7 +65,13 @@ final class CountedLock {
 	 * released
 	 */
 	boolean retain() {
-		return this.users.getAndUpdate((count) -> (count > 0) ? count + 1 : 0) > 0;
+		int previousCount = this.users.getAndUpdate((count) -> {
+			if (count > 0) {
+				return count + 1;
+			}
+			return 0;
+		});
+		return previousCount > 0;
 	}
 
 	/**
@@ -72,8 +80,11 @@ final class CountedLock {
 	 * been released
 	 */
 	static CompletableFuture<Void> releaseAll(Collection<CallQueue> locks) {
-		return CompletableFuture
-			.allOf(locks.stream().map((queue) -> queue.hold.release()).toArray(CompletableFuture<?>[]::new));
+		List<CompletableFuture<?>> releases = new ArrayList<>();
+		for (CallQueue queue : locks) {
+			releases.add(queue.hold.release());
+		}
+		return CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new));
 	}
 
 	/**
@@ -86,9 +97,9 @@ final class CountedLock {
 		if (this.users.decrementAndGet() > 0) {
 			return CompletableFuture.completedFuture(null);
 		}
-		boolean held = this.lock.isHeld();
+		String outcome = this.lock.isHeld() ? "released" : "lost";
 		CompletableFuture<?> released = this.lock.closeAsync();
-		this.observation.lowCardinalityKeyValue("outcome", held ? "released" : "lost").stop();
+		this.observation.lowCardinalityKeyValue("outcome", outcome).stop();
 		this.ended.complete(true);
 		return released;
 	}

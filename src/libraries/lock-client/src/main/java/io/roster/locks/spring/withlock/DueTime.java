@@ -32,7 +32,10 @@ record DueTime(Instant instant, @Nullable Instant next, Duration rate) {
 			return keepAtLeast;
 		}
 		Duration available = Duration.between(now, this.next).minus(EXPIRY_DELAY);
-		return available.isNegative() ? Duration.ZERO : Collections.min(List.of(keepAtLeast, available));
+		if (available.isNegative()) {
+			return Duration.ZERO;
+		}
+		return Collections.min(List.of(keepAtLeast, available));
 	}
 
 }

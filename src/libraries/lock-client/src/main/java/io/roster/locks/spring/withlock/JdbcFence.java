@@ -61,7 +61,8 @@ final class JdbcFence {
 		}
 		catch (SQLException ex) {
 			String task = "The check of lock " + lock + " in the table roster_fencing_token (see FencingGuard.ddl)";
-			if (beganEarlier && "40001".equals(ex.getSQLState())) {
+			boolean isSerializationFailure = "40001".equals(ex.getSQLState());
+			if (beganEarlier && isSerializationFailure) {
 				task = "The transaction is older than the lock " + lock
 						+ ". Repeat the transaction, take the lock before it begins, or use READ_COMMITTED";
 			}

@@ -84,7 +84,10 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 		try {
 			Object result = run(method, invocation);
-			return (result != null) ? result : CompletableFuture.completedFuture(null);
+			if (result == null) {
+				return CompletableFuture.completedFuture(null);
+			}
+			return result;
 		}
 		catch (LockException ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -104,15 +107,20 @@ public final class LockInterceptor implements MethodInterceptor {
 		List<String> names = method.names(invocation.getArguments());
 		LockClient client = this.running.get().client;
 		CallOrigin origin = CallOrigin.of(invocation, method, this.detector);
-		if (client.isStandingBy() && (method.isScheduled() || (origin.isTask && method.skips(false)))) {
-			if (!origin.isTask && !method.skips(false)) {
-				throw new IllegalStateException(method + " is a task, and this instance stands by. "
+		boolean skipsIfBusy = method.skips(false);
+		boolean isAffectedByStandby = method.isScheduled() || (origin.isTask && skipsIfBusy);
+		if (client.isStandingBy() && isAffectedByStandby) {
+			if (!origin.isTask && !skipsIfBusy) {
+				throw new IllegalStateException(method + " is a scheduled task, and this instance is in standby mode. "
 						+ "To run tasks in a lane, set roster.locks.client.lead-in-lane=true");
 			}
 			return null;
 		}
 		warnIfOnlyLocked(method, origin);
-		boolean isDue = origin.isTask && method.isScheduled() && origin.beginAttempt();
+		boolean isDue = false;
+		if (origin.isTask && method.isScheduled()) {
+			isDue = origin.beginAttempt();
+		}
 		Occurrence occurrence = occurrenceOf(method, invocation, origin, names);
 		if (occurrence != null && !occurrence.claim()) {
 			return null;
@@ -132,8 +140,8 @@ public final class LockInterceptor implements MethodInterceptor {
 			return null;
 		}
 		String beanName = CallOrigin.beanNameOf(invocation);
-		return occurrence.bind(method, beanName, names, this.running.get().client, this.tasks.get()) ? occurrence
-				: null;
+		boolean isTaskMethod = occurrence.bind(method, beanName, names, this.running.get().client, this.tasks.get());
+		return isTaskMethod ? occurrence : null;
 	}
 
 	/**
@@ -178,7 +186,8 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 		boolean goesOn = false;
 		try {
-			if (!await(call.begin(LockedCall.onThisThread(), TransactionHolds.kept()), call)) {
+			CompletableFuture<Boolean> mayRun = call.begin(LockedCall.onThisThread(), TransactionHolds.kept());
+			if (!await(mayRun, call)) {
 				return skipped;
 			}
 			Object result = call.proceed(invocation);
@@ -187,8 +196,7 @@ public final class LockInterceptor implements MethodInterceptor {
 				goesOn = true;
 				return endAfter(stage, call);
 			}
-			if (result != null && !(result instanceof CompletionStage)
-					&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) != null) {
+			if (isPublisher(result)) {
 				throw new IllegalStateException(call.method
 						+ " returns a publisher, which would run without the lock. Declare it as the return type");
 			}
@@ -199,6 +207,17 @@ public final class LockInterceptor implements MethodInterceptor {
 				call.end().join();
 			}
 		}
+	}
+
+	/**
+	 * Returns whether a result is of a reactive type other than a
+	 * {@link CompletionStage}.
+	 */
+	private static boolean isPublisher(@Nullable Object result) {
+		if (result == null || result instanceof CompletionStage) {
+			return false;
+		}
+		return ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) != null;
 	}
 
 	/**
@@ -234,9 +253,14 @@ public final class LockInterceptor implements MethodInterceptor {
 	 */
 	private static CompletableFuture<?> endAfter(CompletionStage<?> work, LockedCall call) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-		CompletionStage<?> unused = work.handle((value, failure) -> call.end()
-			.thenApply(
-					(released) -> (failure != null) ? result.completeExceptionally(failure) : result.complete(value)));
+		CompletionStage<?> unused = work.handle((value, failure) -> call.end().thenRun(() -> {
+			if (failure != null) {
+				result.completeExceptionally(failure);
+			}
+			else {
+				result.complete(value);
+			}
+		}));
 		return result;
 	}
 

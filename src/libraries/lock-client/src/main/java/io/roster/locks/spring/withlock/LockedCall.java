@@ -150,34 +150,57 @@ public final class LockedCall {
 			return this.granted;
 		}
 		this.outer = caller;
-		this.owner = (caller != null) ? caller.owner
-				: ofTransactions.values()
-					.stream()
-					.findAny()
-					.map((kept) -> kept.hold.options.owner())
-					.orElse(this.owner);
+		this.owner = resolveOwner(caller, ofTransactions);
 		AcquireOptions options = this.method.options(this.running.client.defaults(), this.owner);
 		List<String> missing = new ArrayList<>();
 		List<CallQueue> shared = new ArrayList<>();
 		for (String name : this.names) {
-			if (!share(name, (caller != null) ? caller.find(name) : null, shared)
-					&& !share(name, ofTransactions.get(name), shared)) {
+			CallQueue callerLock = (caller != null) ? caller.find(name) : null;
+			boolean isReused = share(name, callerLock, shared);
+			if (!isReused) {
+				isReused = share(name, ofTransactions.get(name), shared);
+			}
+			if (!isReused) {
 				missing.add(name);
 			}
 		}
-		this.granted = missing.isEmpty() ? CompletableFuture.completedFuture(true) : acquire(missing, options);
-		return this.granted.thenCompose(
-				(isHeld) -> isHeld ? awaitTurn(shared, options.maxWait()) : CompletableFuture.completedFuture(false))
-			.handle((mayRun, failure) -> {
-				if (failure != null) {
-					onFailure(Objects.requireNonNullElse(failure.getCause(), failure));
-					return false;
-				}
-				if (!mayRun) {
-					onNotGranted(options.maxWait());
-				}
-				return mayRun;
-			});
+		if (missing.isEmpty()) {
+			this.granted = CompletableFuture.completedFuture(true);
+		}
+		else {
+			this.granted = acquire(missing, options);
+		}
+		CompletableFuture<Boolean> ready = this.granted.thenCompose((isHeld) -> {
+			if (!isHeld) {
+				return CompletableFuture.completedFuture(false);
+			}
+			return awaitTurn(shared, options.maxWait());
+		});
+		return ready.handle((mayRun, failure) -> {
+			if (failure != null) {
+				onFailure(Objects.requireNonNullElse(failure.getCause(), failure));
+				return false;
+			}
+			if (!mayRun) {
+				onNotGranted(options.maxWait());
+			}
+			return mayRun;
+		});
+	}
+
+	/**
+	 * Returns the owner of the enclosing call, or else the owner of a lock that a
+	 * transaction retains, or else this call's own owner.
+	 */
+	private String resolveOwner(@Nullable LockedCall caller, Map<String, CallQueue> ofTransactions) {
+		if (caller != null) {
+			return caller.owner;
+		}
+		if (ofTransactions.isEmpty()) {
+			return this.owner;
+		}
+		CallQueue retained = ofTransactions.values().iterator().next();
+		return Objects.requireNonNullElse(retained.hold.options.owner(), this.owner);
 	}
 
 	/**
@@ -230,8 +253,11 @@ public final class LockedCall {
 	 * unreachable.
 	 */
 	boolean await(CompletableFuture<Boolean> mayRun) throws InterruptedException, ExecutionException {
-		if (this.occurrence != null && this.isDue && !this.occurrence.await(mayRun, Instant.MAX)) {
-			abandonAcquisition();
+		if (this.occurrence != null && this.isDue) {
+			boolean isCompleted = this.occurrence.await(mayRun, Instant.MAX);
+			if (!isCompleted) {
+				abandonAcquisition();
+			}
 		}
 		return mayRun.get();
 	}
@@ -248,8 +274,16 @@ public final class LockedCall {
 	 * that holds it and has not ended, or {@code null} if there is none.
 	 */
 	private @Nullable CallQueue find(String name) {
-		CallQueue own = this.ended.isDone() ? null : this.locks.get(name);
-		return (own != null || this.outer == null) ? own : this.outer.find(name);
+		if (!this.ended.isDone()) {
+			CallQueue queue = this.locks.get(name);
+			if (queue != null) {
+				return queue;
+			}
+		}
+		if (this.outer == null) {
+			return null;
+		}
+		return this.outer.find(name);
 	}
 
 	/**
@@ -296,12 +330,19 @@ public final class LockedCall {
 		}
 		CompletableFuture<?> turn;
 		synchronized (CallQueue.ORDER) {
-			turn = CompletableFuture
-				.allOf(shared.stream().map((queue) -> queue.take(this.ended)).toArray(CompletableFuture<?>[]::new));
+			List<CompletableFuture<?>> turns = new ArrayList<>();
+			for (CallQueue queue : shared) {
+				turns.add(queue.take(this.ended));
+			}
+			turn = CompletableFuture.allOf(turns.toArray(CompletableFuture<?>[]::new));
 		}
-		// On another thread: a long queue would otherwise run on one stack.
-		return turn.isDone() ? CompletableFuture.completedFuture(true)
-				: turn.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS).handleAsync((done, late) -> late == null);
+		if (turn.isDone()) {
+			return CompletableFuture.completedFuture(true);
+		}
+		// Continue on another thread, or all calls of a long queue would run on one
+		// stack.
+		return turn.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS)
+			.handleAsync((result, timeout) -> timeout == null);
 	}
 
 	/**
@@ -312,8 +353,12 @@ public final class LockedCall {
 	 */
 	private CompletableFuture<Boolean> acquire(List<String> missing, AcquireOptions options) {
 		LockClient client = this.running.client;
-		this.acquisition = (missing.size() == 1) ? client.tryAcquireAsync(missing.get(0), options)
-				: client.tryAcquireAllAsync(missing, options);
+		if (missing.size() == 1) {
+			this.acquisition = client.tryAcquireAsync(missing.get(0), options);
+		}
+		else {
+			this.acquisition = client.tryAcquireAllAsync(missing, options);
+		}
 		Observation wait = observation(WAIT_OBSERVATION, "failed").start();
 		// Create the observation here, because the thread that starts it has no access to
 		// the parent observation.
@@ -328,9 +373,13 @@ public final class LockedCall {
 					}
 					throw new CompletionException(cause);
 				}
-				lock.ifPresent((held) -> keep(missing, new CountedLock(client, held, options, hold.start())));
-				wait.lowCardinalityKeyValue("outcome", lock.isPresent() ? "granted" : "busy").stop();
-				return lock.isPresent();
+				if (lock.isEmpty()) {
+					wait.lowCardinalityKeyValue("outcome", "busy").stop();
+					return false;
+				}
+				keep(missing, new CountedLock(client, lock.get(), options, hold.start()));
+				wait.lowCardinalityKeyValue("outcome", "granted").stop();
+				return true;
 			});
 	}
 
@@ -343,8 +392,9 @@ public final class LockedCall {
 	 */
 	private synchronized CompletableFuture<Optional<HeldLock>> joinMutex(String name, AcquireOptions options,
 			Throwable failure) {
-		if (options.mode() == Mode.SHARED && !this.ended.isDone() && failure instanceof LockRefusedException refusal
-				&& refusal.status() == HttpURLConnection.HTTP_CONFLICT) {
+		boolean isConflict = failure instanceof LockRefusedException refusal
+				&& refusal.status() == HttpURLConnection.HTTP_CONFLICT;
+		if (options.mode() == Mode.SHARED && !this.ended.isDone() && isConflict) {
 			this.acquisition = this.running.client.tryAcquireAsync(name, options.withMode(Mode.EXCLUSIVE));
 		}
 		return this.acquisition;
@@ -366,11 +416,21 @@ public final class LockedCall {
 	 * reference to the lock.
 	 */
 	private void keep(List<String> acquired, CountedLock hold) {
-		acquired.forEach((name) -> use(name, hold));
+		for (String name : acquired) {
+			use(name, hold);
+		}
 		this.grant = hold.grant;
 		this.running.add(hold);
-		acquired.stream().skip(1).forEach((name) -> hold.retain());
-		hold.lock.keepAtLeast((this.occurrence != null) ? this.occurrence.keepAtLeast() : this.method.keepAtLeast());
+		// A new lock already has the reference for the first name.
+		for (int i = 1; i < acquired.size(); i++) {
+			hold.retain();
+		}
+		if (this.occurrence != null) {
+			hold.lock.keepAtLeast(this.occurrence.keepAtLeast());
+		}
+		else {
+			hold.lock.keepAtLeast(this.method.keepAtLeast());
+		}
 	}
 
 	/**

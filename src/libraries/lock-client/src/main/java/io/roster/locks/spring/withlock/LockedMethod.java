@@ -66,7 +66,8 @@ final class LockedMethod {
 			.toList();
 		this.isScheduled = isScheduled(method);
 		this.ifBusy = this.annotation.getEnum("ifBusy").name();
-		this.maxWait = duration("maxWait", environment).orElse(this.isScheduled ? Duration.ZERO : null);
+		Duration defaultMaxWait = this.isScheduled ? Duration.ZERO : null;
+		this.maxWait = duration("maxWait", environment).orElse(defaultMaxWait);
 		this.keepAtLeast = duration("keepAtLeast", environment).orElse(Duration.ZERO);
 		check(annotationType);
 	}
@@ -102,20 +103,28 @@ final class LockedMethod {
 		int modifiers = this.method.getModifiers();
 		Class<?> result = this.method.getReturnType();
 		boolean shared = mode() == Mode.SHARED;
-		require(!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers) && !Modifier.isFinal(modifiers),
-				"no proxy reaches a method that is private, static or final");
+		boolean isOverridable = !Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers)
+				&& !Modifier.isFinal(modifiers);
+		require(isOverridable, "a proxy cannot intercept a method that is private, static or final");
 		MergedAnnotations annotations = MergedAnnotations.from(this.method);
-		require(!annotations.isPresent("jakarta.annotation.PostConstruct")
-				&& !annotations.isPresent("jakarta.annotation.PreDestroy")
-				&& !this.method.getName().equals("afterPropertiesSet"), WITHOUT_PROXY);
-		require(annotations.stream(annotationType).count() <= 1, "it has several. Name all locks in one");
+		boolean isLifecycleCallback = annotations.isPresent("jakarta.annotation.PostConstruct")
+				|| annotations.isPresent("jakarta.annotation.PreDestroy")
+				|| this.method.getName().equals("afterPropertiesSet");
+		require(!isLifecycleCallback, WITHOUT_PROXY);
+		require(annotations.stream(annotationType).count() <= 1,
+				"it has several @WithLock annotations. Name all locks in one annotation");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
-		require(!shared || this.templates.size() == 1, "several locks at once are always exclusive");
-		require(!skips(this.isScheduled) || !result.isPrimitive() || result == void.class,
-				"a skipped call has no " + result + " to return");
-		require(!Future.class.isAssignableFrom(result) || result == CompletableFuture.class || isAsync(),
-				"the end of a " + result.getSimpleName() + " cannot be seen. Return a CompletableFuture");
+		if (shared) {
+			require(this.templates.size() == 1, "several locks at once are always exclusive");
+		}
+		if (skips(this.isScheduled)) {
+			require(!result.isPrimitive() || result == void.class, "a skipped call has no " + result + " to return");
+		}
+		if (Future.class.isAssignableFrom(result)) {
+			require(result == CompletableFuture.class || isAsync(), "the completion of a " + result.getSimpleName()
+					+ " cannot be observed. Return a CompletableFuture");
+		}
 		require(!BaseStream.class.isAssignableFrom(result),
 				"the steps of a stream run after the method, without the lock. Return a List");
 		if (isFenced()) {
@@ -154,9 +163,12 @@ final class LockedMethod {
 	 * {@code keepAtLeast}.
 	 */
 	AcquireOptions options(AcquireOptions defaults, String owner) {
-		Duration ttl = (this.keepAtLeast.compareTo(defaults.ttl()) > 0) ? this.keepAtLeast : defaults.ttl();
-		return new AcquireOptions(ttl, Objects.requireNonNullElse(this.maxWait, defaults.maxWait()), mode(), true,
-				owner, defaults.metadata(), defaults.onDeadlock());
+		Duration ttl = defaults.ttl();
+		if (this.keepAtLeast.compareTo(ttl) > 0) {
+			ttl = this.keepAtLeast;
+		}
+		Duration wait = Objects.requireNonNullElse(this.maxWait, defaults.maxWait());
+		return new AcquireOptions(ttl, wait, mode(), true, owner, defaults.metadata(), defaults.onDeadlock());
 	}
 
 	Duration keepAtLeast() {
@@ -172,9 +184,14 @@ final class LockedMethod {
 	 * A {@link CompletionStage} is not considered a publisher.
 	 */
 	static boolean isReactive(Method method) {
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			return true;
+		}
 		Class<?> result = method.getReturnType();
-		return KotlinDetector.isSuspendingFunction(method) || (!CompletionStage.class.isAssignableFrom(result)
-				&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null);
+		if (CompletionStage.class.isAssignableFrom(result)) {
+			return false;
+		}
+		return ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
 	}
 
 	Class<?> resultType() {

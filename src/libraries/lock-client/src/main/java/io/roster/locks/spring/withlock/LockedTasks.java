@@ -179,7 +179,8 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	String claimName(Method method, String beanName, List<String> locks, Duration rate) {
 		String owner = method.getDeclaringClass().getSimpleName();
 		String hashed = locks + " " + rate;
-		if (this.beanNamesByTask.getOrDefault(identityOf(method), Set.of()).size() > 1) {
+		Set<String> beansWithSameTask = this.beanNamesByTask.getOrDefault(identityOf(method), Set.of());
+		if (beansWithSameTask.size() > 1) {
 			String bean = withoutScopePrefix(beanName);
 			owner = bean.replaceAll("[^\\w.$-]", "_");
 			hashed += " " + bean;
@@ -199,7 +200,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	}
 
 	private static String withoutScopePrefix(String beanName) {
-		return ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
+		if (ScopedProxyUtils.isScopedTarget(beanName)) {
+			return ScopedProxyUtils.getOriginalBeanName(beanName);
+		}
+		return beanName;
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -77,23 +78,32 @@ final class NameTemplate {
 		this.beans = beans;
 		this.method = method;
 		Expression parsed = new SpelExpressionParser().parseExpression(text, ParserContext.TEMPLATE_EXPRESSION);
-		this.parts = (parsed instanceof CompositeStringExpression composite) ? List.of(composite.getExpressions())
-				: List.of(parsed);
+		if (parsed instanceof CompositeStringExpression composite) {
+			this.parts = List.of(composite.getExpressions());
+		}
+		else {
+			this.parts = List.of(parsed);
+		}
 		StringBuilder shortest = new StringBuilder();
 		for (Expression part : this.parts) {
 			if (part instanceof SpelExpression expression) {
 				checkBeginning(expression.getAST());
 				checkVariables(expression.getAST());
 				checkText(expression.getAST());
+				shortest.append("?");
 			}
-			shortest.append((part instanceof SpelExpression) ? "?" : part.getExpressionString());
+			else {
+				shortest.append(part.getExpressionString());
+			}
 		}
-		BARE_ARGUMENT.matcher(shortest)
-			.results()
-			.forEach((bare) -> require(parameter(bare.group(1)) == null,
-					"all calls would share one lock. Write " + text.replace(bare.group(), "#{" + bare.group() + "}")));
-		require(!NO_NAME.matcher(shortest).find()
-				&& LockNames.stored(shortest.toString()).length() <= LockNames.MAX_LENGTH,
+		Matcher bareArgument = BARE_ARGUMENT.matcher(shortest);
+		while (bareArgument.find()) {
+			String corrected = text.replace(bareArgument.group(), "#{" + bareArgument.group() + "}");
+			require(parameter(bareArgument.group(1)) == null, "all calls would share one lock. Write " + corrected);
+		}
+		boolean isValidName = !NO_NAME.matcher(shortest).find()
+				&& LockNames.stored(shortest.toString()).length() <= LockNames.MAX_LENGTH;
+		require(isValidName,
 				"no lock can have the name '" + text + "'. Use up to 200 characters, without outer spaces or emoji");
 	}
 
@@ -104,9 +114,11 @@ final class NameTemplate {
 	private void checkText(SpelNode node) {
 		Class<?> type = (node instanceof VariableReference) ? typeOf(node) : Object.class;
 		require(!type.isArray() && !Collection.class.isAssignableFrom(type), node.toStringAST() + " " + COLLECTION);
-		require(type.isPrimitive() || !Modifier.isFinal(type.getModifiers())
-				|| ClassUtils.getMethod(type, "toString", new Class<?>[0]).getDeclaringClass() != Object.class,
-				node.toStringAST() + " is a " + type.getSimpleName() + " without toString(). Name its id");
+		if (!type.isPrimitive() && Modifier.isFinal(type.getModifiers())) {
+			Method toStringMethod = ClassUtils.getMethod(type, "toString", new Class<?>[0]);
+			require(toStringMethod.getDeclaringClass() != Object.class, node.toStringAST() + " is a "
+					+ type.getSimpleName() + " without toString(). Use its id in the lock name");
+		}
 	}
 
 	/**
@@ -128,16 +140,14 @@ final class NameTemplate {
 		if (node instanceof VariableReference) {
 			typeOf(node);
 		}
-		if (node instanceof CompoundExpression && node.getChild(0) instanceof VariableReference
-				&& node.getChild(1) instanceof PropertyOrFieldReference property) {
-			checkProperty(typeOf(node.getChild(0)), property.getName());
-		}
-		if (node instanceof CompoundExpression && node.getChild(0) instanceof VariableReference
-				&& node.getChild(1) instanceof MethodReference call && !call.isNullSafe()) {
-			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(typeOf(node.getChild(0)));
-			require(!Modifier.isFinal(type.getModifiers())
-					|| ClassUtils.hasAtLeastOneMethodWithName(type, call.getName()),
-					type.getSimpleName() + " has no method '" + call.getName() + "'");
+		if (node instanceof CompoundExpression && node.getChild(0) instanceof VariableReference variable) {
+			SpelNode member = node.getChild(1);
+			if (member instanceof PropertyOrFieldReference property) {
+				checkProperty(typeOf(variable), property.getName());
+			}
+			if (member instanceof MethodReference call && !call.isNullSafe()) {
+				checkMethod(ClassUtils.resolvePrimitiveIfNecessary(typeOf(variable)), call.getName());
+			}
 		}
 		if (node instanceof BeanReference) {
 			String bean = node.toStringAST().replaceAll("[@']", "");
@@ -156,8 +166,9 @@ final class NameTemplate {
 	private @Nullable Class<?> parameter(String name) {
 		String[] names = PARAMETERS.getParameterNames(this.method);
 		for (int i = 0; i < this.method.getParameterCount(); i++) {
-			if (name.equals("p" + i) || name.equals("a" + i)
-					|| (names != null && i < names.length && name.equals(names[i]))) {
+			boolean matchesPosition = name.equals("p" + i) || name.equals("a" + i);
+			boolean matchesName = names != null && i < names.length && name.equals(names[i]);
+			if (matchesPosition || matchesName) {
 				return this.method.getParameterTypes()[i];
 			}
 		}
@@ -175,8 +186,11 @@ final class NameTemplate {
 			return type;
 		}
 		String[] names = PARAMETERS.getParameterNames(this.method);
-		throw new IllegalArgumentException("there is no parameter '" + name + "'. " + ((names != null)
-				? "The method has " + Arrays.toString(names) : "Compile with -parameters, or write #p0"));
+		String hint = "Compile with -parameters, or write #p0";
+		if (names != null) {
+			hint = "The method has " + Arrays.toString(names);
+		}
+		throw new IllegalArgumentException("there is no parameter '" + name + "'. " + hint);
 	}
 
 	/**
@@ -193,6 +207,17 @@ final class NameTemplate {
 	}
 
 	/**
+	 * Rejects a method name that a final type does not have. Accepts any name on a type
+	 * that can be extended.
+	 */
+	private static void checkMethod(Class<?> type, String name) {
+		if (Modifier.isFinal(type.getModifiers())) {
+			require(ClassUtils.hasAtLeastOneMethodWithName(type, name),
+					type.getSimpleName() + " has no method '" + name + "'");
+		}
+	}
+
+	/**
 	 * Evaluates the template with the arguments of a call, and returns the lock name.
 	 * @throws IllegalArgumentException if an expression fails, or does not yield text
 	 * that is the same in all processes
@@ -203,7 +228,12 @@ final class NameTemplate {
 		context.setBeanResolver(new BeanFactoryResolver(this.beans));
 		StringBuilder name = new StringBuilder();
 		for (Expression part : this.parts) {
-			name.append((part instanceof SpelExpression) ? evaluate(part, context) : part.getExpressionString());
+			if (part instanceof SpelExpression) {
+				name.append(evaluate(part, context));
+			}
+			else {
+				name.append(part.getExpressionString());
+			}
 		}
 		return name.toString();
 	}
@@ -222,15 +252,24 @@ final class NameTemplate {
 		catch (EvaluationException ex) {
 			throw refused(part, "fails: " + ex.getMessage(), ex);
 		}
-		value = (value instanceof Optional<?> optional) ? optional.orElse(null) : value;
-		if (value == null || value.toString().isBlank()) {
-			throw refused(part, (value != null) ? "is empty" : "is null", null);
+		if (value instanceof Optional<?> optional) {
+			value = optional.orElse(null);
+		}
+		if (value == null) {
+			throw refused(part, "is null", null);
+		}
+		if (value.toString().isBlank()) {
+			throw refused(part, "is empty", null);
 		}
 		if (value instanceof Collection) {
 			throw refused(part, COLLECTION, null);
 		}
-		if (value.toString().equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()))) {
-			throw refused(part, "is a " + value.getClass().getSimpleName() + " without toString(). Name its id", null);
+		boolean hasDefaultToString = value.toString()
+			.equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()));
+		if (hasDefaultToString) {
+			throw refused(part,
+					"is a " + value.getClass().getSimpleName() + " without toString(). Use its id in the lock name",
+					null);
 		}
 		return value.toString();
 	}

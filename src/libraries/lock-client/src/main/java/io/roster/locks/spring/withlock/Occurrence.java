@@ -118,7 +118,10 @@ final class Occurrence {
 		catch (CompletionException ex) {
 			// Discard the failure, so that a retry sends a new request.
 			this.decision = null;
-			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+			if (ex.getCause() instanceof RuntimeException cause) {
+				throw cause;
+			}
+			throw ex;
 		}
 	}
 
@@ -257,7 +260,10 @@ final class Occurrence {
 	 */
 	Duration keepAtLeast() {
 		Duration declared = target().method().keepAtLeast();
-		return this.isClaimed ? Objects.requireNonNull(this.due).limit(declared, this.task.now()) : declared;
+		if (!this.isClaimed) {
+			return declared;
+		}
+		return Objects.requireNonNull(this.due).limit(declared, this.task.now());
 	}
 
 	/**

@@ -55,7 +55,9 @@ final class OpenTransaction implements TransactionSynchronization {
 		}
 		OpenTransaction added = new OpenTransaction();
 		added.resources.removeIf((bound) -> !(bound instanceof ResourceHolderSupport));
-		OPEN.get().forEach((outer) -> added.resources.removeAll(outer.resources));
+		for (OpenTransaction outer : OPEN.get()) {
+			added.resources.removeAll(outer.resources);
+		}
 		TransactionSynchronizationManager.registerSynchronization(added);
 		OPEN.get().add(added);
 		return added;
@@ -78,7 +80,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	static Map<String, CallQueue> keptLocks() {
 		Map<String, CallQueue> kept = new HashMap<>();
-		OPEN.get().forEach((open) -> open.holds.forEach(kept::putIfAbsent));
+		for (OpenTransaction open : OPEN.get()) {
+			open.holds.forEach(kept::putIfAbsent);
+		}
 		return kept;
 	}
 
@@ -92,7 +96,8 @@ final class OpenTransaction implements TransactionSynchronization {
 		Collection<Object> bound = TransactionSynchronizationManager.getResourceMap().values();
 		boolean beganEarlier = false;
 		for (OpenTransaction open : OPEN.get()) {
-			if (open.equals(current) || !Collections.disjoint(open.resources, bound)) {
+			boolean isActive = open.equals(current) || !Collections.disjoint(open.resources, bound);
+			if (isActive) {
 				beganEarlier |= call.holds().values().stream().anyMatch((hold) -> hold.grant > open.lastGrant);
 				open.keep(call);
 			}
@@ -110,10 +115,13 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * transaction's snapshot may be older than the lock.
 	 */
 	private void keep(LockedCall call) {
-		if (TransactionHolds.HAS_JDBC && !call.method.isFenced() && call.grant() > this.lastGrant) {
+		boolean beganBeforeGrant = call.grant() > this.lastGrant;
+		if (TransactionHolds.HAS_JDBC && !call.method.isFenced() && beganBeforeGrant) {
 			UnfencedSnapshots.check(this.resources, this.writesOnSnapshot, call.method);
 		}
-		call.holds().forEach((name, hold) -> this.holds.computeIfAbsent(name, (key) -> call.keepForTransaction(hold)));
+		for (Map.Entry<String, CountedLock> entry : call.holds().entrySet()) {
+			this.holds.computeIfAbsent(entry.getKey(), (name) -> call.keepForTransaction(entry.getValue()));
+		}
 	}
 
 	/**
@@ -123,8 +131,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * token, because this check would wait for that transaction forever
 	 */
 	private void fence(String name, CountedLock hold, LockedMethod method, boolean beganEarlier) {
-		if (!hold.fencedBy.computeIfAbsent(name, (key) -> this).equals(this)) {
-			throw new IllegalStateException(("%s would wait for ever: another open transaction of its caller "
+		Object fencingTransaction = hold.fencedBy.computeIfAbsent(name, (key) -> this);
+		if (!fencingTransaction.equals(this)) {
+			throw new IllegalStateException(("%s would wait forever: another open transaction of its caller "
 					+ "has checked the token of lock %s")
 				.formatted(method, name));
 		}
@@ -137,8 +146,8 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	@Override
 	public void beforeCommit(boolean readOnly) {
-		Stream.concat(this.holds.values().stream(), LockedCall.locksOfThisThread())
-			.forEach((queue) -> queue.hold.requireHeld("the transaction does not commit"));
+		Stream<CallQueue> queues = Stream.concat(this.holds.values().stream(), LockedCall.locksOfThisThread());
+		queues.forEach((queue) -> queue.hold.requireHeld("the transaction does not commit"));
 	}
 
 	/**

@@ -38,10 +38,10 @@ final class ReactiveCalls {
 	 * cannot be lost to a cancellation
 	 */
 	static Object locked(Callable<@Nullable LockedCall> calls, ProxyMethodInvocation invocation) {
-		return asResult(invocation.getMethod(),
-				Flux.usingWhen(Mono.fromCallable(calls),
-						(call) -> Flux.deferContextual((context) -> run(call, context, invocation)),
-						(call) -> Mono.fromFuture(call.end(), true)));
+		Flux<Object> values = Flux.usingWhen(Mono.fromCallable(calls),
+				(call) -> Flux.deferContextual((context) -> run(call, context, invocation)),
+				(call) -> Mono.fromFuture(call.end(), true));
+		return asResult(invocation.getMethod(), values);
 	}
 
 	/**
@@ -51,14 +51,16 @@ final class ReactiveCalls {
 	 */
 	private static Flux<Object> run(LockedCall call, ContextView context, ProxyMethodInvocation invocation) {
 		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.onThisThread());
-		Mono<Map<String, CallQueue>> kept = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.find()
-				: Mono.just(Map.of());
-		return kept.flatMap((holds) -> {
-			Map<String, CallQueue> all = new HashMap<>(TransactionHolds.kept());
-			all.putAll(holds);
-			return Mono.fromFuture(call.begin(caller, all), true);
-		})
-			.filter((mayRun) -> mayRun)
+		Mono<Map<String, CallQueue>> reactiveLocks = Mono.just(Map.of());
+		if (TransactionHolds.HAS_TRANSACTIONS) {
+			reactiveLocks = ReactiveTransactionHolds.find();
+		}
+		Mono<Boolean> granted = reactiveLocks.flatMap((locks) -> {
+			Map<String, CallQueue> transactionLocks = new HashMap<>(TransactionHolds.kept());
+			transactionLocks.putAll(locks);
+			return Mono.fromFuture(call.begin(caller, transactionLocks), true);
+		});
+		return granted.filter((mayRun) -> mayRun)
 			.flatMapMany((mayRun) -> proceed(call, invocation)
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));
 	}
@@ -76,7 +78,10 @@ final class ReactiveCalls {
 		LockedCall onThread = LockedCall.onThisThread();
 		return asResult(invocation.getMethod(), Flux.deferContextual((context) -> {
 			LockedCall call = Objects.requireNonNull(context.getOrDefault(LockedCall.class, onThread));
-			Mono<Void> joined = TransactionHolds.HAS_TRANSACTIONS ? ReactiveTransactionHolds.add(call) : Mono.empty();
+			Mono<Void> joined = Mono.empty();
+			if (TransactionHolds.HAS_TRANSACTIONS) {
+				joined = ReactiveTransactionHolds.add(call);
+			}
 			return joined.thenMany(Flux.defer(() -> proceed(call, invocation)));
 		}));
 	}
@@ -89,7 +94,10 @@ final class ReactiveCalls {
 		try {
 			Object result = call.proceed(invocation.invocableClone());
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(null, result);
-			return (adapter != null) ? Flux.from(adapter.toPublisher(result)) : Mono.justOrEmpty(result).flux();
+			if (adapter == null) {
+				return Mono.justOrEmpty(result).flux();
+			}
+			return Flux.from(adapter.toPublisher(result));
 		}
 		catch (Throwable ex) {
 			return Flux.error(ex);
@@ -102,12 +110,18 @@ final class ReactiveCalls {
 	 */
 	private static Object asResult(Method method, Flux<Object> values) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			String result = new MethodParameter(method, -1).getParameterType().getName();
-			return result.equals("kotlinx.coroutines.flow.Flow") ? values : values.singleOrEmpty();
+			String resultType = new MethodParameter(method, -1).getParameterType().getName();
+			if (resultType.equals("kotlinx.coroutines.flow.Flow")) {
+				return values;
+			}
+			return values.singleOrEmpty();
 		}
 		ReactiveAdapter adapter = Objects
 			.requireNonNull(ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType()));
-		return adapter.fromPublisher(adapter.isMultiValue() ? values : values.singleOrEmpty());
+		if (adapter.isMultiValue()) {
+			return adapter.fromPublisher(values);
+		}
+		return adapter.fromPublisher(values.singleOrEmpty());
 	}
 
 }

@@ -37,8 +37,9 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 		return transaction().doOnNext((transaction) -> {
 			ReactiveTransactionHolds kept = of(transaction).orElseGet(ReactiveTransactionHolds::new);
 			transaction.registerSynchronization(kept);
-			call.holds()
-				.forEach((name, hold) -> kept.holds.computeIfAbsent(name, (key) -> call.keepForTransaction(hold)));
+			for (Map.Entry<String, CountedLock> entry : call.holds().entrySet()) {
+				kept.holds.computeIfAbsent(entry.getKey(), (name) -> call.keepForTransaction(entry.getValue()));
+			}
 		}).then();
 	}
 
@@ -57,17 +58,21 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	 * if any.
 	 */
 	private static Optional<ReactiveTransactionHolds> of(TransactionSynchronizationManager transaction) {
-		return transaction.getSynchronizations()
-			.stream()
-			.filter(ReactiveTransactionHolds.class::isInstance)
-			.map(ReactiveTransactionHolds.class::cast)
-			.findFirst();
+		for (TransactionSynchronization synchronization : transaction.getSynchronizations()) {
+			if (synchronization instanceof ReactiveTransactionHolds registered) {
+				return Optional.of(registered);
+			}
+		}
+		return Optional.empty();
 	}
 
 	@Override
 	public Mono<Void> beforeCommit(boolean readOnly) {
-		return Mono.fromRunnable(() -> this.holds.values()
-			.forEach((queue) -> queue.hold.requireHeld("the transaction does not commit")));
+		return Mono.fromRunnable(() -> {
+			for (CallQueue queue : this.holds.values()) {
+				queue.hold.requireHeld("the transaction does not commit");
+			}
+		});
 	}
 
 	@Override

@@ -44,11 +44,14 @@ public final class RunningCalls implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		CompletableFuture.allOf(this.holds.stream().map((hold) -> hold.ended).toArray(CompletableFuture<?>[]::new))
+		CompletableFuture<?>[] releases = this.holds.stream()
+			.map((hold) -> hold.ended)
+			.toArray(CompletableFuture<?>[]::new);
+		CompletableFuture.allOf(releases)
 			.completeOnTimeout(null, LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
 		for (CountedLock hold : this.holds) {
-			log.warn("The application stops while the work under lock {} goes on. The lock stays for {}",
+			log.warn("The application is stopping while work under lock {} is still running. The lock is kept for {}",
 					hold.lock.lock(), hold.lock.ttl());
 			hold.lock.keepAtLeast(hold.lock.ttl());
 		}

@@ -54,7 +54,8 @@ final class TaskDetector {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		Usage usage = this.usages.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
 				(key) -> new Usage(this.annotation.read(invocation.getMethod(), type), new AtomicLong()));
-		if (usage.calls().incrementAndGet() > CALLS_THAT_MAY_WARN && !treatsTasksDifferently(usage.method())) {
+		long callCount = usage.calls().incrementAndGet();
+		if (callCount > CALLS_THAT_MAY_WARN && !treatsTasksDifferently(usage.method())) {
 			return false;
 		}
 		return StackWalker.getInstance()

@@ -38,7 +38,10 @@ final class TransactionHolds implements MethodInterceptor {
 	 * Returns the locks that the transactions of the current thread retain, by name.
 	 */
 	static Map<String, CallQueue> kept() {
-		return HAS_TRANSACTIONS ? OpenTransaction.keptLocks() : Map.of();
+		if (!HAS_TRANSACTIONS) {
+			return Map.of();
+		}
+		return OpenTransaction.keptLocks();
 	}
 
 	/**

@@ -45,15 +45,22 @@ final class UnfencedSnapshots {
 					if (refuses) {
 						requireNoSnapshot(holder.getConnection());
 					}
-					else if (holder.getConnection().getTransactionIsolation() >= Connection.TRANSACTION_REPEATABLE_READ
-							&& WARNED.put(method, true) == null) {
-						log.warn("{}{}", method, PROBLEM);
+					else if (holder.getConnection()
+						.getTransactionIsolation() >= Connection.TRANSACTION_REPEATABLE_READ) {
+						warnOnce(method);
 					}
 				}
 			}
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException(method + PROBLEM, ex);
+		}
+	}
+
+	private static void warnOnce(LockedMethod method) {
+		boolean isFirstWarning = WARNED.put(method, true) == null;
+		if (isFirstWarning) {
+			log.warn("{}{}", method, PROBLEM);
 		}
 	}
 
@@ -65,11 +72,12 @@ final class UnfencedSnapshots {
 	 */
 	private static void requireNoSnapshot(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			statement.execute(switch (connection.getMetaData().getDatabaseProductName()) {
+			String probe = switch (connection.getMetaData().getDatabaseProductName()) {
 				case "PostgreSQL" -> "set transaction not deferrable";
 				case "MySQL", "MariaDB" -> "set transaction isolation level repeatable read";
 				default -> throw new SQLException("the database does not show whether the transaction has read");
-			});
+			};
+			statement.execute(probe);
 		}
 	}
 

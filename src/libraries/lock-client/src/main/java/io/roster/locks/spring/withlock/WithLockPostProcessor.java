@@ -1,12 +1,14 @@
 package io.roster.locks.spring.withlock;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -77,11 +79,13 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.usage.searchUncreatedBeans(this::isEligible);
-		this.checked.values()
+		Optional<LockedMethod> longestKept = this.checked.values()
 			.stream()
 			.flatMap(List::stream)
-			.max(Comparator.comparing(LockedMethod::keepAtLeast))
-			.ifPresent((longest) -> KeepAtLeastCheck.check(longest, this.annotation.beans()));
+			.max(Comparator.comparing(LockedMethod::keepAtLeast));
+		if (longestKept.isPresent()) {
+			KeepAtLeastCheck.check(longestKept.get(), this.annotation.beans());
+		}
 	}
 
 	/**
@@ -102,15 +106,25 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	 */
 	@Override
 	public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String beanName) {
-		Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
-			.filter(Objects::nonNull)
-			.flatMap(Stream::of)
-			.flatMap((name) -> Stream.ofNullable(ReflectionUtils.findMethod(type, name)))
-			.filter(this.annotation::isOn)
-			.forEach((method) -> {
+		rejectLockedCallbacks(type, definition.getInitMethodNames());
+		rejectLockedCallbacks(type, definition.getDestroyMethodNames());
+	}
+
+	/**
+	 * Throws an {@link IllegalStateException} if any of the named lifecycle methods is
+	 * annotated with {@code @WithLock}.
+	 */
+	private void rejectLockedCallbacks(Class<?> type, String @Nullable [] methodNames) {
+		if (methodNames == null) {
+			return;
+		}
+		for (String name : methodNames) {
+			Method method = ReflectionUtils.findMethod(type, name);
+			if (method != null && this.annotation.isOn(method)) {
 				throw new IllegalStateException("@WithLock on %s cannot work: %s"
 					.formatted(ClassUtils.getQualifiedMethodName(method), LockedMethod.WITHOUT_PROXY));
-			});
+			}
+		}
 	}
 
 }
