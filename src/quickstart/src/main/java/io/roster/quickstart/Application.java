@@ -4,25 +4,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An application of the demo.
+ * An application that the demo starts.
  *
- * @param stopOrder when it is stopped
- * @param name the name of its process
- * @param module the module that it is built in
- * @param port where it listens
- * @param properties what it is told beyond that
+ * @param stopOrder the shutdown stage in which the application is stopped
+ * @param name the name of the process
+ * @param module the Maven module that builds the application
+ * @param port the HTTP port
+ * @param properties additional command line properties
  */
 record Application(StopOrder stopOrder, String name, String module, int port, List<String> properties) {
 
 	/**
-	 * One database for all instances of bikesvc, so that nothing but a bike's lock keeps
-	 * them apart. The one that comes first opens the file and serves the others over
-	 * loopback; if it is killed, another one takes over. A commit is on the disk before
-	 * it is answered, for a killed process must not take a fencing token with it.
+	 * The URL of the database that all bikesvc instances share, so that only a bike's
+	 * lock prevents conflicting updates. The first instance opens the file and serves the
+	 * others over loopback; if it is killed, another instance takes over. Commits are
+	 * written to disk before they are acknowledged, so that killing a process cannot lose
+	 * a fencing token.
 	 */
 	private static final String BIKES = "jdbc:h2:file:./" + DemoFolder.BIKES + ";AUTO_SERVER=TRUE;WRITE_DELAY=0";
 
-	/** All of them, in the order in which they are started. */
+	/**
+	 * Returns all applications of the demo, in start order.
+	 */
 	static List<Application> all(Ports ports) {
 		List<Application> all = new ArrayList<>();
 		all.add(new Application(StopOrder.SERVICES, "registry-server", "registry-server", ports.registry(),

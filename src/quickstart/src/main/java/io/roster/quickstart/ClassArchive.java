@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the archive of the classes that the demo's applications share. A JVM maps the
- * archive into its memory, and need not read, parse and link these classes.
+ * Writes the class data sharing (CDS) archive for the demo's applications. A JVM maps the
+ * archive into memory instead of reading, parsing and linking the classes.
  */
 final class ClassArchive implements AutoCloseable {
 
@@ -23,7 +23,10 @@ final class ClassArchive implements AutoCloseable {
 		this.folder = folder;
 	}
 
-	/** Writes the archive in the background, unless there is one. */
+	/**
+	 * Starts a background process that writes the archive, unless the archive exists or
+	 * this object is closed. Failures are ignored.
+	 */
 	synchronized void write() {
 		Path archive = this.folder.program(UnpackedJar.CLASS_ARCHIVE);
 		if (this.closed || Files.exists(archive)) {
@@ -39,6 +42,9 @@ final class ClassArchive implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Moves the temporary file to its final location if the writing process succeeded.
+	 */
 	private static void finish(DemoProcess writer, Path unfinished, Path archive) {
 		// The JVM makes the file read-only, and Windows deletes no such file.
 		if (writer.succeeded() && unfinished.toFile().setWritable(true)) {
@@ -51,7 +57,9 @@ final class ClassArchive implements AutoCloseable {
 		}
 	}
 
-	/** Gives up an archive that is not finished. */
+	/**
+	 * Kills the writing process if it is still running, and prevents further writes.
+	 */
 	@Override
 	public synchronized void close() throws InterruptedException {
 		this.closed = true;

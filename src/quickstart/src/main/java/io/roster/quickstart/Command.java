@@ -1,33 +1,51 @@
 package io.roster.quickstart;
 
-/** What the command line asks for. */
+/**
+ * A parsed command line.
+ */
 sealed interface Command {
 
-	/** Start everything and stay in the foreground. */
+	/**
+	 * The command that starts the whole demo and stays in the foreground.
+	 */
 	record RunDemo(Options options) implements Command {
 	}
 
-	/** Do something with one member, as {@code zkServer.sh} does. */
+	/**
+	 * A command that controls a single member, similar to {@code zkServer.sh}.
+	 */
 	record Member(MemberAction action, int id, Options options) implements Command {
 	}
 
-	/** Show the usage. */
+	/**
+	 * The command that prints the usage.
+	 */
 	record Help() implements Command {
 	}
 
-	/** What is to be done with a member. */
+	/**
+	 * An action to perform on a member.
+	 */
 	enum MemberAction {
 
-		/** Start it in the background. */
+		/**
+		 * Starts the member in the background.
+		 */
 		START,
 
-		/** Stop it. */
+		/**
+		 * Stops the member.
+		 */
 		STOP,
 
-		/** Show its role. */
+		/**
+		 * Prints the member's role.
+		 */
 		STATUS,
 
-		/** Run it in this process, until the process is told to end. */
+		/**
+		 * Runs the member in the current process until the process is terminated.
+		 */
 		RUN
 
 	}

@@ -12,10 +12,15 @@ import io.roster.quickstart.Command.Member;
 import io.roster.quickstart.Command.MemberAction;
 import io.roster.quickstart.Command.RunDemo;
 
-/** Reads the command line. */
+/**
+ * Parses the command line of the demo.
+ */
 final class CommandLine {
 
-	/** Starts another demo, for messages: {@code ./mvnw -Pdemo} takes no options. */
+	/**
+	 * The command that messages suggest for starting a demo with options, which
+	 * {@code ./mvnw -Pdemo} does not accept.
+	 */
 	static final String COMMAND = "java -jar src/quickstart/target/roster-quickstart.jar";
 
 	static final String USAGE = """
@@ -53,8 +58,8 @@ final class CommandLine {
 	}
 
 	/**
-	 * Reads it.
-	 * @throws UsageException if it cannot be understood
+	 * Parses the given arguments into a command.
+	 * @throws UsageException if the arguments are invalid
 	 */
 	static Command parse(String... args) {
 		return new CommandLine(args).command();
@@ -76,6 +81,10 @@ final class CommandLine {
 		throw new UsageException("'" + String.join(" ", words) + "' is no command");
 	}
 
+	/**
+	 * Consumes all arguments, stores the options in this parser's fields, and returns the
+	 * other words. Help options are returned as the word {@code help}.
+	 */
 	private List<String> words() {
 		List<String> words = new ArrayList<>();
 		while (!this.rest.isEmpty()) {
@@ -94,6 +103,10 @@ final class CommandLine {
 		return words;
 	}
 
+	/**
+	 * Consumes the next argument as the value of the given option.
+	 * @throws UsageException if there is no further argument
+	 */
 	private String value(String option) {
 		String value = this.rest.poll();
 		if (value == null) {
@@ -119,7 +132,7 @@ final class CommandLine {
 			}
 		}
 		catch (NumberFormatException ex) {
-			// It is told below, like a number out of its range.
+			// Reported below, in the same way as a number that is out of range.
 		}
 		throw new UsageException(what + " takes a number from " + lowest + " to " + highest + ", not '" + value + "'");
 	}

@@ -5,7 +5,9 @@ import java.time.Clock;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 
-/** What the person in front of the demo sees. Thread-safe. */
+/**
+ * Prints the demo's output for the user. This class is thread-safe.
+ */
 final class Console {
 
 	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -19,12 +21,16 @@ final class Console {
 		this.clock = clock;
 	}
 
-	/** Prints as it is. */
+	/**
+	 * Prints the text as a line.
+	 */
 	void say(String text) {
 		this.out.println(text);
 	}
 
-	/** Prints with the time: something has happened. */
+	/**
+	 * Prints the text as a line, prefixed with the current time.
+	 */
 	void event(String text) {
 		say(LocalTime.now(this.clock).format(TIME) + "  " + text);
 	}

@@ -12,9 +12,9 @@ import java.util.Map;
 import io.roster.quickstart.Readiness.Check;
 
 /**
- * The demo: an ensemble, and each {@link Application}, on loopback.
- * {@code src/docs/tutorials/first-steps.md} shows it to users. It lives until the process
- * is told to end; {@link #stop} belongs in a shutdown hook.
+ * The demo, which runs an ensemble and each {@link Application} on loopback, as described
+ * in {@code src/docs/tutorials/first-steps.md}. The demo runs until its process is
+ * terminated, so {@link #stop} should be called from a shutdown hook.
  */
 final class Demo {
 
@@ -54,10 +54,12 @@ final class Demo {
 	}
 
 	/**
-	 * Starts everything and returns when all of it answers.
-	 * @param archiveClasses whether to prepare a faster start of the next demo, in the
-	 * background
-	 * @throws DemoException if something is missing, in use, or does not answer
+	 * Starts all members and applications, waits until they are ready, and prints their
+	 * addresses.
+	 * @param archiveClasses whether to write a class archive in the background, which
+	 * speeds up the next start
+	 * @throws DemoException if a jar is missing, a port is in use, or a process does not
+	 * become ready
 	 */
 	void start(boolean archiveClasses) throws IOException, InterruptedException {
 		Readiness readiness = new Readiness(System::nanoTime, this.console);
@@ -89,7 +91,9 @@ final class Demo {
 		}
 	}
 
-	/** Stops everything, in order, and returns when no process is left. */
+	/**
+	 * Stops all processes in order, waits for them to exit, and releases the demo's lock.
+	 */
 	void stop() throws IOException, InterruptedException {
 		boolean started = !this.demoProcesses.all().isEmpty();
 		if (started) {
@@ -105,6 +109,10 @@ final class Demo {
 		}
 	}
 
+	/**
+	 * Writes the ports file, rotates the logs, deletes the bike database, and prints the
+	 * location of the data and logs.
+	 */
 	private void prepareFolder() throws IOException {
 		this.ports.write(this.folder.portsFile());
 		this.folder.keepLastLogs();
@@ -113,11 +121,18 @@ final class Demo {
 			.say("Roster demo: data in " + this.folder.root() + ", a log of each process in " + this.folder.logs());
 	}
 
+	/**
+	 * Starts a process and prints its name, process id and address.
+	 */
 	private void launch(StopOrder stopOrder, String name, List<String> command, String address) {
 		DemoProcess process = this.demoProcesses.start(stopOrder, name, command);
 		this.console.say(String.format(Locale.ROOT, "  %-18s pid %-8d %s", name, process.pid(), address));
 	}
 
+	/**
+	 * Creates the readiness checks: each application is healthy, and the consumer has
+	 * discovered all bikesvc instances.
+	 */
 	private List<Check> checks(List<Application> applications) {
 		HttpProbe probe = new HttpProbe();
 		List<Check> checks = new ArrayList<>();

@@ -2,7 +2,9 @@ package io.roster.quickstart;
 
 import org.jspecify.annotations.Nullable;
 
-/** The demo cannot go on; the message says why, and what to do. */
+/**
+ * Thrown when the demo cannot continue. The message describes the cause and the remedy.
+ */
 final class DemoException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -7,19 +7,28 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Where a demo keeps what it needs: the members' data, one log per process, and in
- * {@code run} what is only of use while it runs.
+ * The folder of a demo, which contains the members' data, a log for each process, and a
+ * {@code run} subfolder for files that are only needed while the demo is running.
  *
- * @param root the folder; the working directory of every process of the demo
+ * @param root the path of the folder, which is also the working directory of all demo
+ * processes
  */
 record DemoFolder(Path root) {
 
-	/** Relative to the root, as the processes see it. */
+	/**
+	 * The path of the demo's lock file, relative to the root.
+	 */
 	static final String LOCK_FILE = "run/demo.lock";
 
-	/** Relative to the root, as the processes see it; H2 adds to the name. */
+	/**
+	 * The path of the bike database, relative to the root. H2 appends a file extension.
+	 */
 	static final String BIKES = "run/bikes";
 
+	/**
+	 * Returns the demo folder at the given path, creating its {@code run} and
+	 * {@code logs} subfolders if necessary.
+	 */
 	static DemoFolder open(Path root) throws IOException {
 		Path absolute = root.toAbsolutePath().normalize();
 		Files.createDirectories(absolute.resolve("run"));
@@ -47,7 +56,9 @@ record DemoFolder(Path root) {
 		return logs().resolve(process + ".log");
 	}
 
-	/** Lets a demo start with bikes that nobody rides. */
+	/**
+	 * Deletes the bike database, so that the demo starts without rentals.
+	 */
 	void forgetRentals() throws IOException {
 		deleteAll(this.root.resolve("run"), Path.of(BIKES).getFileName() + ".*.db");
 	}
@@ -60,7 +71,10 @@ record DemoFolder(Path root) {
 		}
 	}
 
-	/** Makes place for new logs; those of one run before are kept. */
+	/**
+	 * Renames each {@code .log} file to {@code .log.1}, replacing the logs of the run
+	 * before.
+	 */
 	void keepLastLogs() throws IOException {
 		try (DirectoryStream<Path> found = Files.newDirectoryStream(logs(), "*.log")) {
 			for (Path log : found) {
@@ -69,7 +83,9 @@ record DemoFolder(Path root) {
 		}
 	}
 
-	/** A file of the unpacked programs. */
+	/**
+	 * Returns the path of a file in the folder of the unpacked programs.
+	 */
 	Path program(String file) {
 		return this.root.resolve("programs").resolve(file);
 	}

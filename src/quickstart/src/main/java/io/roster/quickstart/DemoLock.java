@@ -6,10 +6,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * Held by the one demo that runs in a folder, until it ends: by it the demo's processes
- * and the {@code member} commands know that the demo is there. The file must be opened
- * nowhere else in this process: on POSIX systems, closing any channel of a file gives up
- * all locks that the process has on it.
+ * An exclusive file lock that a demo holds on its folder for as long as it runs. The
+ * demo's processes and the {@code member} commands use the lock to detect a running demo.
+ * <p>
+ * The lock file must not be opened anywhere else in this process. On POSIX systems,
+ * closing any channel of a file releases all of the process's locks on that file.
  */
 final class DemoLock implements AutoCloseable {
 
@@ -20,8 +21,9 @@ final class DemoLock implements AutoCloseable {
 	}
 
 	/**
-	 * Takes the lock.
-	 * @return empty if another demo, or what is left of it, is alive in the folder
+	 * Tries to acquire the lock without waiting.
+	 * @return the lock, or empty if another demo or one of its remaining processes holds
+	 * it
 	 */
 	static Optional<DemoLock> tryTake(DemoFolder folder) throws IOException {
 		FileChannel channel = FileChannel.open(folder.lockFile(), StandardOpenOption.CREATE, StandardOpenOption.READ,
@@ -33,14 +35,19 @@ final class DemoLock implements AutoCloseable {
 		return Optional.of(new DemoLock(channel));
 	}
 
-	/** Whether a demo runs in the folder, seen from another process. */
+	/**
+	 * Returns whether a demo is running in the folder, by briefly trying to acquire the
+	 * lock. Must not be called from the demo's own process.
+	 */
 	static boolean isTaken(DemoFolder folder) throws IOException {
 		try (DemoLock taken = tryTake(folder).orElse(null)) {
 			return taken == null;
 		}
 	}
 
-	/** Lets the demo's processes end. */
+	/**
+	 * Releases the lock, which causes any remaining demo processes to exit.
+	 */
 	@Override
 	public void close() throws IOException {
 		this.channel.close();

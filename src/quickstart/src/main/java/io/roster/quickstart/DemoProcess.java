@@ -12,15 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One process of the demo, with its output in a file.
+ * A child process of the demo, whose output is written to a log file.
  */
 record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 
 	private static final int TOLD_LINES = 15;
 
 	/**
-	 * Starts it in the demo's folder. Its output is added to its log.
-	 * @throws DemoException if the system cannot start it
+	 * Starts a process in the demo's folder and writes its pid file. The output is
+	 * appended to the process's log.
+	 * @throws DemoException if the process cannot be started
 	 */
 	static DemoProcess start(String name, List<String> command, DemoFolder folder) {
 		Path log = folder.log(name);
@@ -47,25 +48,34 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 		return this.process.isAlive();
 	}
 
-	/** Calls back, on a thread of the system's, when the process has ended. */
+	/**
+	 * Registers a listener that is called on a JDK thread when the process exits. The pid
+	 * file is deleted first.
+	 */
 	void onExit(Consumer<DemoProcess> listener) {
 		CompletableFuture<?> unused = this.process.onExit().thenAccept((ended) -> {
 			try {
 				this.pidFile.delete();
 			}
 			catch (IOException ex) {
-				// The file names the time of the start, so that it misleads nobody.
+				// A stale pid file is harmless, because it includes the start time of the
+				// process.
 			}
 			listener.accept(this);
 		});
 	}
 
-	/** Whether it has ended without an error. */
+	/**
+	 * Returns whether the exit code is 0. The process must have exited.
+	 */
 	boolean succeeded() {
 		return this.process.exitValue() == 0;
 	}
 
-	/** The exit code in words; signals are what shells add 128 to. */
+	/**
+	 * Describes how the process exited, for example "was killed (SIGKILL)". As in shells,
+	 * the exit code after a signal is 128 plus the signal number.
+	 */
 	String ending() {
 		int code = this.process.exitValue();
 		return switch (code) {
@@ -76,8 +86,8 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	}
 
 	/**
-	 * Waits for its end, and kills it if that takes longer than the bound.
-	 * @return whether it ended by itself
+	 * Waits for the process to exit, and kills it if the timeout elapses first.
+	 * @return {@code true} if the process exited in time
 	 */
 	boolean awaitEnd(Duration bound) throws InterruptedException {
 		if (this.process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -87,7 +97,9 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 		return false;
 	}
 
-	/** What it said last, for the case that it did not start. */
+	/**
+	 * Returns the last lines of the log, for reporting a failed start.
+	 */
 	String lastWords() {
 		try {
 			List<String> lines = new String(Files.readAllBytes(this.log), StandardCharsets.UTF_8).lines().toList();

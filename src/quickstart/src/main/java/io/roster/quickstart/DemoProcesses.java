@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The processes that the demo has started. Ends are shown as they happen. Thread-safe: a
- * stop may come while others are still being started.
+ * Tracks the processes that the demo has started, and prints a message when one exits.
+ * This class is thread-safe, because the demo may be stopped while processes are still
+ * being started.
  */
 final class DemoProcesses {
 
-	/** For a process that is asked to end; registrations are taken back in this time. */
+	/**
+	 * The time that a process is given to deregister and exit before it is killed.
+	 */
 	static final Duration GRACE = Duration.ofSeconds(10);
 
 	private final DemoFolder folder;
@@ -43,12 +46,17 @@ final class DemoProcesses {
 		return process;
 	}
 
-	/** All that were started, in no order. */
+	/**
+	 * Returns all processes that have been started, in no particular order.
+	 */
 	synchronized List<DemoProcess> all() {
 		return this.processes.values().stream().flatMap(List::stream).toList();
 	}
 
-	/** Stops all, stage by stage, and returns when none is left. */
+	/**
+	 * Stops all processes stage by stage, followed by any manually started members, and
+	 * waits for them to exit. Subsequent calls have no effect.
+	 */
 	void stop() throws InterruptedException {
 		synchronized (this) {
 			if (this.stopping) {
@@ -56,7 +64,7 @@ final class DemoProcesses {
 			}
 			this.stopping = true;
 			if (this.processes.isEmpty()) {
-				// Members started by hand belong to a demo that has started.
+				// The demo never started, so leave manually started members running.
 				return;
 			}
 		}
@@ -66,6 +74,10 @@ final class DemoProcesses {
 		stopMembersStartedByHand();
 	}
 
+	/**
+	 * Asks all processes of a stage to terminate, kills those that exceed the grace
+	 * period, and prints each outcome.
+	 */
 	private void stop(List<DemoProcess> stage) throws InterruptedException {
 		List<DemoProcess> alive = stage.stream().filter(DemoProcess::isAlive).toList();
 		alive.forEach((each) -> each.process().destroy());
@@ -75,6 +87,10 @@ final class DemoProcesses {
 		}
 	}
 
+	/**
+	 * Stops the members that were started with {@code member start}, using their pid
+	 * files.
+	 */
 	private void stopMembersStartedByHand() {
 		for (int id : Members.ids().toArray()) {
 			try {
@@ -88,6 +104,9 @@ final class DemoProcesses {
 		}
 	}
 
+	/**
+	 * Prints how a process exited, unless the demo is being stopped.
+	 */
 	private synchronized void ended(DemoProcess process) {
 		if (!this.stopping) {
 			this.console.event(process.name() + " (pid " + process.pid() + ") " + process.ending());

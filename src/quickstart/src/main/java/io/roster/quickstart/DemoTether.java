@@ -11,21 +11,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The main class of each process of a demo: runs the program's own, and ends the process
- * when the demo has ended, however that came about. The demo holds an exclusive lock on a
- * file as long as it lives, which the operating system takes from it even after
- * {@code kill -9}; a thread in here waits for that lock, so that nothing is polled and no
- * pid is compared.
+ * The main class of each demo process. Runs the program's actual main class, and exits
+ * the process when the demo ends for any reason. The demo holds an exclusive file lock,
+ * which the operating system releases even after {@code kill -9}. A background thread
+ * waits for that lock, so there is no need to poll or to compare process ids.
  * <p>
- * It also ignores SIGINT and SIGHUP, which a terminal sends to all processes of a
- * foreground group at once: the demo stops its processes in order.
+ * SIGINT and SIGHUP are ignored, because a terminal sends them to the whole foreground
+ * process group at once, whereas the demo stops its processes in order.
  * <p>
- * This class travels alone in a jar, so it uses nothing but the JDK. It is no Java agent:
- * with an agent, a JVM reads the class file of each class that it has in an archive.
+ * This class is packaged alone in a jar, so it may depend only on the JDK. It is not a
+ * Java agent, because an agent makes the JVM read the class file of every archived class.
  */
 public final class DemoTether {
 
-	/** A system property: how many seconds a process may take to end in good order. */
+	/**
+	 * The name of the system property that sets the time allowed for a graceful shutdown,
+	 * in seconds.
+	 */
 	static final String GRACE = "roster.tether.grace";
 
 	private static final int DEFAULT_GRACE = 10;
@@ -56,6 +58,10 @@ public final class DemoTether {
 		ignore("HUP");
 	}
 
+	/**
+	 * Blocks until the demo releases its lock, and then exits the JVM. Also exits if the
+	 * lock cannot be checked. Halts the JVM if the shutdown exceeds the grace period.
+	 */
 	private static void endWith(Path lockFile) {
 		try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.READ);
 				FileLock demoHasEnded = channel.lock(0, Long.MAX_VALUE, true)) {
@@ -69,7 +75,10 @@ public final class DemoTether {
 		System.exit(0);
 	}
 
-	/** By reflection, because javac warns of every direct use of this package. */
+	/**
+	 * Makes this process ignore the given signal. Uses reflection, because javac warns
+	 * about every direct use of {@code sun.misc}.
+	 */
 	private static void ignore(String signal) {
 		try {
 			Class<?> signalType = Class.forName("sun.misc.Signal");

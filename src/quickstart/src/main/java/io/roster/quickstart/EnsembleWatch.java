@@ -13,8 +13,8 @@ import io.roster.ensemble.status.MemberStatus;
 import io.roster.ensemble.status.MemberStatus.Role;
 
 /**
- * Asks the members once a second for their roles, and shows what has changed: members
- * tell nobody of it by themselves.
+ * Polls the members once per second and prints changes of their roles. Polling is
+ * necessary because members send no notifications of such changes.
  */
 final class EnsembleWatch implements AutoCloseable {
 
@@ -39,11 +39,17 @@ final class EnsembleWatch implements AutoCloseable {
 		this.thread.repeat(this::look, PERIOD);
 	}
 
-	/** Whether there was a quorum when the members were asked last. */
+	/**
+	 * Returns whether there was a quorum at the last poll.
+	 */
 	boolean hasQuorum() {
 		return this.quorum;
 	}
 
+	/**
+	 * Queries the members, records whether there is a quorum, and prints any role changes
+	 * or loss of the quorum.
+	 */
 	private void look() {
 		try {
 			EnsembleStatus status = EnsembleStatus.of(this.members, PERIOD);
@@ -60,6 +66,9 @@ final class EnsembleWatch implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Records the member's role, and prints it if it has changed.
+	 */
 	private void show(int id, MemberStatus member) {
 		Role role = member.role();
 		Role before = Objects.requireNonNullElse(this.roles.put(id, role), Role.UNREACHABLE);

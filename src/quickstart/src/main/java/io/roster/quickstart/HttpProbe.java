@@ -12,7 +12,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the applications whether they answer. */
+/**
+ * Checks the readiness of the demo's applications over HTTP.
+ */
 final class HttpProbe {
 
 	private static final Duration BOUND = Duration.ofSeconds(2);
@@ -24,12 +26,16 @@ final class HttpProbe {
 		.connectTimeout(BOUND)
 		.build();
 
-	/** Whether the health endpoint says UP. */
+	/**
+	 * Returns whether the health endpoint on the given port reports {@code UP}.
+	 */
 	boolean isHealthy(int port) throws InterruptedException {
 		return "UP".equals(get(port, "/actuator/health").path("status").asString(""));
 	}
 
-	/** How many instances of a service the consumer would send requests to. */
+	/**
+	 * Returns the number of instances of a service that the consumer lists as {@code UP}.
+	 */
 	long instancesSeenByConsumer(int port, String service) throws InterruptedException {
 		return get(port, "/servers").path("instances")
 			.valueStream()
@@ -38,7 +44,10 @@ final class HttpProbe {
 			.count();
 	}
 
-	/** The JSON of a good answer; a missing node instead of any other answer, or none. */
+	/**
+	 * Sends a GET request to a loopback port and returns the JSON body. Returns a missing
+	 * node if the request fails, the status is not 200, or the body is not JSON.
+	 */
 	private JsonNode get(int port, String path) throws InterruptedException {
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
 			.timeout(BOUND)

@@ -9,23 +9,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What there is to be started: the applications' executable jars, and this program's own,
- * which also runs the members.
+ * Locates the executable jars of the applications and of the quickstart program, which
+ * also runs the members.
  *
  * @param home the project's folder
- * @param self the arguments of {@code java} that start this program
+ * @param self the {@code java} arguments that start the quickstart program
  */
 record Installation(Path home, List<String> self) {
 
-	/** The name of this program beside the names of the applications' modules. */
+	/**
+	 * The name of the quickstart program, used alongside the module names of the
+	 * applications.
+	 */
 	static final String QUICKSTART = "roster-quickstart";
 
 	private static final String OWN_JAR = "src/quickstart/target/" + QUICKSTART + ".jar";
 
 	/**
-	 * Finds it.
+	 * Returns the installation in the given project folder.
 	 * @param home the project's folder
-	 * @throws DemoException if this program has not been packaged
+	 * @throws DemoException if the quickstart jar has not been built
 	 */
 	static Installation in(Path home) {
 		Path absolute = home.toAbsolutePath().normalize();
@@ -36,12 +39,17 @@ record Installation(Path home, List<String> self) {
 		return new Installation(absolute, List.of("-jar", jar.toString()));
 	}
 
-	/** The executable jar of this program. */
+	/**
+	 * Returns the executable jar of the quickstart program.
+	 */
 	Path quickstart() {
 		return this.home.resolve(OWN_JAR);
 	}
 
-	/** The project in which the jar that is running was built, or the current one. */
+	/**
+	 * Returns the project folder in which the running jar was built, or the working
+	 * directory if the jar is not in its build location.
+	 */
 	static Path defaultHome() {
 		String first = System.getProperty("java.class.path", "").split(File.pathSeparator, 2)[0];
 		Path jar = Path.of(first).toAbsolutePath().normalize();
@@ -49,8 +57,8 @@ record Installation(Path home, List<String> self) {
 	}
 
 	/**
-	 * The executable jar of an application.
-	 * @throws DemoException if there is not exactly one
+	 * Returns the executable jar in the {@code target} folder of the given module.
+	 * @throws DemoException if there is not exactly one such jar
 	 */
 	Path application(String module) {
 		Path target = this.home.resolve(module).resolve("target");

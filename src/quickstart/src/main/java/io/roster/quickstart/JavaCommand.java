@@ -6,15 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Composes the command lines of the demo's processes. All run in the demo's folder, with
- * small heaps, and with the flags that make a JVM start fast: what is gained by the
- * second compiler comes too late for a demo.
+ * Builds the {@code java} command lines of the demo's processes. All processes run in the
+ * demo's folder, with small heaps and with options for a fast startup. The C2 compiler is
+ * disabled, because its optimizations come too late to benefit a demo.
  */
 final class JavaCommand {
 
 	/**
-	 * For a demo on one machine only: it trusts the class files of this build and of its
-	 * dependencies without verifying them. An archive is read only with the same flags.
+	 * The options for every JVM, which must be the same for writing and for reading a
+	 * class archive. They disable bytecode verification for this build and its
+	 * dependencies, which is acceptable only for a local demo.
 	 */
 	private static final List<String> TRUST = List.of("-XX:TieredStopAtLevel=1", "-XX:+IgnoreUnrecognizedVMOptions",
 			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
@@ -26,8 +27,10 @@ final class JavaCommand {
 	}
 
 	/**
-	 * A member, by this program itself: from the demo's folder if a demo runs there,
-	 * because a build replaces the program's jar.
+	 * Returns the command that runs a member through the quickstart program.
+	 * @param tethered whether the member belongs to a running demo and exits with it.
+	 * Such a member uses the unpacked program in the demo's folder, because a build may
+	 * replace the jar
 	 */
 	static List<String> member(Installation installation, int id, DemoFolder folder, boolean tethered) {
 		List<String> command = java("128m");
@@ -37,10 +40,14 @@ final class JavaCommand {
 		return command;
 	}
 
-	/** An application. */
+	/**
+	 * Returns the command that runs an application on loopback, connected to the given
+	 * ensemble.
+	 */
 	static List<String> application(DemoFolder folder, Application application, String connectString) {
 		List<String> command = java("256m");
-		// What a start leaves behind is collected less often, and its classes never.
+		// These sizes reduce garbage collections during startup, and avoid those that
+		// class loading would trigger.
 		command.addAll(List.of("-Xms160m", "-Xmn96m", "-XX:MetaspaceSize=160m"));
 		command.addAll(archiveOptions(folder, application));
 		command.addAll(List.of("@" + folder.program(application.module()), "--server.port=" + application.port(),
@@ -49,17 +56,26 @@ final class JavaCommand {
 		return command;
 	}
 
-	/** Writes the archive of the classes that the applications share. */
+	/**
+	 * Returns the command that writes the archive of the classes that the applications
+	 * share.
+	 */
 	static List<String> archive(DemoFolder folder, Path archive) {
 		List<String> command = java();
-		// This collector alone writes objects into the archive; each one reads them.
-		// No -XX:+AOTClassLinking: Java refuses to start if such an archive does not fit.
+		// Only G1 writes heap objects to the archive, but every collector can read them.
+		// -XX:+AOTClassLinking is omitted, because Java refuses to start if such an
+		// archive does not match.
 		command.addAll(List.of("-XX:+UseG1GC", "-Xshare:dump",
 				"-XX:SharedClassListFile=" + folder.program(UnpackedJar.CLASS_LIST), "-XX:SharedArchiveFile=" + archive,
 				"@" + folder.program(UnpackedJar.SHARED)));
 		return command;
 	}
 
+	/**
+	 * Returns the option that uses the class archive if it exists. Otherwise returns the
+	 * option that records the loaded classes for the registry server, and no options for
+	 * other applications.
+	 */
 	private static List<String> archiveOptions(DemoFolder folder, Application application) {
 		Path archive = folder.program(UnpackedJar.CLASS_ARCHIVE);
 		if (Files.exists(archive)) {
@@ -70,6 +86,10 @@ final class JavaCommand {
 				? List.of("-XX:DumpLoadedClassList=" + folder.program(UnpackedJar.CLASS_LIST)) : List.of();
 	}
 
+	/**
+	 * Returns a mutable {@code java} command with the options for a fast startup and the
+	 * given maximum heap size.
+	 */
 	static List<String> java(String heap) {
 		List<String> command = java();
 		command.addAll(FAST_START);
@@ -77,6 +97,10 @@ final class JavaCommand {
 		return command;
 	}
 
+	/**
+	 * Returns a mutable command with the current JVM's {@code java} executable and the
+	 * common options.
+	 */
 	private static List<String> java() {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -13,14 +13,18 @@ import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
 
 /**
- * Does to one member what {@code zkServer.sh} does: of the demo that runs in the folder,
- * with which it ends then, or alone in the background.
+ * Starts, stops and inspects a single member, similar to {@code zkServer.sh}. If a demo
+ * is running in the folder, a started member exits with that demo. Otherwise the member
+ * runs independently in the background.
  */
 final class MemberCommand {
 
 	private static final Duration ANSWER_BOUND = Duration.ofSeconds(2);
 
-	/** For a member to find its leader; one that waits for the others has none. */
+	/**
+	 * The maximum time to wait for a started member to find a leader. There is no leader
+	 * until enough other members are running.
+	 */
 	private static final Duration JOIN_BOUND = Duration.ofSeconds(8);
 
 	private static final long PAUSE_MS = 100;
@@ -41,7 +45,8 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Starts it in the background.
+	 * Starts the member in the background unless it is already running, and waits briefly
+	 * for it to join a quorum.
 	 * @return the exit code
 	 */
 	int start(Installation installation) throws IOException, InterruptedException {
@@ -60,6 +65,12 @@ final class MemberCommand {
 		return awaitRole(started);
 	}
 
+	/**
+	 * Polls the member until it serves clients or the wait times out, and prints the
+	 * outcome.
+	 * @return the exit code, which is 0 in both cases
+	 * @throws DemoException if the process exits in the meantime
+	 */
 	private int awaitRole(DemoProcess started) throws InterruptedException {
 		long startedAt = this.ticker.getAsLong();
 		while (this.ticker.getAsLong() - startedAt < JOIN_BOUND.toNanos()) {
@@ -79,8 +90,8 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Stops it.
-	 * @return the exit code
+	 * Stops the member.
+	 * @return the exit code: 0 if the member was stopped, or 1 if it was not running
 	 */
 	int stop() throws IOException {
 		boolean stopped = process().stop(DemoProcesses.GRACE);
@@ -89,8 +100,8 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Shows its role.
-	 * @return the exit code: 0 if it serves
+	 * Prints the member's role and state, or the reason why it is not serving.
+	 * @return the exit code: 0 if the member serves clients, otherwise 1
 	 */
 	int status() throws IOException {
 		String pid = process().running().map((process) -> "pid " + process.pid()).orElse("no process");
@@ -105,7 +116,8 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Runs it in this process, until the process is told to end.
+	 * Runs the member in the current process until the process is terminated. SIGINT and
+	 * SIGHUP are ignored.
 	 * @return the exit code
 	 */
 	int run() throws IOException, InterruptedException {

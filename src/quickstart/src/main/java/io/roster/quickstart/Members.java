@@ -13,17 +13,18 @@ import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.ServerEntry;
 
 /**
- * The demo's members: each has its data and its {@code zoo.cfg}, in the form that
- * ZooKeeper's own scripts read, in the demo's folder.
+ * The ZooKeeper members of a demo. The demo's folder contains a data directory and a
+ * configuration file for each member, in the {@code zoo.cfg} format that ZooKeeper's own
+ * scripts read.
  *
  * @param folder the demo's folder
- * @param ports where they listen
+ * @param ports the ports of the demo
  */
 record Members(DemoFolder folder, Ports ports) {
 
 	/**
-	 * Those of the demo that runs in the folder, or ran there last; else the standard
-	 * ones.
+	 * Returns the members with the ports of the current or most recent demo in the
+	 * folder, or with the standard ports if no demo has run there.
 	 */
 	static Members in(DemoFolder folder) throws IOException {
 		Path file = folder.portsFile();
@@ -43,7 +44,8 @@ record Members(DemoFolder folder, Ports ports) {
 	}
 
 	/**
-	 * Writes {@code zoo.cfg} anew, because the ports may be other ones than last time.
+	 * Creates the member's data directory, writes its configuration file, and returns the
+	 * configuration. The file is always rewritten, because the ports may have changed.
 	 */
 	MemberConfig configure(int id) throws IOException {
 		MemberConfig config = MemberConfig.member(id, this.folder.memberData(id), servers());
@@ -54,7 +56,9 @@ record Members(DemoFolder folder, Ports ports) {
 		return config;
 	}
 
-	/** What {@link #configure} has written. */
+	/**
+	 * Reads the configuration that {@link #configure} has written.
+	 */
 	MemberConfig configuration(int id) throws IOException {
 		return MemberConfig.read(configFile(id), id);
 	}

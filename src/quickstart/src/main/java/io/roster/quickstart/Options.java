@@ -16,6 +16,10 @@ record Options(Path folder, Path home, int portOffset, boolean freePorts, int bi
 
 	static final int MAX_BIKESVCS = 9;
 
+	/**
+	 * Returns randomly chosen free ports if requested, and otherwise the standard ports
+	 * plus the offset.
+	 */
 	Ports ports() {
 		return this.freePorts ? Ports.free(this.bikesvcs) : Ports.standard(this.bikesvcs, this.portOffset);
 	}

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Names the process that runs under a name, with the time it was started, so that a pid
- * that the system has given to another process since is not taken for it.
+ * A file that stores the id and the start time of a process. The start time prevents
+ * confusion with a later process that has been given the same id.
  */
 record PidFile(Path file) {
 
@@ -18,6 +18,10 @@ record PidFile(Path file) {
 		Files.writeString(this.file, process.pid() + " " + startOf(process) + System.lineSeparator());
 	}
 
+	/**
+	 * Returns the recorded process if it is still running. Returns empty if the file is
+	 * missing, malformed or stale.
+	 */
 	Optional<ProcessHandle> running() throws IOException {
 		if (!Files.exists(this.file)) {
 			return Optional.empty();
@@ -32,8 +36,9 @@ record PidFile(Path file) {
 	}
 
 	/**
-	 * Stops the process, whoever has started it. Kills it after the bound.
-	 * @return whether there was one
+	 * Stops the recorded process, which need not be a child of this process, and deletes
+	 * the file. Kills the process if it does not exit within the timeout.
+	 * @return whether the process was running
 	 */
 	boolean stop(Duration bound) throws IOException {
 		ProcessHandle process = running().orElse(null);
@@ -49,6 +54,9 @@ record PidFile(Path file) {
 		return true;
 	}
 
+	/**
+	 * Waits for the process to exit, and returns whether it did so within the timeout.
+	 */
 	private static boolean ends(ProcessHandle process, Duration bound) {
 		return !process.onExit().completeOnTimeout(process, bound.toMillis(), TimeUnit.MILLISECONDS).join().isAlive();
 	}

@@ -22,11 +22,11 @@ import io.roster.ensemble.PortHolder;
  *
  * @param members the client ports of the members, in the order of their ids
  * @param quorum the ports on which followers reach the leader
- * @param election the ports on which members vote
- * @param registry registry-server
- * @param lock lock-service
- * @param consumer demo-consumer
- * @param bikesvc one for each instance of demo-bikesvc
+ * @param election the ports for leader elections
+ * @param registry the port of registry-server
+ * @param lock the port of lock-service
+ * @param consumer the port of demo-consumer
+ * @param bikesvc the ports of the demo-bikesvc instances
  */
 record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election, int registry, int lock, int consumer,
 		List<Integer> bikesvc) {
@@ -35,11 +35,18 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 
 	private static final int HIGHEST_PORT = 65_535;
 
-	/** Below the range from which systems take the ports of outgoing connections. */
+	/**
+	 * The start of the range from which free ports are chosen. The range lies below the
+	 * ephemeral ports that systems use for outgoing connections.
+	 */
 	private static final int FREE_FROM = 12_000;
 
 	private static final int FREE_TO = 30_000;
 
+	/**
+	 * Returns the default ports, shifted by the given offset.
+	 * @throws UsageException if a resulting port is out of range
+	 */
 	static Ports standard(int bikesvcs, int offset) {
 		Ports ports = new Ports(from(2181 + offset, MEMBERS), from(2888 + offset, MEMBERS),
 				from(3888 + offset, MEMBERS), 8760 + offset, 8770 + offset, 8780 + offset,
@@ -50,7 +57,9 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		return ports;
 	}
 
-	/** Ports that are free now. */
+	/**
+	 * Chooses random ports that are currently free, without reserving them.
+	 */
 	static Ports free(int bikesvcs) {
 		Set<Integer> found = new LinkedHashSet<>();
 		while (found.size() < 3 * MEMBERS + 3 + bikesvcs) {
@@ -67,8 +76,9 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	}
 
 	/**
-	 * Checks the ports before anything is started.
-	 * @throws DemoException that names every port in use, and what holds it
+	 * Checks that all given ports are free.
+	 * @throws DemoException if any port is in use; the message lists each such port and
+	 * the process that holds it
 	 */
 	static void requireFree(List<Integer> ports) {
 		String taken = ports.stream()
@@ -86,7 +96,9 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		return PortHolder.of(port).map(PortHolder::toString).orElse("a process that this user cannot look at");
 	}
 
-	/** What applications connect to. */
+	/**
+	 * Returns the ZooKeeper connect string for the demo's members.
+	 */
 	String connectString() {
 		return this.members.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(","));
 	}
@@ -97,7 +109,8 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	}
 
 	/**
-	 * Tells the {@code member} commands, and scripts, where the demo of a folder listens.
+	 * Writes the ports to a properties file, where the {@code member} commands and
+	 * scripts can look them up.
 	 */
 	void write(Path file) throws IOException {
 		Properties properties = new Properties();

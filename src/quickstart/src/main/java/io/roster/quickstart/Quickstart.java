@@ -8,7 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import io.roster.ensemble.MemberStartException;
 
 /**
- * Starts the demo, or does something with one of its members. {@code --help} tells how.
+ * The entry point that starts the demo or controls one of its members. Run it with
+ * {@code --help} for the usage.
  */
 public final class Quickstart {
 
@@ -20,14 +21,17 @@ public final class Quickstart {
 	}
 
 	/**
-	 * The program.
-	 * @param args the command line
+	 * Runs the given command and exits with its exit code.
+	 * @param args the command line arguments
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static void main(String[] args) throws InterruptedException {
 		System.exit(new Quickstart().run(args));
 	}
 
+	/**
+	 * Parses and runs the command, prints any error, and returns the exit code.
+	 */
 	private int run(String... args) throws InterruptedException {
 		try {
 			return run(CommandLine.parse(args));
@@ -53,6 +57,10 @@ public final class Quickstart {
 		return 0;
 	}
 
+	/**
+	 * Locks the demo's folder, starts the demo, and blocks until the process is
+	 * terminated. A shutdown hook stops the demo.
+	 */
 	private int runDemo(Options options) throws IOException, InterruptedException {
 		DemoFolder folder = DemoFolder.open(options.folder());
 		DemoLock lock = DemoLock.tryTake(folder)
@@ -62,7 +70,7 @@ public final class Quickstart {
 		Demo demo = new Demo(lock, folder, Installation.in(options.home()), options.ports(), this.console);
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(demo), "stop-demo"));
 		demo.start(options.archiveClasses());
-		// Only a signal ends it from here on, and the hook above does the rest.
+		// Block until a signal terminates the process and triggers the shutdown hook.
 		new CountDownLatch(1).await();
 		return 0;
 	}
@@ -80,6 +88,9 @@ public final class Quickstart {
 		}
 	}
 
+	/**
+	 * Performs the requested action on a member and returns the exit code.
+	 */
 	private int runMember(Command.Member command) throws IOException, InterruptedException {
 		Options options = command.options();
 		Members members = Members.in(DemoFolder.open(options.folder()));

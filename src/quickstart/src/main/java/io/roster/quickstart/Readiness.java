@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Waits until everything that was started answers. */
+/**
+ * Waits until the demo's processes are ready.
+ */
 final class Readiness {
 
 	private static final long PAUSE_MS = 200;
@@ -24,12 +26,13 @@ final class Readiness {
 	}
 
 	/**
-	 * Waits for one after the other, because questions cost time that is needed for what
-	 * they ask for.
-	 * @param processes that must be alive all the while
-	 * @param bound from the construction of this object
-	 * @throws DemoException if a process has ended, or the bound has passed; the message
-	 * names what is missing
+	 * Polls each check until it passes, and then prints its description. The checks are
+	 * polled one at a time, because polling takes CPU time away from the starting
+	 * processes.
+	 * @param processes the processes that must stay alive during the wait
+	 * @param bound the timeout, measured from the creation of this object
+	 * @throws DemoException if a process exits or the timeout elapses; the message
+	 * describes what is missing
 	 */
 	void await(List<Check> checks, List<DemoProcess> processes, Duration bound) throws InterruptedException {
 		for (Check check : checks) {
@@ -44,6 +47,9 @@ final class Readiness {
 		}
 	}
 
+	/**
+	 * Evaluates all checks again and joins the descriptions of those that fail.
+	 */
 	private static String missing(List<Check> checks) throws InterruptedException {
 		List<String> missing = new ArrayList<>();
 		for (Check check : checks) {
@@ -67,15 +73,17 @@ final class Readiness {
 	}
 
 	/**
-	 * One thing to wait for.
+	 * A readiness check.
 	 *
-	 * @param told what is shown when it has come about
-	 * @param question whether it has
+	 * @param told the text that is printed when the check passes
+	 * @param question the condition to wait for
 	 */
 	record Check(String told, Question question) {
 	}
 
-	/** Asked again and again until it is answered. */
+	/**
+	 * A condition that is polled until it is met.
+	 */
 	@FunctionalInterface
 	interface Question {
 

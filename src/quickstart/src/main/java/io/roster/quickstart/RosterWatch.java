@@ -9,7 +9,10 @@ import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import org.jspecify.annotations.Nullable;
 
-/** Shows which instances join and leave, as a mirror of them tells. */
+/**
+ * Watches the registrations in ZooKeeper, and prints a line whenever a service instance
+ * joins or leaves.
+ */
 final class RosterWatch implements AutoCloseable {
 
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
@@ -24,12 +27,19 @@ final class RosterWatch implements AutoCloseable {
 		this.console = console;
 	}
 
+	/**
+	 * Connects to the ensemble and subscribes to changes of the registrations.
+	 */
 	synchronized void start(String connectString) {
 		this.coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
 		Mirror servers = this.coordination.mirror(ROOT, MirrorOptions.namesOnly());
 		servers.subscribe((event) -> event.changes().forEach(this::show));
 	}
 
+	/**
+	 * Prints a created znode as "joined" and a deleted znode as "left". Other changes are
+	 * ignored.
+	 */
 	private void show(NodeChange change) {
 		if (change instanceof NodeChange.Created created) {
 			show(created.node(), "joined");
@@ -39,8 +49,11 @@ final class RosterWatch implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Prints the znode's name and the given verb, unless the znode is the root.
+	 */
 	private void show(Node node, String what) {
-		// The root itself comes and goes too.
+		// The mirror also reports the creation and deletion of the root itself.
 		if (!node.path().equals(ROOT)) {
 			this.console.event(node.name() + " " + what);
 		}

@@ -1,15 +1,24 @@
 package io.roster.quickstart;
 
-/** In this order the processes of a demo are stopped: each before what it leans on. */
+/**
+ * The stages in which the demo's processes are stopped. Each process stops before the
+ * processes that it depends on.
+ */
 enum StopOrder {
 
-	/** What calls others: demo-consumer and demo-bikesvc. */
+	/**
+	 * The client applications, demo-consumer and demo-bikesvc.
+	 */
 	CALLERS,
 
-	/** registry-server and lock-service. */
+	/**
+	 * The services, registry-server and lock-service.
+	 */
 	SERVICES,
 
-	/** The members. */
+	/**
+	 * The ZooKeeper members.
+	 */
 	ENSEMBLE
 
 }

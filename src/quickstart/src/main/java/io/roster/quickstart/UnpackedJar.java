@@ -19,27 +19,34 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Unpacks the executable jars of the applications and of this program, because a JVM
- * starts faster without jars in a jar, and because a build replaces the jars while the
- * demo runs. The programs share their libraries. For each program there is a file with
- * the arguments of {@code java}.
+ * Unpacks the executable jars of the applications and of the quickstart program into the
+ * demo's folder. A JVM starts faster without nested jars, and a build may replace the
+ * original jars while the demo is running. The programs share their libraries, and each
+ * program gets a {@code java} argument file.
  */
 final class UnpackedJar {
 
-	/** A file with the class path that the applications share. */
+	/**
+	 * The name of the argument file with the class path that the applications share.
+	 */
 	static final String SHARED = "shared";
 
-	/** The classes that an application has loaded. */
+	/**
+	 * The name of the file that lists the classes that an application has loaded.
+	 */
 	static final String CLASS_LIST = "classes.txt";
 
-	/** See {@link ClassArchive}. */
+	/**
+	 * The name of the file that {@link ClassArchive} writes.
+	 */
 	static final String CLASS_ARCHIVE = "classes.jsa";
 
 	private static final String TETHER = "tether.jar";
 
 	/**
-	 * Spring Cloud looks for Bouncy Castle at each start, and uses it only for properties
-	 * that are encrypted with RSA. Java reads the signatures of its 6,000 files first.
+	 * Identifies the Bouncy Castle jar, which is not unpacked. Spring Cloud looks for the
+	 * library at each start, which makes Java read the signatures of its 6,000 files, but
+	 * needs it only for RSA-encrypted properties.
 	 */
 	private static final String UNUSED = "/bcprov-";
 
@@ -65,7 +72,10 @@ final class UnpackedJar {
 		Files.writeString(version, built);
 	}
 
-	/** Builds are reproducible, so that the time of a file says nothing. */
+	/**
+	 * Returns the sum of the CRCs of all entries in the jars. Timestamps cannot identify
+	 * a build, because builds are reproducible.
+	 */
 	private static long checksum(Collection<Path> jars) throws IOException {
 		long sum = 0;
 		for (Path jar : jars) {
@@ -76,6 +86,10 @@ final class UnpackedJar {
 		return sum;
 	}
 
+	/**
+	 * Extracts the libraries, copies the programs' own jars, and writes the argument
+	 * files that start each program through {@link DemoTether}.
+	 */
 	private void unpack(Map<String, Path> jars) throws IOException {
 		Map<String, Set<String>> libraries = new LinkedHashMap<>();
 		for (Map.Entry<String, Path> jar : jars.entrySet()) {
@@ -96,8 +110,9 @@ final class UnpackedJar {
 	}
 
 	/**
-	 * What all applications have. Their class paths begin with it, because an archive of
-	 * classes serves only class paths that begin as its own.
+	 * Returns the libraries that all applications have in common, followed by the tether
+	 * jar. Each application's class path begins with these entries, because a class
+	 * archive is only used if its own class path is a prefix of the JVM's.
 	 */
 	private Set<String> shared(Map<String, Set<String>> libraries) {
 		Map<String, Set<String>> applications = new LinkedHashMap<>(libraries);
@@ -113,7 +128,8 @@ final class UnpackedJar {
 	}
 
 	/**
-	 * Beside the executable jar, Spring Boot's plugin keeps the jar without libraries.
+	 * Copies the module's plain jar to the demo's folder and returns the copy. Spring
+	 * Boot's plugin leaves this jar, which has no libraries, next to the executable jar.
 	 */
 	private Path ownJar(String module, Path jar) throws IOException {
 		return Files.copy(Path.of(jar + ".original"), this.folder.program(module + ".jar"));
@@ -125,6 +141,10 @@ final class UnpackedJar {
 		}
 	}
 
+	/**
+	 * Extracts the nested jars, except Bouncy Castle, and returns their paths relative to
+	 * the demo's folder.
+	 */
 	private Set<String> libraries(Path jar) throws IOException {
 		Set<String> libraries = new LinkedHashSet<>();
 		try (JarFile content = new JarFile(jar.toFile())) {
@@ -137,7 +157,10 @@ final class UnpackedJar {
 		return libraries;
 	}
 
-	/** Not in the program's own jar, whose other files the applications would find. */
+	/**
+	 * Writes a jar that contains only {@link DemoTether}. Using the quickstart jar
+	 * instead would expose its other files to the applications.
+	 */
 	private void writeTether() throws IOException {
 		String entry = DemoTether.class.getName().replace('.', '/') + ".class";
 		try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(this.folder.program(TETHER)));
@@ -147,6 +170,10 @@ final class UnpackedJar {
 		}
 	}
 
+	/**
+	 * Extracts a nested jar unless a file of that name already exists, and returns its
+	 * path.
+	 */
 	private Path library(JarFile content, JarEntry entry) throws IOException {
 		Path library = this.folder.program(entry.getName().substring(entry.getName().lastIndexOf('/') + 1));
 		if (!Files.exists(library)) {
@@ -157,7 +184,10 @@ final class UnpackedJar {
 		return library;
 	}
 
-	/** As the processes see it, and without characters that an argument file escapes. */
+	/**
+	 * Returns the path relative to the demo's folder, with forward slashes, so that it
+	 * needs no escaping in an argument file.
+	 */
 	private String relative(Path file) {
 		return this.folder.root().relativize(file).toString().replace(File.separatorChar, '/');
 	}

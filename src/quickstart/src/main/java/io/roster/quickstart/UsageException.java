@@ -1,6 +1,8 @@
 package io.roster.quickstart;
 
-/** The command line cannot be understood; the message says why. */
+/**
+ * Thrown when the command line is invalid. The message describes the mistake.
+ */
 final class UsageException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -1,7 +1,7 @@
 /**
- * Starts everything on one machine, each application and each ensemble member as a
- * process of its own, shows what happens, and stops all of it again. What runs in the
- * started processes does not live here, except for {@link DemoTether}, by which they end
+ * Runs the demo on one machine: starts each application and each ensemble member in its
+ * own process, prints events, and stops the processes again. The code that runs in those
+ * processes is in other modules, except for {@link DemoTether}, which makes them exit
  * with the demo. Begin with {@code Quickstart}.
  */
 @NullMarked

@@ -10,8 +10,9 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
- * Both services have the path {@code /api/v1/stream}. In this process the path streams
- * services, and with the parameter {@code locks} it streams locks.
+ * A handler mapping that lets the registry server and the lock service share the path
+ * {@code /api/v1/stream}. Requests with the {@code locks} parameter stream locks, and all
+ * other requests stream services.
  */
 final class LockStreamMapping extends RequestMappingHandlerMapping {
 
@@ -19,6 +20,10 @@ final class LockStreamMapping extends RequestMappingHandlerMapping {
 
 	private static final String LOCK_SERVICE = LockServiceApplication.class.getPackageName();
 
+	/**
+	 * Returns the method's mapping, adding {@code locks} as a required parameter for the
+	 * lock service's stream endpoint.
+	 */
 	@Override
 	protected @Nullable RequestMappingInfo getMappingForMethod(Method method, Class<?> handlerType) {
 		RequestMappingInfo mapping = super.getMappingForMethod(method, handlerType);

@@ -10,14 +10,16 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Gives the console the address of the lock service in this process, unless the operator
- * sets one.
+ * An {@link EnvironmentPostProcessor} that points the console at the lock service in this
+ * process, unless {@code roster.console.lock-service} is already set.
  */
 class OwnLockService implements EnvironmentPostProcessor {
 
 	private static final String URL = "roster.console.lock-service";
 
-	/** The bundle from {@code roster.embedded.tls-secret}. */
+	/**
+	 * The name of the SSL bundle that is derived from {@code roster.embedded.tls-secret}.
+	 */
 	private static final String BUNDLE = "roster";
 
 	private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "::", "[::]");
@@ -29,12 +31,17 @@ class OwnLockService implements EnvironmentPostProcessor {
 		}
 	}
 
+	/**
+	 * Returns the properties for reaching this server: an HTTPS URL and the SSL bundle if
+	 * the server uses Roster's own bundle, and otherwise an HTTP URL.
+	 */
 	private static Map<String, Object> defaults(Environment environment) {
 		if (!BUNDLE.equals(environment.getProperty("server.ssl.bundle"))
 				|| !environment.getProperty("server.ssl.enabled", Boolean.class, true)) {
 			return Map.of(URL, "http://${server.address}:${server.port}");
 		}
-		// The certificate names the address and loopback, and no wildcard.
+		// The certificate is valid for the server's address and for loopback, but not for
+		// a wildcard address.
 		String address = environment.getProperty("server.address", "");
 		String host = WILDCARDS.contains(address) ? "127.0.0.1" : address;
 		return Map.of(URL, "https://" + (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host) + ":${server.port}",

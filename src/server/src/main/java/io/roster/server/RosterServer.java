@@ -28,8 +28,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 public class RosterServer {
 
 	/**
-	 * The parts of the lock service that a process can have only once. The registry
-	 * server has them, too.
+	 * Matches the lock service's components that are excluded from scanning, because a
+	 * process can have only one of each and the registry server provides its own.
 	 */
 	static final String ONCE_PER_PROCESS = "io\\.roster\\.lockservice\\."
 			+ "(LockServiceApplication|EventThreadHealthIndicator|problem\\..*|api\\.OpenApiDescription)";
@@ -52,18 +52,28 @@ public class RosterServer {
 		application().run(args);
 	}
 
+	/**
+	 * Creates the application builder, which loads {@code roster.yaml} on top of
+	 * {@code application.yaml}.
+	 */
 	static SpringApplicationBuilder application() {
 		return new SpringApplicationBuilder(RosterServer.class)
 			// roster.yaml overrides the registry server's application.yaml.
 			.properties("spring.config.name=application,roster");
 	}
 
+	/**
+	 * Combines the access rules of the registry server and the lock service.
+	 */
 	@Bean
 	@Primary
 	AccessRules allAccessRules(AccessRules accessRules, AccessRules lockAccessRules) {
 		return accessRules.and(lockAccessRules);
 	}
 
+	/**
+	 * Installs {@link LockStreamMapping} as the request handler mapping.
+	 */
 	@Bean
 	WebMvcRegistrations lockStreamRegistration() {
 		return new WebMvcRegistrations() {

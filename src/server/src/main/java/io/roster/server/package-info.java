@@ -1,6 +1,6 @@
 /**
- * The registry server, the lock service and a ZooKeeper member in one process. What they
- * do is in their own modules. Begin with {@code RosterServer}.
+ * Runs the registry server, the lock service and a ZooKeeper member in one process. Each
+ * of them is implemented in its own module. Begin with {@code RosterServer}.
  */
 @NullMarked
 package io.roster.server;

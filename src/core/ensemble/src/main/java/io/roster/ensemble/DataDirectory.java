@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The data directory of one running member, held by an exclusive lock on a file in it.
- * The operating system drops the lock with the process, however that ends, so what a
- * killed member leaves behind can be started again at once.
+ * The data directory of a running member, protected by an exclusive file lock. The
+ * operating system releases the lock whenever the process ends, so a member that was
+ * killed can be restarted immediately.
  */
 final class DataDirectory implements AutoCloseable {
 
@@ -28,8 +28,9 @@ final class DataDirectory implements AutoCloseable {
 	private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
 
 	/**
-	 * What this JVM holds. On POSIX, closing any channel of a file drops all locks that
-	 * the process has on it: a directory that is held here must not even be tried.
+	 * The directories that this JVM has locked. On POSIX systems, closing any channel of
+	 * a file releases all of the process's locks on that file, so the lock files of these
+	 * directories must not be opened again.
 	 */
 	private static final Set<Path> held = new HashSet<>();
 
@@ -43,11 +44,12 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Makes the directories where they are missing, locks the data directory and checks
-	 * or writes {@code myid}.
+	 * Creates any missing directories, locks the data directory, and verifies or writes
+	 * {@code myid}.
 	 * @param config the member's configuration
-	 * @return the held directory
-	 * @throws MemberStartException if it is in use, unusable, or another member's
+	 * @return the locked directory
+	 * @throws MemberStartException if the directory is in use, is unusable, or belongs to
+	 * another member
 	 */
 	static DataDirectory open(MemberConfig config) {
 		DataDirectory directory = lock(config.storage());
@@ -62,9 +64,9 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Makes the directories where they are missing, and locks the data directory.
+	 * Creates any missing directories and locks the data directory.
 	 * @param storage the member's directories
-	 * @return the held directory
+	 * @return the locked directory
 	 * @throws MemberStartException if the directory is in use or unusable
 	 */
 	static DataDirectory lock(MemberStorage storage) {
@@ -81,9 +83,10 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Checks {@code myid}, or writes it if it is missing.
+	 * Verifies that {@code myid} contains the configured id, or writes the file if it is
+	 * missing. Does nothing for a standalone member.
 	 * @param config the member's configuration
-	 * @throws MemberStartException if the directory is another member's
+	 * @throws MemberStartException if the directory belongs to another member
 	 */
 	void requireId(MemberConfig config) {
 		if (!config.isDistributed()) {
@@ -112,6 +115,11 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Acquires the directory's file lock without waiting, and writes the current process
+	 * id to the lock file.
+	 * @throws MemberStartException if this or another process already holds the lock
+	 */
 	private static DataDirectory lock(Path directory) throws IOException {
 		synchronized (held) {
 			if (held.contains(directory)) {
@@ -145,6 +153,10 @@ final class DataDirectory implements AutoCloseable {
 		return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).strip();
 	}
 
+	/**
+	 * Writes the id to the file if the file is missing or empty.
+	 * @throws MemberStartException if the file contains a different id
+	 */
 	private static void checkId(Path file, int id) throws IOException {
 		// A power cut or a full disk may have left an empty file.
 		String found = Files.notExists(file) ? "" : Files.readString(file).strip();
@@ -160,7 +172,9 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	/** Gives the directory free; again does nothing. */
+	/**
+	 * Releases the lock on the directory. Subsequent calls have no effect.
+	 */
 	@Override
 	public void close() {
 		synchronized (held) {

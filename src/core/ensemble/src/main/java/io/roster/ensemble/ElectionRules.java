@@ -8,11 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule by which ZooKeeper elects its leader: of those who take part, the one with the
- * greatest epoch wins, among equals the one with the greatest zxid, among equals the one
- * with the greatest id; and those who take part must be a strict majority of all members,
- * or nobody leads. (ZooKeeper's {@code FastLeaderElection.totalOrderPredicate} and
- * {@code QuorumMaj}. Half of an even number is no majority.)
+ * The rules by which ZooKeeper elects its leader. The candidate with the highest epoch
+ * wins. Ties are broken by the highest zxid, and then by the highest id.
+ * <p>
+ * No leader is elected unless the candidates form a strict majority of the voting
+ * members. Exactly half is not enough. See ZooKeeper's
+ * {@code FastLeaderElection.totalOrderPredicate} and {@code QuorumMaj}.
  */
 public final class ElectionRules {
 
@@ -26,12 +27,12 @@ public final class ElectionRules {
 	}
 
 	/**
-	 * Decides an election.
-	 * @param members how many members with a vote the ensemble has, 1 or more
-	 * @param candidates those who take part
-	 * @return who wins, and why
-	 * @throws IllegalArgumentException if there are more candidates than members, or two
-	 * with the same id
+	 * Determines the result of an election.
+	 * @param members the number of voting members in the ensemble, at least 1
+	 * @param candidates the members that take part
+	 * @return the winner, if any, with an explanation
+	 * @throws IllegalArgumentException if there are more candidates than members, or if
+	 * two candidates have the same id
 	 */
 	public static Result decide(int members, List<Candidate> candidates) {
 		requirePossible(members, candidates);
@@ -45,6 +46,10 @@ public final class ElectionRules {
 			.formatted(winner.id(), why(winner, candidates), candidates.size(), members));
 	}
 
+	/**
+	 * Checks that the ids are unique, that there is at least one member, and that the
+	 * candidates do not outnumber the members.
+	 */
 	private static void requirePossible(int members, List<Candidate> candidates) {
 		Set<Integer> ids = new HashSet<>();
 		for (Candidate candidate : candidates) {
@@ -58,6 +63,10 @@ public final class ElectionRules {
 		}
 	}
 
+	/**
+	 * Returns a phrase that names the deciding criterion: the epoch, the zxid, the id, or
+	 * the lack of other candidates.
+	 */
 	private static String why(Candidate winner, List<Candidate> candidates) {
 		if (candidates.size() == 1) {
 			return "nobody else takes part";
@@ -73,6 +82,9 @@ public final class ElectionRules {
 			.formatted(winner.epoch(), Long.toUnsignedString(winner.zxid()));
 	}
 
+	/**
+	 * Counts the candidates that rank equal to the winner, including the winner itself.
+	 */
 	private static long count(Candidate winner, List<Candidate> candidates, Comparator<Candidate> order) {
 		return candidates.stream().filter((candidate) -> order.compare(candidate, winner) == 0).count();
 	}
@@ -88,11 +100,11 @@ public final class ElectionRules {
 	}
 
 	/**
-	 * How an election ends.
+	 * The result of an election.
 	 *
-	 * @param winner the id of the leader, {@code null} without a quorum
+	 * @param winner the id of the leader, or {@code null} if there is no quorum
 	 * @param quorum whether a strict majority takes part
-	 * @param why the sentence that explains it
+	 * @param why a sentence that explains the result
 	 */
 	public record Result(@Nullable Integer winner, boolean quorum, String why) {
 	}

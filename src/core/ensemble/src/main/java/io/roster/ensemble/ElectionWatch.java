@@ -16,26 +16,35 @@ import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices elections by looking at the ensemble again and again: a member leads in a
- * greater epoch than before. ZooKeeper tells nobody who stood with what, so that is
- * inferred from what each member had said last, and {@link SeenElection} says so. Two
- * elections between two looks are noticed as one. An ensemble whose epoch has become
- * lower was rebuilt, and its watch starts over. Not safe for use by several threads.
+ * Detects elections by comparing successive status polls of an ensemble. An election has
+ * taken place if the leader's epoch is higher than before.
+ * <p>
+ * ZooKeeper does not report the candidates or their epochs and zxids, so these are
+ * inferred from each member's last reported state (see {@link SeenElection}). Several
+ * elections between two polls are detected as one. A lower epoch means that the ensemble
+ * was rebuilt, in which case the recorded states are discarded.
+ * <p>
+ * This class is not thread-safe.
  */
 public final class ElectionWatch {
 
+	/**
+	 * The last reported state of each member, by id.
+	 */
 	private final Map<Integer, Stand> last = new HashMap<>();
 
-	/** The members that did not answer when nobody led. */
+	/**
+	 * The members that did not respond while there was no leader.
+	 */
 	private List<MemberStatus> absent = List.of();
 
 	private @Nullable Before leading;
 
 	/**
-	 * Takes the next look.
-	 * @param status what the members say
-	 * @param at when they said it, for the answer alone
-	 * @return the election that took place since the look before, if one did
+	 * Records the result of a status poll and checks it for a new election.
+	 * @param status the status that the members reported
+	 * @param at the time of the poll, used only for the timestamps in the result
+	 * @return the election that has taken place since the previous poll, if any
 	 */
 	public Optional<SeenElection> observe(EnsembleStatus status, Instant at) {
 		Before now = leading(status);
@@ -55,6 +64,10 @@ public final class ElectionWatch {
 		return election;
 	}
 
+	/**
+	 * Returns the leader with the highest epoch, or {@code null} if there is no quorum or
+	 * no leader with a known id and epoch.
+	 */
 	private static @Nullable Before leading(EnsembleStatus status) {
 		Before leading = null;
 		for (MemberStatus member : status.members()) {
@@ -68,12 +81,19 @@ public final class ElectionWatch {
 		return leading;
 	}
 
+	/**
+	 * Stores the member's state if its id, epoch and zxid are all known.
+	 */
 	private void remember(MemberStatus member, Instant at) {
 		if (member.id() != null && member.epoch() != null && member.zxid() != null) {
 			this.last.put(member.id(), new Stand(member.id(), member.epoch(), member.zxid(), at));
 		}
 	}
 
+	/**
+	 * Reconstructs an election from the members' last reported states, and checks whether
+	 * the {@link ElectionRules} explain the actual winner.
+	 */
 	private SeenElection seen(EnsembleStatus status, Before now, Before before, Instant at) {
 		List<Stand> candidates = candidates(status, now.leader());
 		List<ElectionRules.Candidate> known = candidates.stream()
@@ -90,6 +110,9 @@ public final class ElectionWatch {
 				explained ? result.why() : unexplained(now, result));
 	}
 
+	/**
+	 * Returns the explanation for a leader that the rules would not have elected.
+	 */
 	private static String unexplained(Before now, Result result) {
 		return ("Member %d leads epoch %d, although by what the members had said last %s: there were writes since then, "
 				+ "or not all of these members took part.")
@@ -98,8 +121,10 @@ public final class ElectionWatch {
 	}
 
 	/**
-	 * Who votes and serves now, less those who were not there while nobody led: they came
-	 * later.
+	 * Returns the last reported states of the members that probably took part in the
+	 * election. These are the current leader and followers, except those that were
+	 * unreachable while there was no leader and so must have joined later. No member is
+	 * excluded if the remainder would lack the winner or a majority.
 	 */
 	private List<Stand> candidates(EnsembleStatus status, int winner) {
 		List<Integer> serving = status.members()

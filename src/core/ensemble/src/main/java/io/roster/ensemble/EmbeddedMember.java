@@ -21,21 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One real ZooKeeper member inside this JVM: standalone, or a voter or observer of an
- * ensemble whose other members run anywhere. It can be stopped and started again on its
- * own data.
+ * A ZooKeeper member that runs inside this JVM, either standalone or as a voter or
+ * observer of an ensemble whose other members may run elsewhere. The member can be
+ * stopped and restarted with its existing data. This class is thread-safe.
  * <p>
- * It never ends the JVM: where ZooKeeper would, it logs an error, and {@link #isRunning}
- * turns false. A write error also ends the member. It starts with any data directory, as
- * ZooKeeper does: {@link MemberSupervisor} adds the checks that a server needs. Safe for
- * use by several threads.
+ * The member never exits the JVM. Where ZooKeeper would exit, an error is logged and
+ * {@link #isRunning} returns {@code false}. A write error also stops the member. Like
+ * ZooKeeper itself, this class accepts any data directory; {@link MemberSupervisor} adds
+ * the checks that a server needs.
  * <p>
  * Members accept requests of up to 4 MiB, four times ZooKeeper's default, unless the
- * system property {@code jute.maxbuffer} says otherwise; start a JVM's first member
- * before its first client, because the limit is fixed by whichever is first. What a
- * client accepts is not changed: one that reads long lists of children is given
- * {@code jute.maxbuffer} in its {@code ZKClientConfig}. The other system properties that
- * ZooKeeper makes of a configuration are shared by all members of one JVM too.
+ * system property {@code jute.maxbuffer} is set. Start the first member of a JVM before
+ * its first client, because whichever starts first determines the limit. The limit of
+ * clients is unchanged, so a client that reads long lists of children needs
+ * {@code jute.maxbuffer} in its {@code ZKClientConfig}. All members in a JVM also share
+ * the other system properties that ZooKeeper derives from a configuration.
  */
 public final class EmbeddedMember implements AutoCloseable {
 
@@ -50,17 +50,17 @@ public final class EmbeddedMember implements AutoCloseable {
 	private boolean closed;
 
 	/**
-	 * A member that is not started yet.
-	 * @param config its parameters
+	 * Creates a member that does not use TLS. The member is not started.
+	 * @param config the member's configuration
 	 */
 	public EmbeddedMember(MemberConfig config) {
 		this(config, null);
 	}
 
 	/**
-	 * A member that is not started yet.
-	 * @param config its parameters
-	 * @param tls how its connections are encrypted; {@code null} for plain ones
+	 * Creates a member without starting it.
+	 * @param config the member's configuration
+	 * @param tls the TLS settings, or {@code null} for unencrypted connections
 	 */
 	public EmbeddedMember(MemberConfig config, @Nullable MemberTls tls) {
 		this.config = config;
@@ -68,11 +68,12 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the member. It returns when a standalone member serves, and when a member of
-	 * an ensemble has begun to look for the other ones: {@link #awaitQuorum} waits for
-	 * them. A member that runs already is left alone.
-	 * @throws MemberStartException if it cannot start; the message says what to do
-	 * @throws IllegalStateException if it has been closed
+	 * Starts the member unless it is already running. Blocks until a standalone member
+	 * serves clients, or until a member of an ensemble has begun to look for the other
+	 * members. Use {@link #awaitQuorum} to wait for them.
+	 * @throws MemberStartException if the member cannot start; the message describes the
+	 * remedy
+	 * @throws IllegalStateException if the member has been closed
 	 */
 	public void start() {
 		start(false);
@@ -98,6 +99,10 @@ public final class EmbeddedMember implements AutoCloseable {
 		log.info("Member {} runs at {} on {}", this.config.id(), this.config.client(), this.config.storage().dataDir());
 	}
 
+	/**
+	 * Locks the data directory, checks the ports, migrates old epoch files and starts
+	 * ZooKeeper. Unlocks the directory if any step fails.
+	 */
 	private RunningMember launch(boolean hasLostData) {
 		DataDirectory directory = DataDirectory.open(this.config);
 		RunningMember launched;
@@ -142,18 +147,20 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the member works. It does not say that there is a quorum.
-	 * @return false before start, after stop, and when ZooKeeper has given up
+	 * Returns whether the member is running, which does not imply that there is a quorum.
+	 * @return {@code false} before the start, after a stop, and after ZooKeeper has
+	 * failed
 	 */
 	public synchronized boolean isRunning() {
 		return this.running != null && this.running.isAlive();
 	}
 
 	/**
-	 * Waits until this member's ensemble has a quorum that agrees on a leader, and this
-	 * member serves clients.
-	 * @param bound how long to wait at most
-	 * @throws QuorumTimeoutException when it has passed; the message says what is missing
+	 * Waits until the ensemble has a quorum that agrees on a leader, and this member
+	 * serves clients.
+	 * @param bound the maximum time to wait
+	 * @throws QuorumTimeoutException if the wait times out; the message describes what is
+	 * missing
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public void awaitQuorum(Duration bound) throws InterruptedException {
@@ -165,11 +172,17 @@ public final class EmbeddedMember implements AutoCloseable {
 		return Optional.ofNullable(this.running).flatMap(RunningMember::inQuorum);
 	}
 
+	/**
+	 * Returns whether the member has been started and is looking for a leader.
+	 */
 	synchronized boolean isLooking() {
 		return this.running != null && this.running.isLooking();
 	}
 
-	/** Returns the write error that has ended this member, until it is stopped. */
+	/**
+	 * Returns the write error that terminated this member, if any. Calling {@link #stop}
+	 * clears the error.
+	 */
 	synchronized Optional<IOException> writeError() {
 		return Optional.ofNullable(this.running).flatMap(RunningMember::writeError);
 	}
@@ -178,20 +191,26 @@ public final class EmbeddedMember implements AutoCloseable {
 		return this.tls;
 	}
 
-	/** How to ask this member, if it answers by TLS alone. */
+	/**
+	 * Returns the SSL context supplier for querying this member, or {@code null} if the
+	 * member accepts unencrypted connections.
+	 */
 	@Nullable Supplier<SSLContext> requiredTls() {
 		return (this.tls != null && this.tls.mode() == Mode.REQUIRED) ? this.tls.contexts() : null;
 	}
 
+	/**
+	 * Creates a {@link QuorumWait} that waits for this member to serve in a quorum.
+	 */
 	QuorumWait quorumWait() {
 		return QuorumWait.of(this.config, reachableClient(), requiredTls());
 	}
 
 	/**
-	 * Waits until the member has ended, for whatever reason: what the main thread of a
-	 * process does whose only work is this member.
-	 * @return true if it was stopped or did not run, false if ZooKeeper gave up; the log
-	 * says why
+	 * Waits until the member has terminated for any reason. Intended for the main thread
+	 * of a process that runs nothing but this member.
+	 * @return {@code true} if the member was stopped or was not running, or {@code false}
+	 * if ZooKeeper failed, in which case the cause is logged
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public boolean awaitStop() throws InterruptedException {
@@ -203,7 +222,7 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * The parameters that it was made with.
+	 * Returns the configuration that this member was created with.
 	 * @return the configuration
 	 */
 	public MemberConfig config() {
@@ -211,8 +230,9 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Where clients on this host connect. With TLS, this is the host name in the list of
-	 * servers, because certificates name hosts.
+	 * Returns the address that clients on this host connect to. With TLS, a wildcard
+	 * address is replaced by the host name from the server list, because certificates are
+	 * issued for host names.
 	 * @return the address, never a wildcard
 	 */
 	public MemberAddress reachableClient() {
@@ -222,8 +242,8 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the member; blocks until its ports and its data directory are free. Stopping
-	 * one that does not run does nothing.
+	 * Stops the member and blocks until its ports and its data directory are released.
+	 * Does nothing if the member is already stopped.
 	 */
 	public synchronized void stop() {
 		RunningMember stopping = this.running;
@@ -236,7 +256,8 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the member for good. Closing again, or without a start, does nothing.
+	 * Stops the member permanently. May be called repeatedly, and on a member that was
+	 * never started.
 	 */
 	@Override
 	public synchronized void close() {

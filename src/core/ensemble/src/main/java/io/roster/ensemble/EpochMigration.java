@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Migrates a data directory of the releases 0.1.0-preview.2 to 0.1.0-preview.4, once.
- * These releases changed ZooKeeper's epochs. A file {@code epoch-N} has the last epoch
- * that such a member really accepted or began.
+ * A one-time migration of data directories written by the releases 0.1.0-preview.2 to
+ * 0.1.0-preview.4, which modified ZooKeeper's epochs. In such a directory, a file named
+ * {@code epoch-N} records the last epoch that the member actually accepted or began.
  * <p>
  * This is the only place where Roster writes ZooKeeper's epoch files.
  */
@@ -42,7 +42,11 @@ final class EpochMigration {
 		this.acceptedEpoch = config.storage().snapshots().resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
 	}
 
-	/** Migrates the directory if it has a file {@code epoch-N}, and deletes that file. */
+	/**
+	 * Corrects ZooKeeper's epoch files if the directory contains {@code epoch-N} files,
+	 * and then deletes the latter. Leaves the directory unchanged if it last ran
+	 * standalone but several members are now configured.
+	 */
 	void run() throws IOException {
 		NavigableMap<Long, Path> files = epochFiles();
 		if (files.isEmpty()) {
@@ -68,7 +72,11 @@ final class EpochMigration {
 		}
 	}
 
-	/** A standalone member began an epoch at each start, but only in its log. */
+	/**
+	 * Returns whether the member has run standalone since its last election. In the
+	 * affected releases, a standalone member began a new epoch at each start, which
+	 * appears in its transaction log but not in ZooKeeper's epoch files.
+	 */
 	private boolean hasRunAloneSinceLastElection(long remembered) throws IOException {
 		try (FileTxnLog transactions = new FileTxnLog(this.config.storage().logs().toFile())) {
 			long logged = ZxidUtils.getEpochFromZxid(transactions.getLastLoggedZxid());
@@ -77,14 +85,19 @@ final class EpochMigration {
 	}
 
 	/**
-	 * 0.1.0-preview.2 and 0.1.0-preview.3 added the hours of an absence to the accepted
-	 * epoch. Such a member refuses its leader. If the current epoch is above the
-	 * remembered one, another program has run on the data since, and the files are right.
+	 * Returns whether the accepted epoch was raised to a value that no leader proposed.
+	 * The releases 0.1.0-preview.2 and 0.1.0-preview.3 added the hours of downtime to the
+	 * accepted epoch, which makes the member reject its leader. If the current epoch is
+	 * above the recorded one, another program has used the data since, and the files are
+	 * correct.
 	 */
 	private boolean hasAcceptedEpochOfNoLeader(long remembered) throws IOException {
 		return read(this.currentEpoch) <= remembered && remembered < read(this.acceptedEpoch);
 	}
 
+	/**
+	 * Returns the {@code epoch-N} files in the data directory, keyed by epoch.
+	 */
 	private NavigableMap<Long, Path> epochFiles() throws IOException {
 		NavigableMap<Long, Path> epochs = new TreeMap<>();
 		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.config.storage().dataDir())) {

@@ -14,11 +14,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import io.roster.ensemble.status.MemberAddress;
 
 /**
- * Loopback ports that stay free while their member is stopped. They lie below the range
- * from which the system takes the ports of outgoing connections, because such a
- * connection could sit on a stopped member's port, and a client that dials a closed port
- * of that range can even connect to itself. Other JVMs that use this class keep off by
- * the lock of one byte per port in a shared file, which ends with the process.
+ * Reserves loopback ports so that they remain available while their member is stopped.
+ * <p>
+ * The ports lie below the system's ephemeral port range. Within that range, an outgoing
+ * connection could occupy the port of a stopped member, and a client that connects to a
+ * closed port could even connect to itself. JVMs that use this class avoid each other's
+ * ports by locking one byte per port in a shared file. The locks are released when the
+ * process ends.
  */
 final class FreePorts implements AutoCloseable {
 
@@ -28,7 +30,10 @@ final class FreePorts implements AutoCloseable {
 
 	private static final int TRIES = 1_000;
 
-	/** One channel for the life of the JVM: closing any would drop all locks. */
+	/**
+	 * The channel of the reservation file. Stays open for the life of the JVM, because
+	 * closing any channel of the file would release all locks.
+	 */
 	private static final FileChannel reservations = open();
 
 	private final List<FileLock> locks = new ArrayList<>();
@@ -46,8 +51,8 @@ final class FreePorts implements AutoCloseable {
 	}
 
 	/**
-	 * Reserves one more port until {@link #close}.
-	 * @return a port of loopback that nobody listens on
+	 * Reserves a random free port until {@link #close} is called.
+	 * @return a loopback port that is not in use
 	 */
 	int next() {
 		for (int tries = 0; tries < TRIES; tries++) {
@@ -60,6 +65,10 @@ final class FreePorts implements AutoCloseable {
 				+ " found in " + TRIES + " tries");
 	}
 
+	/**
+	 * Tries to reserve the port. Returns {@code false} if it is already reserved or in
+	 * use.
+	 */
 	private boolean reserve(int port) {
 		try {
 			FileLock lock = reservations.tryLock(port, 1, false);
@@ -81,7 +90,9 @@ final class FreePorts implements AutoCloseable {
 		}
 	}
 
-	/** Gives all ports back; again does nothing. */
+	/**
+	 * Releases all reserved ports. Subsequent calls have no effect.
+	 */
 	@Override
 	public void close() {
 		for (FileLock lock : this.locks) {

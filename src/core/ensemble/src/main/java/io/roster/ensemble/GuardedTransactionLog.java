@@ -12,14 +12,15 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper's transaction log, which refuses all writes after the first write error.
+ * A ZooKeeper transaction log that rejects all writes after the first write error.
  * <p>
- * A write error, such as that of a full disk, leaves a torn record in the file. A member
- * of an ensemble then joins the ensemble again, and by itself would append to the same
- * file. ZooKeeper stops reading a file at a torn record, so the next start would lose all
- * transactions behind it. A member that is started again begins a new file.
+ * A write error, for example on a full disk, leaves a partial record in the file. A
+ * member of an ensemble would normally rejoin and append to the same file. ZooKeeper
+ * stops reading a file at a partial record, so the next start would lose all later
+ * transactions. A restarted member begins a new file instead.
  * <p>
- * This class writes nothing itself, and can only keep a member from acknowledging.
+ * This class writes nothing itself. It can only prevent a member from acknowledging
+ * transactions.
  */
 final class GuardedTransactionLog extends FileTxnSnapLog {
 
@@ -70,8 +71,9 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 	}
 
 	/**
-	 * Writes a snapshot. ZooKeeper copes without a periodic snapshot. But a member that
-	 * cannot store the leader's snapshot would request it again without a pause.
+	 * Writes a snapshot. A failure counts as a fatal write error only if the snapshot
+	 * comes from the leader, because the member would request that snapshot again in a
+	 * tight loop. ZooKeeper tolerates the failure of a periodic snapshot.
 	 */
 	@Override
 	public File save(DataTree znodes, ConcurrentHashMap<Long, Integer> sessions, boolean isFromLeader)
@@ -85,8 +87,9 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 	}
 
 	/**
-	 * Closes an intact log. After an error, closing would write the buffer a second time,
-	 * behind the torn record. The garbage collector closes such a file.
+	 * Closes the log unless a write has failed. After an error, closing would write the
+	 * buffer a second time, following the partial record, so the file is left for the
+	 * garbage collector to close.
 	 */
 	@Override
 	public void close() throws IOException {
@@ -95,6 +98,9 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
+	/**
+	 * Throws an exception if an earlier write has failed.
+	 */
 	private void requireIntact() throws IOException {
 		IOException earlier = this.failure.get();
 		if (earlier != null) {
@@ -102,6 +108,10 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
+	/**
+	 * Records the error and invokes the callback if this is the first write error.
+	 * @return the given error, for the caller to throw
+	 */
 	private IOException failed(IOException error) {
 		if (this.failure.compareAndSet(null, error)) {
 			this.onWriteError.accept(error);

@@ -28,15 +28,15 @@ import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ensemble of real members inside this JVM, on free loopback ports that stay theirs
- * while they are stopped, with data that survives a restart of its members: for tests and
- * for development. Safe for use by several threads.
+ * A ZooKeeper ensemble that runs inside this JVM, for tests and development. Members
+ * listen on free loopback ports, and keep their ports and their data across restarts.
+ * This class is thread-safe.
  */
 public final class LocalEnsemble implements AutoCloseable {
 
 	/**
-	 * Ticks of 200 ms, so that sessions may be as short as 400 ms; a follower may be five
-	 * seconds late, so that a busy machine does not break the quorum.
+	 * Timing with ticks of 200 ms, which allows session timeouts as short as 400 ms. A
+	 * follower may lag by five seconds, so that a busy machine does not break the quorum.
 	 */
 	public static final MemberTiming FAST = new MemberTiming(Duration.ofMillis(200), 50, 25, Duration.ofMillis(400),
 			Duration.ofMinutes(2));
@@ -63,21 +63,22 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts members in a new temporary folder that is deleted on close, and waits until
-	 * all of them serve.
-	 * @param members how many members: one runs standalone, three and more elect a leader
+	 * Starts an ensemble in a new temporary folder that is deleted on close, and waits
+	 * until all members serve clients.
+	 * @param members the number of members; a single member runs standalone
 	 * @return the running ensemble
-	 * @throws MemberStartException if one cannot start
-	 * @throws QuorumTimeoutException if one has not joined the quorum within 30 s
+	 * @throws MemberStartException if a member cannot start
+	 * @throws QuorumTimeoutException if a member has not joined the quorum within 30
+	 * seconds
 	 */
 	public static LocalEnsemble start(int members) {
 		return start(members, FAST);
 	}
 
 	/**
-	 * The same with other times.
-	 * @param members how many members
-	 * @param timing their times
+	 * Starts an ensemble like {@link #start(int)}, but with the given timing.
+	 * @param members the number of members
+	 * @param timing the timing settings
 	 * @return the running ensemble
 	 */
 	public static LocalEnsemble start(int members, MemberTiming timing) {
@@ -85,11 +86,11 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts members on data that may be there from an earlier run, and stays on close;
-	 * ports are new ones.
-	 * @param members how many members, as many as in the earlier run
-	 * @param directory holds one data directory per member
-	 * @param timing their times
+	 * Starts an ensemble on new ports in the given directory, which may contain the data
+	 * of an earlier run and is kept on close.
+	 * @param members the number of members, which must match any earlier run
+	 * @param directory the parent of the members' data directories
+	 * @param timing the timing settings
 	 * @return the running ensemble
 	 */
 	public static LocalEnsemble start(int members, Path directory, MemberTiming timing) {
@@ -97,11 +98,12 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts members with TLS in a new temporary folder that is deleted on close.
-	 * @param members how many members
-	 * @param timing their times
-	 * @param tls how their connections are encrypted; null for no TLS. The certificates
-	 * must name {@code 127.0.0.1}
+	 * Starts an ensemble with optional TLS in a new temporary folder that is deleted on
+	 * close.
+	 * @param members the number of members
+	 * @param timing the timing settings
+	 * @param tls the TLS settings, or {@code null} for no TLS. The certificates must be
+	 * valid for {@code 127.0.0.1}
 	 * @return the running ensemble
 	 */
 	public static LocalEnsemble start(int members, MemberTiming timing, @Nullable MemberTls tls) {
@@ -113,6 +115,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Starts an ensemble, retrying a few times with new ports if a port turns out to be
+	 * in use.
+	 */
 	private static LocalEnsemble start(int members, Path directory, boolean temporary, MemberTiming timing,
 			@Nullable MemberTls tls) {
 		if (members < 1) {
@@ -136,6 +142,9 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Creates and starts the members, and waits until all of them serve clients.
+	 */
 	private synchronized void startAll(int count, MemberTiming timing, @Nullable MemberTls tls) {
 		List<ServerEntry> servers = (count == 1) ? List.of() : servers(count);
 		for (int id = 1; id <= count; id++) {
@@ -148,25 +157,34 @@ public final class LocalEnsemble implements AutoCloseable {
 		this.members.values().forEach((member) -> await(member.quorumWait(), QUORUM_BOUND));
 	}
 
-	/** All clients of a test come from one address, of which ZooKeeper takes 60. */
+	/**
+	 * Returns the configuration with the given timing and without ZooKeeper's limit of 60
+	 * connections per address, because all clients of a test share one address.
+	 */
 	private static MemberConfig configure(MemberConfig config, MemberTiming timing) {
 		return config.withTiming(timing).with("maxClientCnxns", "0");
 	}
 
+	/**
+	 * Creates the server entries of the voting members, on newly reserved ports.
+	 */
 	private List<ServerEntry> servers(int count) {
 		return IntStream.rangeClosed(1, count).mapToObj((id) -> server(id, false)).toList();
 	}
 
+	/**
+	 * Creates a server entry on three newly reserved loopback ports.
+	 */
 	private ServerEntry server(int id, boolean observer) {
 		return new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.next(), this.ports.next(), observer,
 				new MemberAddress(MemberAddress.LOOPBACK, this.ports.next()));
 	}
 
 	/**
-	 * Starts one more member, an observer, and waits until it serves. The members that
-	 * vote do not list it, so they do not restart.
-	 * @return its id, from 101 on
-	 * @throws IllegalStateException if a single member runs, which nobody can follow
+	 * Starts an additional member as an observer, and waits until it serves clients. The
+	 * voting members do not list the observer, so they need no restart.
+	 * @return the id of the observer, starting at 101
+	 * @throws IllegalStateException if the ensemble consists of a standalone member
 	 */
 	public int addObserver() {
 		EmbeddedMember observer = newObserver();
@@ -175,6 +193,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		return observer.config().id();
 	}
 
+	/**
+	 * Creates an observer with the next free id and adds it to the members, without
+	 * starting it.
+	 */
 	private synchronized EmbeddedMember newObserver() {
 		MemberConfig voter = member(1).config();
 		if (!voter.isDistributed()) {
@@ -185,23 +207,24 @@ public final class LocalEnsemble implements AutoCloseable {
 		servers.add(server(id, true));
 		MemberConfig config = configure(MemberConfig.member(id, this.directory.resolve("member-" + id), servers),
 				voter.timing());
-		// Limits the wait for an old leader, which the others name during an election.
+		// Limits the time spent connecting to the previous leader, which the other
+		// members may still report during an election.
 		EmbeddedMember observer = new EmbeddedMember(config.with("connectToLearnerMasterLimit", "10"));
 		this.members.put(id, observer);
 		return observer;
 	}
 
 	/**
-	 * Where clients connect.
-	 * @return {@code 127.0.0.1:port} of every member that votes, separated by commas
+	 * Returns the connect string for the whole ensemble.
+	 * @return {@code 127.0.0.1:port} for each voting member, separated by commas
 	 */
 	public String connectString() {
 		return voters().stream().map(MemberAddress::toString).collect(Collectors.joining(","));
 	}
 
 	/**
-	 * Where clients of one member connect.
-	 * @param id the member's id, from 1
+	 * Returns the connect string for a single member.
+	 * @param id the member's id, starting at 1
 	 * @return {@code 127.0.0.1:port}
 	 */
 	public String connectString(int id) {
@@ -209,17 +232,17 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * The ids of all members, running or not.
-	 * @return from 1 on
+	 * Returns the ids of all members, whether or not they are running.
+	 * @return the ids in ascending order, starting at 1
 	 */
 	public synchronized List<Integer> memberIds() {
 		return List.copyOf(this.members.keySet());
 	}
 
 	/**
-	 * The member that leads, by asking all of them; the only one where there is one.
-	 * @return its id
-	 * @throws IllegalStateException if none leads now
+	 * Queries all members to find the leader, or the standalone member.
+	 * @return the id of that member
+	 * @throws IllegalStateException if there is currently no leader
 	 */
 	public int leaderId() {
 		EnsembleStatus status = status();
@@ -229,8 +252,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * The members that run and do not lead.
-	 * @return their ids
+	 * Queries all members to find the current followers.
+	 * @return the ids of the followers
 	 */
 	public List<Integer> followerIds() {
 		return status().members()
@@ -241,17 +264,18 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * What the members say of themselves.
-	 * @return the status
+	 * Queries all members for their current status.
+	 * @return the status of the ensemble
 	 */
 	public EnsembleStatus status() {
 		return EnsembleStatus.of(voters(), observers(), STATUS_BOUND, statusTls());
 	}
 
 	/**
-	 * Waits until most members serve and one of them leads.
-	 * @param bound how long to wait at most
-	 * @throws QuorumTimeoutException when it has passed; the message says what is missing
+	 * Waits until a majority of the members serve clients and one of them is the leader.
+	 * @param bound the maximum time to wait
+	 * @throws QuorumTimeoutException if the wait times out; the message describes what is
+	 * missing
 	 */
 	public void awaitQuorum(Duration bound) {
 		await(new QuorumWait(voters(), null, statusTls()), bound);
@@ -268,22 +292,22 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Stops one member; its data stays, and its ports stay reserved. Stopping a stopped
-	 * one does nothing.
-	 * @param id the member's id, from 1
+	 * Stops a member, keeping its data and its port reservations. Does nothing if the
+	 * member is already stopped.
+	 * @param id the member's id, starting at 1
 	 */
 	public void stop(int id) {
 		member(id).stop();
 	}
 
 	/**
-	 * Starts a stopped member on its own data and ports. If most members run then, it
-	 * waits until this one serves clients; otherwise it returns at once, as it must when
-	 * all of them are started one after the other.
-	 * @param id the member's id, from 1
-	 * @param emptied whether its data is wiped before. A single one gets it again from
-	 * the leader; when all have been stopped and are started emptied, the ensemble is a
-	 * new one
+	 * Starts a stopped member with its previous data and ports. If a majority is then
+	 * running, waits until the member serves clients. Otherwise returns immediately, so
+	 * that the members can be started one after another.
+	 * @param id the member's id, starting at 1
+	 * @param emptied whether to delete the member's data first. The member then copies
+	 * the data from the leader. Stopping all members and starting each without its data
+	 * creates a new ensemble
 	 */
 	public void start(int id, boolean emptied) {
 		EmbeddedMember member = member(id);
@@ -314,7 +338,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		start(id, false);
 	}
 
-	/** Members that do not require TLS yet accept it, too. */
+	/**
+	 * Returns the SSL context supplier for status queries, or {@code null} if no member
+	 * requires TLS. Members that do not require TLS yet accept it too.
+	 */
 	private synchronized @Nullable Supplier<SSLContext> statusTls() {
 		return this.members.values()
 			.stream()
@@ -330,9 +357,9 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Ends a session from outside, as the ensemble does when it expires: its ephemeral
-	 * nodes are gone when this returns, and its owner finds it expired as soon as it
-	 * connects again.
+	 * Terminates a client's session as if it had expired. The session's ephemeral znodes
+	 * are deleted before this method returns, and the client is notified of the expiry
+	 * when it reconnects.
 	 * @param sessionId the session's id
 	 * @throws IllegalArgumentException if there is no such session
 	 */
@@ -365,8 +392,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Stops all members for good, gives their ports back, and deletes their data where it
-	 * is in a temporary folder. Again does nothing.
+	 * Stops all members permanently, releases their ports, and deletes their data if it
+	 * is in a temporary folder. Subsequent calls have no effect.
 	 */
 	@Override
 	public synchronized void close() {

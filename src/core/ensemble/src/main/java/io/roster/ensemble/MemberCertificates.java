@@ -7,29 +7,33 @@ import javax.net.ssl.X509TrustManager;
 import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
 
 /**
- * Makes the name in a client's certificate a ZooKeeper user of the scheme {@code x509}.
- * ZooKeeper's own provider reads the trusted certificates from a file. Only public
- * because ZooKeeper makes the object: use {@link MemberTls}.
+ * An authentication provider that maps the name in a client's certificate to a ZooKeeper
+ * user of the {@code x509} scheme. Unlike ZooKeeper's own provider, it needs no file of
+ * trusted certificates. This class is public only because ZooKeeper instantiates it; use
+ * {@link MemberTls} instead.
  * <p>
- * An authentication provider is a documented extension point, and has no part in how the
- * members agree on their data.
+ * Authentication providers are a documented extension point and play no part in the
+ * consensus protocol.
  */
 public final class MemberCertificates extends X509AuthenticationProvider {
 
-	/** Called by ZooKeeper. Without a key manager, no port can be opened by this. */
+	/**
+	 * Creates the provider; called by ZooKeeper. The provider has no key manager, so it
+	 * cannot be used to open a port.
+	 */
 	public MemberCertificates() {
 		super(new Handshaken(), null);
 	}
 
 	/**
-	 * ZooKeeper asks after the handshake, which has refused each certificate that the
-	 * member does not trust.
+	 * A trust manager that accepts every client certificate. ZooKeeper calls it only
+	 * after the TLS handshake, which has already rejected untrusted certificates.
 	 */
 	private static final class Handshaken implements X509TrustManager {
 
 		@Override
 		public void checkClientTrusted(X509Certificate[] chain, String authType) {
-			// The handshake has checked it.
+			// The handshake has already verified the certificate.
 		}
 
 		@Override

@@ -17,28 +17,29 @@ import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member is told: the parameters of a {@code zoo.cfg}. The same one starts a
- * member inside an application, as one of a {@link LocalEnsemble}, or in a process of its
- * own.
+ * The configuration of a member, equivalent to a {@code zoo.cfg} file. Used for members
+ * that run inside an application, in a {@link LocalEnsemble}, or in their own process.
  *
- * @param id the member's id: the content of {@code myid}; of no meaning without servers
- * @param client where it listens for clients; loopback unless told otherwise, other than
- * ZooKeeper, which listens on every interface
- * @param storage where its data is kept
- * @param timing its times
- * @param servers all members of the ensemble, this one included; empty for a standalone
+ * @param id the member's id, as stored in {@code myid}; irrelevant for a standalone
  * member
- * @param other any further parameters of ZooKeeper, passed on as they are; ZooKeeper
- * turns those that it does not know into system properties {@code zookeeper.<name>},
- * which all members of one JVM share
+ * @param client the address to listen on for clients. The default is loopback, whereas
+ * ZooKeeper's own default is all interfaces
+ * @param storage the storage settings
+ * @param timing the timing settings
+ * @param servers all members of the ensemble, including this one; empty for a standalone
+ * member
+ * @param other additional ZooKeeper parameters, passed on unchanged. ZooKeeper turns
+ * unknown parameters into system properties named {@code zookeeper.<name>}, which all
+ * members in a JVM share
  */
 public record MemberConfig(int id, MemberAddress client, MemberStorage storage, MemberTiming timing,
 		List<ServerEntry> servers, Map<String, String> other) {
 
 	/**
-	 * What members answer to over their client port: what {@link EnsembleStatus} asks,
-	 * and what probes ask. Everybody can ask these, so none of them changes anything or
-	 * names a znode. The metrics in {@code mntr} name all top znodes, such as teams.
+	 * The four-letter commands that are enabled on the client port, for
+	 * {@link EnsembleStatus} and for probes. Anyone can send these commands, so none of
+	 * them changes state or reveals a znode name. {@code mntr} is left out because its
+	 * metrics include the names of all top-level znodes, such as those of teams.
 	 */
 	static final String FOUR_LETTER_WORDS = "srvr,conf,ruok,isro,wchs";
 
@@ -61,10 +62,10 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * A member that needs no other: the tutorial's times, clients on loopback, a purge
-	 * every hour.
-	 * @param dataDir where it keeps its data; it is made when the member starts
-	 * @param clientPort where it listens on loopback
+	 * Creates the configuration of a standalone member that uses the default timing,
+	 * listens on loopback, and purges old snapshots every hour.
+	 * @param dataDir the data directory, which is created when the member starts
+	 * @param clientPort the loopback port for clients
 	 * @return the configuration
 	 */
 	public static MemberConfig standalone(Path dataDir, int clientPort) {
@@ -73,13 +74,13 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * A member of an ensemble that listens for clients where its own line of the server
-	 * list says so.
+	 * Creates the configuration of an ensemble member, taking the client address from the
+	 * member's entry in the server list.
 	 * @param id the member's id
-	 * @param dataDir where it keeps its data; it is made when the member starts
+	 * @param dataDir the data directory, which is created when the member starts
 	 * @param servers all members of the ensemble
 	 * @return the configuration
-	 * @throws IllegalArgumentException if the list lacks the id, or the line a client
+	 * @throws IllegalArgumentException if the member's entry is missing or has no client
 	 * port
 	 */
 	public static MemberConfig member(int id, Path dataDir, List<ServerEntry> servers) {
@@ -128,16 +129,17 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * These parameters as a {@code zoo.cfg} has them.
-	 * @return properties that {@link #fromProperties} and ZooKeeper's own scripts read
+	 * Converts this configuration to the {@code zoo.cfg} format.
+	 * @return properties that {@link #fromProperties} and ZooKeeper's own scripts can
+	 * read
 	 */
 	public Properties toProperties() {
 		return ZooCfg.write(this);
 	}
 
 	/**
-	 * The same with other times.
-	 * @param timing the times
+	 * Returns a copy of this configuration with the given timing.
+	 * @param timing the timing settings
 	 * @return a new configuration
 	 */
 	public MemberConfig withTiming(MemberTiming timing) {
@@ -145,9 +147,10 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * The same with one more of ZooKeeper's parameters, or another value of it.
-	 * @param name the name, as in {@code zoo.cfg}
-	 * @param value its value
+	 * Returns a copy of this configuration in which an additional ZooKeeper parameter is
+	 * added or replaced.
+	 * @param name the name of the parameter, as in {@code zoo.cfg}
+	 * @param value the value of the parameter
 	 * @return a new configuration
 	 */
 	public MemberConfig with(String name, String value) {
@@ -157,20 +160,24 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * Whether this is a member of an ensemble: then it has a quorum to wait for.
-	 * @return false for a standalone member
+	 * Returns whether the member belongs to an ensemble and therefore needs a quorum.
+	 * @return {@code false} for a standalone member
 	 */
 	public boolean isDistributed() {
 		return !this.servers.isEmpty();
 	}
 
+	/**
+	 * Returns this member's entry in the server list, or {@code null} for a standalone
+	 * member.
+	 */
 	@Nullable ServerEntry self() {
 		return this.servers.stream().filter((server) -> server.id() == this.id).findFirst().orElse(null);
 	}
 
 	/**
-	 * Where clients reach this member from its own host.
-	 * @return the client address, loopback in place of a wildcard
+	 * Returns the address at which clients on the same host can reach this member.
+	 * @return the client address, with a wildcard replaced by loopback
 	 */
 	public MemberAddress reachableClient() {
 		return this.client.isWildcard() ? new MemberAddress(MemberAddress.LOOPBACK, this.client.port()) : this.client;

@@ -7,22 +7,22 @@ import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
 /**
- * Accepts the connections of clients. ZooKeeper finds this class by its setting
- * {@code serverCnxnFactory}.
+ * A connection factory that creates the server's database before it accepts client
+ * connections. ZooKeeper loads this class through its {@code serverCnxnFactory} setting.
  * <p>
- * By itself, a standalone server accepts connections before it has a database. Closing
- * such a connection fails with a {@code NullPointerException}, and the client waits for
- * its timeout.
+ * By default, a standalone server accepts connections before it has a database. Closing
+ * such a connection fails with a {@code NullPointerException}, which leaves the client
+ * waiting until it times out.
  * <p>
- * This cannot affect safety: the server would create the same empty database a moment
- * later, and members of an ensemble never call this method.
+ * This workaround cannot affect safety: the server would create the same empty database a
+ * moment later, and members of an ensemble never call {@code startup}.
  */
 public final class MemberConnections extends NIOServerCnxnFactory {
 
 	@Override
 	public void startup(ZooKeeperServer server, boolean startServer) throws IOException, InterruptedException {
 		if (server.getZKDatabase() == null) {
-			// The server loads the data into it.
+			// The server loads its data into this empty database.
 			server.setZKDatabase(new ZKDatabase(server.getTxnLogFactory()));
 		}
 		super.startup(server, startServer);

@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a member through its admission: inspects the data directory, applies the
- * {@link AdmissionRules}, and keeps the member's greeting current. A member without
- * others is admitted at once. Not thread-safe.
+ * Coordinates the admission of a member to its ensemble: inspects the data directory,
+ * applies the {@link AdmissionRules}, and keeps the {@link Greeting} for the other
+ * members up to date. If no other members are configured, the member is admitted
+ * immediately. This class is not thread-safe.
  */
 final class MemberGate implements AutoCloseable {
 
@@ -44,7 +45,10 @@ final class MemberGate implements AutoCloseable {
 
 	private MemberData data = MemberData.NONE;
 
-	/** Held while the member waits, so that the data stays as it was inspected. */
+	/**
+	 * The data directory, locked while the member waits so that the data cannot change
+	 * after its inspection.
+	 */
 	private @Nullable DataDirectory directory;
 
 	MemberGate(MemberConfig config, InstallationMarks marks, LongSupplier ticker) {
@@ -56,9 +60,10 @@ final class MemberGate implements AutoCloseable {
 	}
 
 	/**
-	 * Inspects the data directory, and begins to wait for the other members.
-	 * @throws MemberStartException if the data does not fit the configuration
-	 * @throws IOException if the data cannot be read, or the port cannot be opened
+	 * Locks and inspects the data directory, and begins to exchange greetings with the
+	 * other members, if there are any. Does not wait for them.
+	 * @throws MemberStartException if the data does not match the configuration
+	 * @throws IOException if the data cannot be read, or the quorum port cannot be opened
 	 */
 	void enter() throws IOException {
 		DataDirectory locked = DataDirectory.lock(this.config.storage());
@@ -78,6 +83,9 @@ final class MemberGate implements AutoCloseable {
 		return this.config.servers().size() <= 1;
 	}
 
+	/**
+	 * Rejects data that last ran in an ensemble of several members.
+	 */
 	private void requireNoDataOfEnsemble() throws IOException {
 		if (this.folder.hasRunWithOthers()) {
 			throw new MemberStartException(Reason.OTHER_ENSEMBLE,
@@ -89,13 +97,20 @@ final class MemberGate implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Reads and classifies the member's data. Data from a single-member run is moved
+	 * aside, and {@code myid} is deleted, if users have stored nothing in it.
+	 * @throws MemberStartException if such data has been used and this is not the first
+	 * member
+	 */
 	private MemberData inspect() throws IOException {
 		MemberData found = this.folder.read();
 		if (found.content() != Content.SINGLE) {
 			return found;
 		}
 		if (!found.isUsed()) {
-			// The package starts Roster on each new machine, before it has its members.
+			// The installation package starts Roster on each new machine before the
+			// members are configured.
 			log.info("Nothing was stored while this member ran alone. It joins the ensemble without this data, "
 					+ "which is now in {}", this.folder.setAside());
 			Files.deleteIfExists(this.config.storage().dataDir().resolve(DataDirectory.ID_FILE));
@@ -121,7 +136,9 @@ final class MemberGate implements AutoCloseable {
 		return address.resolve();
 	}
 
-	/** Returns whether the waiting member may start now. */
+	/**
+	 * Decides whether the waiting member may start now, and whether it may vote.
+	 */
 	Admission decide() {
 		if (isAlone()) {
 			return new Admission.WithVote();
@@ -139,6 +156,11 @@ final class MemberGate implements AutoCloseable {
 		unlock();
 	}
 
+	/**
+	 * Reclassifies the data of the admitted member and announces that the member is
+	 * running. Single-member data becomes ensemble data. An empty member that may vote
+	 * becomes a new member, and any files left from an earlier run are moved aside.
+	 */
 	private void admitData(Admission admission) throws IOException {
 		if (this.data.content() == Content.SINGLE) {
 			this.data = new MemberData(Content.ENSEMBLE, this.data.installation(), this.data.isUsed());
@@ -158,7 +180,10 @@ final class MemberGate implements AutoCloseable {
 		return !isAlone() && this.data.content() == Content.NONE;
 	}
 
-	/** Updates the greeting of the running member. */
+	/**
+	 * Updates the greeting of the running member from its quorum state. Once the member
+	 * is part of a quorum, its data counts as ensemble data.
+	 */
 	void observe(Optional<InQuorum> quorum) {
 		if (quorum.isEmpty()) {
 			announce(Activity.RUNS, null);
@@ -169,12 +194,18 @@ final class MemberGate implements AutoCloseable {
 		announce((leaderId == this.config.id()) ? Activity.LEADS : Activity.RUNS, leaderId);
 	}
 
+	/**
+	 * Sets the greeting that is sent to the other members from now on.
+	 */
 	private void announce(Activity activity, @Nullable Integer leaderId) {
 		this.greeter.announce(new Greeting(this.config.id(), activity, this.data.content(), this.data.installation()),
 				leaderId);
 	}
 
-	/** Ends the wait and the greetings, because the member has stopped or failed. */
+	/**
+	 * Stops exchanging greetings and unlocks the data directory. Called when the member
+	 * stops or fails.
+	 */
 	void leave() {
 		this.greeter.fallSilent();
 		unlock();

@@ -13,9 +13,9 @@ import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ports of a member, tried before ZooKeeper takes them. ZooKeeper itself notices a
- * taken election port only in a log, after three tries, and a taken quorum port when it
- * has won an election.
+ * Checks that a member's ports are available before ZooKeeper binds them. ZooKeeper
+ * itself only logs an occupied election port, after three attempts, and does not notice
+ * an occupied quorum port until it wins an election.
  */
 final class MemberPorts {
 
@@ -26,6 +26,10 @@ final class MemberPorts {
 	private MemberPorts() {
 	}
 
+	/**
+	 * Checks that the client port and any quorum and election ports can be bound.
+	 * @throws MemberStartException if a port is in use or an address is unusable
+	 */
 	static void requireFree(MemberConfig config) {
 		requireFree("client port (clientPort)", config.client());
 		ServerEntry self = config.self();
@@ -36,8 +40,9 @@ final class MemberPorts {
 	}
 
 	/**
-	 * Waits for the ports of a member that has stopped. Netty closes its port in the
-	 * background, and once a member of a JVM has used TLS, all later ones use Netty.
+	 * Waits up to ten seconds for the ports of a stopped member to be released, and
+	 * returns normally even if they are not. Netty closes its port asynchronously, and
+	 * once a member in a JVM has used TLS, all later members use Netty.
 	 */
 	static void awaitFree(MemberConfig config) {
 		long deadline = System.nanoTime() + CLOSING.toNanos();
@@ -73,8 +78,9 @@ final class MemberPorts {
 	}
 
 	/**
-	 * Explains a port that could not be had: with a holder or without an own address in
-	 * the way, it is in use.
+	 * Translates a bind failure into a {@link MemberStartException}. Unless the address
+	 * belongs to another host or the port is privileged, the port is reported as in use,
+	 * along with the process that holds it, if known.
 	 */
 	static MemberStartException bindFailed(String what, MemberAddress address, BindException ex) {
 		String message = String.valueOf(ex.getMessage());

@@ -7,18 +7,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member in the foreground of a process of its own. It ends with the process, on
- * SIGTERM and Ctrl-C in good order.
+ * Runs a single member in the foreground of its own process. The member shuts down
+ * gracefully on SIGTERM and Ctrl-C.
  */
 public final class MemberProcess {
 
-	/** The member was stopped. */
+	/**
+	 * The exit code after the member was stopped normally.
+	 */
 	public static final int STOPPED = 0;
 
-	/** The member could not start, or ZooKeeper gave up; the log says why. */
+	/**
+	 * The exit code if the member could not start or ZooKeeper failed. The cause is
+	 * logged.
+	 */
 	public static final int FAILED = 1;
 
-	/** The configuration cannot be used. */
+	/**
+	 * The exit code for an invalid configuration.
+	 */
 	public static final int BAD_CONFIGURATION = 2;
 
 	private static final Logger log = LoggerFactory.getLogger(MemberProcess.class);
@@ -27,15 +34,20 @@ public final class MemberProcess {
 	}
 
 	/**
-	 * Starts the member that a {@code zoo.cfg} describes, and ends the process with it.
-	 * @param args the path of the file and, where its data directory has no {@code myid}
-	 * yet, the member's id
+	 * Starts the member that a {@code zoo.cfg} describes, and exits when the member
+	 * terminates.
+	 * @param args the path of the file, followed by the member's id if the data directory
+	 * has no {@code myid} yet
 	 * @throws InterruptedException if the main thread is interrupted
 	 */
 	public static void main(String[] args) throws InterruptedException {
 		System.exit(run(args));
 	}
 
+	/**
+	 * Reads the configuration that the arguments specify, runs the member, and returns
+	 * the exit code.
+	 */
 	private static int run(String[] args) throws InterruptedException {
 		if (args.length < 1 || args.length > 2) {
 			log.error("Expected the path of a zoo.cfg and, optionally, the member's id, but got {} arguments",
@@ -53,11 +65,12 @@ public final class MemberProcess {
 	}
 
 	/**
-	 * Starts a member and blocks until it has ended. The end of the JVM stops it.
-	 * @param config the member's parameters
+	 * Starts a member and blocks until it terminates. Registers a shutdown hook that
+	 * stops the member.
+	 * @param config the member's configuration
 	 * @return the exit code for the process: {@link #STOPPED} or {@link #FAILED}
-	 * @throws InterruptedException if the thread is interrupted; the member is stopped
-	 * then
+	 * @throws InterruptedException if the thread is interrupted, which also stops the
+	 * member
 	 */
 	public static int run(MemberConfig config) throws InterruptedException {
 		try (EmbeddedMember member = new EmbeddedMember(config)) {

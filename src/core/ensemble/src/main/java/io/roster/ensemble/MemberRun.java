@@ -19,18 +19,18 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of ZooKeeper's own main class, which works until {@link #close} is called or
- * ZooKeeper gives up.
+ * A single execution of ZooKeeper's main class, which lasts until {@link #close} is
+ * called or ZooKeeper fails.
  * <p>
- * The subclasses cannot affect the safety of ZooKeeper's protocol. They report the start,
- * read the state, and stop the member after a write error. They override no method that
- * deals with epochs or elections.
+ * The implementations cannot affect the safety of ZooKeeper's protocol. They report the
+ * start, read the state, and stop the member after a write error. They override no method
+ * that deals with epochs or elections.
  */
 interface MemberRun extends AutoCloseable {
 
 	/**
-	 * Works until the run is closed or fails.
-	 * @throws Exception the reason why ZooKeeper gave up
+	 * Runs ZooKeeper, blocking until it is closed or fails.
+	 * @throws Exception if ZooKeeper fails
 	 */
 	void run() throws Exception;
 
@@ -62,7 +62,10 @@ interface MemberRun extends AutoCloseable {
 	record InQuorum(int leaderId, DataTree znodes) {
 	}
 
-	/** A member of an ensemble. It has started when it looks for a leader. */
+	/**
+	 * Runs a member of an ensemble, which counts as started once it begins to look for a
+	 * leader.
+	 */
 	final class Peer extends QuorumPeerMain implements MemberRun {
 
 		private final QuorumPeerConfig config;
@@ -88,6 +91,10 @@ interface MemberRun extends AutoCloseable {
 			runFromConfig(this.config);
 		}
 
+		/**
+		 * Creates a peer that uses a {@link GuardedTransactionLog} and signals when it
+		 * has started.
+		 */
 		@Override
 		protected QuorumPeer getQuorumPeer() throws SaslException {
 			return new QuorumPeer() {
@@ -134,7 +141,10 @@ interface MemberRun extends AutoCloseable {
 			return peer != null && peer.getPeerState() == QuorumPeer.ServerState.LOOKING;
 		}
 
-		/** A write error and a stop may close the run at the same time. */
+		/**
+		 * Shuts down the peer. Synchronized because a write error and a regular stop may
+		 * close the run concurrently.
+		 */
 		@Override
 		public synchronized void close() {
 			super.close();
@@ -143,8 +153,8 @@ interface MemberRun extends AutoCloseable {
 	}
 
 	/**
-	 * A member without others. It has started when it serves. ZooKeeper itself ends this
-	 * run after a write error.
+	 * Runs a standalone member, which counts as started once it serves clients. ZooKeeper
+	 * itself terminates this run after a write error.
 	 */
 	final class Standalone extends ZooKeeperServerMain implements MemberRun {
 

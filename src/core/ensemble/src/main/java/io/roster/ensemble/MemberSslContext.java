@@ -8,13 +8,17 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the members of this JVM their keys and trusted certificates. Only public because
- * ZooKeeper makes an object for each connection of a client: use {@link MemberTls}.
+ * Supplies the current {@link SSLContext} for client connections to the members in this
+ * JVM. This class is public only because ZooKeeper instantiates it for each client
+ * connection; use {@link MemberTls} instead.
  */
 public final class MemberSslContext implements Supplier<SSLContext> {
 
 	private static volatile @Nullable Supplier<SSLContext> contexts;
 
+	/**
+	 * Sets the source of SSL contexts for all members in this JVM.
+	 */
 	static void use(Supplier<SSLContext> newContexts) {
 		contexts = newContexts;
 	}
@@ -29,7 +33,8 @@ public final class MemberSslContext implements Supplier<SSLContext> {
 	}
 
 	/**
-	 * The same for the connections between members. ZooKeeper asks once for each member.
+	 * Supplies the {@link SSLContext} for connections between members. ZooKeeper calls
+	 * this supplier once per member.
 	 */
 	public static final class OfPeers implements Supplier<SSLContext> {
 

@@ -3,8 +3,7 @@ package io.roster.ensemble;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that could not start. The message is one sentence that says what is wrong and
- * what to do about it.
+ * Thrown when a member cannot start. The message describes the problem and its remedy.
  */
 public final class MemberStartException extends RuntimeException {
 
@@ -18,32 +17,47 @@ public final class MemberStartException extends RuntimeException {
 	}
 
 	/**
-	 * What kind of thing is wrong.
+	 * Returns the category of the failure.
 	 * @return the reason
 	 */
 	public Reason reason() {
 		return this.reason;
 	}
 
-	/** What keeps a member from starting. */
+	/**
+	 * The reasons why a member can fail to start.
+	 */
 	public enum Reason {
 
-		/** Another living member works on the data directory. */
+		/**
+		 * Another running member uses the data directory.
+		 */
 		DATA_DIRECTORY_IN_USE,
 
-		/** The data directory cannot be made, read or written. */
+		/**
+		 * The data directory cannot be created, read or written.
+		 */
 		DATA_DIRECTORY_NOT_WRITABLE,
 
-		/** The file {@code myid} names another member than the configuration. */
+		/**
+		 * The id in the {@code myid} file differs from the configured id.
+		 */
 		WRONG_ID,
 
-		/** Something else listens on one of the member's ports. */
+		/**
+		 * One of the member's ports is already in use.
+		 */
 		PORT_IN_USE,
 
-		/** The member's address cannot be listened on: unknown, or of another host. */
+		/**
+		 * The member cannot bind its address, for example because the address is unknown
+		 * or belongs to another host.
+		 */
 		ADDRESS_UNUSABLE,
 
-		/** ZooKeeper refused the configuration or the data; the cause says why. */
+		/**
+		 * ZooKeeper rejected the configuration or the data. See the cause for details.
+		 */
 		REFUSED,
 
 		/** The data belongs to another ensemble than the configured one. */

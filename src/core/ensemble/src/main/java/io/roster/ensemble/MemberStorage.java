@@ -9,19 +9,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a member keeps its data, and how much of it.
+ * The data directories and retention settings of a member.
  * <p>
- * ZooKeeper itself never deletes an old snapshot or transaction log unless it is told to:
- * its {@code autopurge.purgeInterval} is 0, and a member that nobody tends fills its
- * disk. Here it purges every hour unless told otherwise.
+ * By default, ZooKeeper never deletes old snapshots or transaction logs
+ * ({@code autopurge.purgeInterval} is 0), so an unattended member eventually fills its
+ * disk. Roster's default is to purge every hour.
  *
- * @param dataDir the snapshots, {@code myid} and, where they have no directory of their
- * own, the transaction logs
- * @param dataLogDir the transaction logs; a disk of its own makes writes faster; the
- * {@code dataDir} by default
- * @param snapRetainCount how many snapshots, with the logs after them, are kept; at least
- * 3, which is ZooKeeper's own minimum
- * @param purgeIntervalHours hours from one purge to the next; 0 switches it off
+ * @param dataDir the directory for snapshots and {@code myid}
+ * @param dataLogDir the directory for transaction logs, by default {@code dataDir}. A
+ * dedicated disk makes writes faster
+ * @param snapRetainCount the number of snapshots to keep, along with the logs that follow
+ * them; at least 3, which is ZooKeeper's own minimum
+ * @param purgeIntervalHours the hours between purges, or 0 to disable purging
  */
 public record MemberStorage(Path dataDir, Path dataLogDir, int snapRetainCount, int purgeIntervalHours) {
 
@@ -50,9 +49,10 @@ public record MemberStorage(Path dataDir, Path dataLogDir, int snapRetainCount, 
 	}
 
 	/**
-	 * Everything in one directory, three snapshots kept, purged every hour.
-	 * @param dataDir the directory; it is made when the member starts
-	 * @return the storage
+	 * Creates settings that store everything in one directory, keep three snapshots, and
+	 * purge every hour.
+	 * @param dataDir the directory, which is created when the member starts
+	 * @return the storage settings
 	 */
 	public static MemberStorage in(Path dataDir) {
 		return new MemberStorage(dataDir, dataDir, DEFAULT_SNAP_RETAIN_COUNT, DEFAULT_PURGE_INTERVAL_HOURS);

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Runs the member of a server without an operator. The supervisor starts the member when
- * its disk has room and the other members have admitted it. After a failure, it starts
- * the member again, with growing pauses. While the member does not run, its client port
- * answers {@code srvr} with the reason.
+ * Keeps a server's ZooKeeper member running without operator intervention. The supervisor
+ * starts the member once there is free disk space and the member has been admitted to the
+ * ensemble. After a failure, it restarts the member with exponential backoff. While the
+ * member is not running, its client port responds to {@code srvr} with the reason.
  * <p>
- * The snapshots and the transaction logs must be in the same directory. Safe for use by
- * several threads.
+ * The snapshots and the transaction logs must be in the same directory. This class is
+ * thread-safe.
  */
 public final class MemberSupervisor implements AutoCloseable {
 
@@ -36,7 +36,10 @@ public final class MemberSupervisor implements AutoCloseable {
 
 	private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-	/** Also the time that a member must run before the pauses begin anew. */
+	/**
+	 * The maximum delay before a restart. The backoff is reset once the member has run
+	 * for this long.
+	 */
 	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
 	/** An ordinary wait for the other members is logged only if it lasts this long. */
@@ -97,11 +100,12 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Begins the supervision. A member without others runs when this method returns,
-	 * unless its disk is full. A member of several starts later, when it is admitted.
-	 * @throws MemberStartException if the configuration, the ports or the data keep the
-	 * member from starting; the supervisor is then closed
-	 * @throws IllegalStateException if the supervisor was started or closed before
+	 * Starts the supervision. If no other members are configured, the member is running
+	 * when this method returns, unless its disk is full. Otherwise the member starts once
+	 * it is admitted.
+	 * @throws MemberStartException if the configuration, the ports or the data prevent
+	 * the start, in which case the supervisor is closed
+	 * @throws IllegalStateException if the supervisor has already been started or closed
 	 */
 	public synchronized void start() {
 		if (this.state != State.NEW) {
@@ -127,6 +131,11 @@ public final class MemberSupervisor implements AutoCloseable {
 		return Optional.ofNullable(this.problem);
 	}
 
+	/**
+	 * Performs one periodic check: monitors a running member, starts a waiting member
+	 * that has been admitted, or retries a stopped member after its restart delay. An
+	 * exception stops the member until the next retry.
+	 */
 	private synchronized void check() {
 		try {
 			switch (this.state) {
@@ -142,8 +151,8 @@ public final class MemberSupervisor implements AutoCloseable {
 			}
 		}
 		catch (IOException | RuntimeException ex) {
-			// Anybody can read the problem at the client port, and a message may have
-			// secrets.
+			// Publish only a generic problem: anyone can read it on the client port, and
+			// the exception's message may contain secrets.
 			if (!COULD_NOT_START.equals(this.loggedProblem)) {
 				log.error(explain(ex).getMessage(), ex);
 			}
@@ -151,6 +160,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Begins the admission and starts the member if it is admitted. If the disk is full,
+	 * purges old snapshots first, and postpones the start if that does not help.
+	 */
 	private void tryToStart() throws IOException {
 		if (isDiskFull()) {
 			this.config.storage().purge();
@@ -164,6 +177,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		startIfAdmitted();
 	}
 
+	/**
+	 * Starts the member, with or without a vote, if it is admitted. Otherwise publishes
+	 * the reason for the wait, and logs it if the wait is unusually long.
+	 */
 	private void startIfAdmitted() throws IOException {
 		Admission admission = this.gate.decide();
 		if (admission instanceof Admission.Wait wait) {
@@ -187,6 +204,12 @@ public final class MemberSupervisor implements AutoCloseable {
 		changeTo(State.RUNNING);
 	}
 
+	/**
+	 * Checks the running member, updates its greeting, and resets the backoff after a
+	 * stable period. Stops the member for a later retry if ZooKeeper has failed, or if
+	 * the disk is full while the member is outside a quorum. Repeats the admission if a
+	 * member without a vote cannot find its leader.
+	 */
 	private void checkRunningMember() throws IOException {
 		if (hasLasted(LONGEST_PAUSE)) {
 			this.pause = Duration.ZERO;
@@ -213,6 +236,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stops the member, sets the delay before the next start, and logs and publishes the
+	 * problem.
+	 */
 	private void stopAfter(String problem) {
 		this.gate.leave();
 		this.member.stop();
@@ -228,6 +255,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns twice the given delay, up to the maximum, or the initial delay if the given
+	 * delay is zero.
+	 */
 	private static Duration longer(Duration pause) {
 		if (pause.isZero()) {
 			return FIRST_PAUSE;
@@ -265,6 +296,10 @@ public final class MemberSupervisor implements AutoCloseable {
 				failure);
 	}
 
+	/**
+	 * Stores the problem and reports it on the client port, opening a
+	 * {@link WaitingNotice} if necessary.
+	 */
 	private void show(String problem) throws IOException {
 		this.problem = problem;
 		if (this.notice == null) {
@@ -280,6 +315,9 @@ public final class MemberSupervisor implements AutoCloseable {
 		return new WaitingNotice.Tls(tls.contexts(), tls.mode() == MemberTls.Mode.REQUIRED, tls.clientCertificates());
 	}
 
+	/**
+	 * Logs the problem unless it is the most recently logged one.
+	 */
 	private void logOnce(Level level, String problem) {
 		if (!problem.equals(this.loggedProblem)) {
 			this.loggedProblem = problem;
@@ -299,6 +337,9 @@ public final class MemberSupervisor implements AutoCloseable {
 		this.since = this.ticker.getAsLong();
 	}
 
+	/**
+	 * Returns whether the current state has lasted for at least the given time.
+	 */
 	private boolean hasLasted(Duration time) {
 		return this.ticker.getAsLong() - this.since >= time.toNanos();
 	}

@@ -3,18 +3,23 @@ package io.roster.ensemble;
 import java.time.Duration;
 
 /**
- * The times of a member. All members of an ensemble must have the same.
+ * The timing settings of a member, which must be identical across an ensemble.
  *
- * @param tickTime the unit of the other ones: heartbeats, and how exactly sessions expire
- * @param initLimit ticks that a follower has for connecting to the leader and catching up
- * @param syncLimit ticks that a follower may lag behind before it is dropped
- * @param minSessionTimeout the shortest session that a client can get
- * @param maxSessionTimeout the longest session that a client can get
+ * @param tickTime the basic time unit, which determines the heartbeats and the precision
+ * of session expiry
+ * @param initLimit the number of ticks that a follower may take to connect to the leader
+ * and catch up
+ * @param syncLimit the number of ticks that a follower may lag behind before it is
+ * dropped
+ * @param minSessionTimeout the shortest session timeout that a client can negotiate
+ * @param maxSessionTimeout the longest session timeout that a client can negotiate
  */
 public record MemberTiming(Duration tickTime, int initLimit, int syncLimit, Duration minSessionTimeout,
 		Duration maxSessionTimeout) {
 
-	/** The tutorial's, which are those of ZooKeeper's sample configuration. */
+	/**
+	 * The default settings, taken from ZooKeeper's sample configuration.
+	 */
 	public static final MemberTiming DEFAULTS = ofTicks(Duration.ofSeconds(2), 10, 5);
 
 	public MemberTiming {
@@ -35,11 +40,11 @@ public record MemberTiming(Duration tickTime, int initLimit, int syncLimit, Dura
 	}
 
 	/**
-	 * Sessions of 2 to 20 ticks, ZooKeeper's own rule.
+	 * Creates settings with ZooKeeper's default range of session timeouts, 2 to 20 ticks.
 	 * @param tickTime the length of a tick
-	 * @param initLimit in ticks
-	 * @param syncLimit in ticks
-	 * @return the times
+	 * @param initLimit the limit for connecting and catching up, in ticks
+	 * @param syncLimit the limit for lagging behind, in ticks
+	 * @return the timing settings
 	 */
 	public static MemberTiming ofTicks(Duration tickTime, int initLimit, int syncLimit) {
 		return new MemberTiming(tickTime, initLimit, syncLimit, tickTime.multipliedBy(2), tickTime.multipliedBy(20));

@@ -13,19 +13,17 @@ import org.apache.zookeeper.server.NettyServerCnxnFactory;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
 
 /**
- * Encrypts the connections of clients to a member, and of the members to each other. Each
- * port stays the same. All members of one JVM share these settings, because ZooKeeper
- * keeps them in system properties.
+ * The TLS settings for client connections and for connections between members. Enabling
+ * TLS does not change any port number. All members in a JVM share these settings, because
+ * ZooKeeper stores them in system properties.
  * <p>
- * Members show their certificates to each other, so each needs a key, and trusts the
- * certificates of the others. A client need not show a certificate unless
- * {@code clientCertificates} says so.
+ * Members present certificates to each other, so each member needs a key and must trust
+ * the certificates of the others.
  *
- * @param contexts gives the keys and the trusted certificates. It is asked for each new
- * connection, and so may return newer ones
- * @param mode which connections have to be encrypted
- * @param clientCertificates whether a client must show a certificate that the member
- * trusts
+ * @param contexts supplies the keys and trusted certificates. Called for each new
+ * connection, so that certificates can be renewed
+ * @param mode which connections must be encrypted
+ * @param clientCertificates whether clients must present a trusted certificate
  */
 public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean clientCertificates) {
 
@@ -38,11 +36,16 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 		Objects.requireNonNull(mode);
 	}
 
-	/** The configuration of a member, for ZooKeeper alone. */
+	/**
+	 * Registers the SSL contexts and the authentication provider for the whole JVM, and
+	 * returns the member's properties with the TLS settings added. The result is meant
+	 * only for ZooKeeper.
+	 */
 	Properties applyTo(MemberConfig config) {
 		MemberSslContext.use(this.contexts);
 		System.setProperty(PROVIDER, MemberCertificates.class.getName());
-		// A member that has started before in this JVM has read the others.
+		// Register explicitly, because a member that started earlier in this JVM has
+		// already loaded the providers.
 		ProviderRegistry.addOrUpdateProvider(PROVIDER);
 		Properties properties = config.toProperties();
 		properties.setProperty("serverCnxnFactory", NettyServerCnxnFactory.class.getName());
@@ -50,7 +53,8 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 			set(properties, clients.getSslContextSupplierClassProperty(), MemberSslContext.class.getName());
 			set(properties, clients.getSslClientAuthProperty(), this.clientCertificates ? "need" : "want");
 			set(properties, members.getSslContextSupplierClassProperty(), MemberSslContext.OfPeers.class.getName());
-			// A connecting member shows its address, but certificates name hosts.
+			// A connecting member is known only by its IP address, but certificates
+			// contain host names.
 			set(properties, members.getSslClientHostnameVerificationEnabledProperty(), "false");
 		}
 		boolean onlyTls = this.mode == Mode.REQUIRED;
@@ -66,11 +70,18 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 		return properties;
 	}
 
-	/** ZooKeeper makes a system property of each parameter that it does not know. */
+	/**
+	 * Adds the {@code zoo.cfg} parameter that corresponds to a system property, by
+	 * removing the {@code zookeeper.} prefix. ZooKeeper turns unknown parameters back
+	 * into system properties.
+	 */
 	private static void set(Properties properties, String systemProperty, String value) {
 		properties.setProperty(systemProperty.substring(SYSTEM_PREFIX.length()), value);
 	}
 
+	/**
+	 * Changes the properties so that the client port accepts only TLS connections.
+	 */
 	private static void closePlainPort(MemberConfig config, Properties properties) {
 		properties.remove("clientPort");
 		properties.remove("clientPortAddress");
@@ -85,9 +96,9 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 	}
 
 	/**
-	 * Which connections have to be encrypted. To encrypt an ensemble that runs, restart
+	 * The extent to which TLS is enforced. To enable TLS on a running ensemble, restart
 	 * its members one by one with {@link #OFFERED}, then with {@link #PREFERRED}, and
-	 * with {@link #REQUIRED} when all clients use TLS.
+	 * finally with {@link #REQUIRED} once all clients use TLS.
 	 */
 	public enum Mode {
 

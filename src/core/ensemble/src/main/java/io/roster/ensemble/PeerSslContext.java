@@ -21,10 +21,10 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys and trusted certificates for the connections between members. ZooKeeper keeps
- * one {@code SSLContext} for them as long as a member runs. This one uses the newest
- * certificates for each connection. A member that connects to another one also checks
- * that the certificate names the host.
+ * The {@link SSLContext} for connections between members. ZooKeeper keeps a single
+ * context for as long as a member runs, so this implementation delegates to the latest
+ * context for each connection, which picks up renewed certificates. Outgoing connections
+ * also verify the host name of the other member.
  */
 final class PeerSslContext extends SSLContext {
 
@@ -91,7 +91,11 @@ final class PeerSslContext extends SSLContext {
 				return Newest.this.newest.get().getSocketFactory();
 			}
 
-			/** For a connection to another member. All others are accepted ones. */
+			/**
+			 * Creates an unconnected socket with host name verification. ZooKeeper uses
+			 * this method for outgoing connections to other members, and the other
+			 * overloads only for accepted connections.
+			 */
 			@Override
 			public Socket createSocket() throws IOException {
 				SSLSocket socket = (SSLSocket) factory().createSocket();

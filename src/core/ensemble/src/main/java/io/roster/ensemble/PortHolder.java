@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import io.roster.ensemble.status.MemberAddress;
 
 /**
- * The process that listens on a TCP port, where the system tells: on Linux, by
- * {@code /proc}, and only for processes that this user may look at.
+ * The process that listens on a TCP port. The lookup reads {@code /proc}, so it works
+ * only on Linux and only for processes that the current user may inspect.
  *
  * @param pid the process id
- * @param command its command line, shortened; empty where it cannot be read
+ * @param command the abbreviated command line, or an empty string if it cannot be read
  */
 public record PortHolder(long pid, String command) {
 
@@ -30,16 +30,18 @@ public record PortHolder(long pid, String command) {
 	private static final int MAX_COMMAND = 160;
 
 	/**
-	 * Columns of /proc/net/tcp: number, local address:port, remote, state, ..., inode.
+	 * Matches a listening socket in {@code /proc/net/tcp} and captures its port and
+	 * inode. The columns are: number, local address:port, remote address:port, state,
+	 * ..., inode.
 	 */
 	private static final Pattern LISTENING = Pattern
 		.compile("\\s*\\d+: [0-9A-F]+:([0-9A-F]{4}) [0-9A-F]+:[0-9A-F]{4} 0A (?:\\S+\\s+){5}(\\d+) .*");
 
 	/**
-	 * Finds who listens on a port, on any address of this host. Reads files, so it
-	 * blocks.
+	 * Finds the process that listens on a port, on any address of this host. Performs
+	 * blocking file I/O.
 	 * @param port the port
-	 * @return the process, or empty where nobody listens or the system does not tell
+	 * @return the process, or empty if there is none or it cannot be determined
 	 */
 	public static Optional<PortHolder> of(int port) {
 		Set<String> sockets = new HashSet<>();
@@ -56,9 +58,9 @@ public record PortHolder(long pid, String command) {
 	}
 
 	/**
-	 * Tries to listen on a loopback port.
+	 * Checks whether a loopback port is free by briefly binding it.
 	 * @param port the port
-	 * @return whether the port is free now
+	 * @return whether the port is currently free
 	 */
 	public static boolean isFree(int port) {
 		try (ServerSocket socket = new ServerSocket()) {
@@ -78,6 +80,10 @@ public record PortHolder(long pid, String command) {
 			.map((process) -> new PortHolder(process.pid(), command(process)));
 	}
 
+	/**
+	 * Returns whether the process has a file descriptor for any of the sockets, or
+	 * {@code false} if the process cannot be inspected.
+	 */
 	private static boolean holds(ProcessHandle process, Set<String> sockets) {
 		try (Stream<Path> files = Files.list(PROC.resolve(process.pid() + "/fd"))) {
 			return files.map(PortHolder::target).anyMatch(sockets::contains);
@@ -88,16 +94,22 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
+	/**
+	 * Returns the target of a symbolic link, or an empty string if it cannot be read.
+	 */
 	private static String target(Path file) {
 		try {
 			return Files.readSymbolicLink(file).toString();
 		}
 		catch (IOException ex) {
-			// Closed since it was listed.
+			// The file descriptor was closed after it was listed.
 			return "";
 		}
 	}
 
+	/**
+	 * Returns the lines of a file, or no lines if it cannot be read.
+	 */
 	private static Iterable<String> readLines(Path file) {
 		try {
 			return Files.readAllLines(file, StandardCharsets.US_ASCII);
@@ -114,8 +126,8 @@ public record PortHolder(long pid, String command) {
 	}
 
 	/**
-	 * The process in words.
-	 * @return such as {@code pid 4711 (java -jar x.jar)}
+	 * Describes the process for use in messages.
+	 * @return a description such as {@code pid 4711 (java -jar x.jar)}
 	 */
 	@Override
 	public String toString() {

@@ -1,7 +1,8 @@
 package io.roster.ensemble;
 
 /**
- * There was no quorum in time. The message says which members are missing and why.
+ * Thrown when a wait for a quorum times out. The message describes which members are
+ * missing and why.
  */
 public final class QuorumTimeoutException extends RuntimeException {
 

@@ -12,28 +12,33 @@ import io.roster.ensemble.status.MemberAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for a quorum by asking the members. Each look is bounded, so the whole wait ends
- * at most one look after its bound.
+ * Waits for a quorum by polling the members. Each poll has its own timeout, so the wait
+ * exceeds the overall timeout by at most one poll.
  *
- * @param members the members to ask
- * @param serving the member that must serve clients too, or null if any majority will do
- * @param tls how to ask members that require TLS; null for others
+ * @param members the client addresses of the members to poll
+ * @param serving a member that must be serving clients, or {@code null} if any majority
+ * is sufficient
+ * @param tls the SSL context supplier if the members require TLS, otherwise {@code null}
  */
 record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, @Nullable Supplier<SSLContext> tls) {
 
 	private static final Duration LOOK = Duration.ofSeconds(1);
 
-	/** A busy machine needs its time for many handshakes. */
+	/**
+	 * The poll timeout with TLS, which allows for many handshakes on a busy machine.
+	 */
 	private static final Duration LOOK_BY_TLS = Duration.ofSeconds(15);
 
 	private static final Duration PAUSE = Duration.ofMillis(25);
 
 	/**
-	 * The wait of one member: for its ensemble and for itself.
-	 * @param config the member
-	 * @param self where it is asked
-	 * @param tls how to ask it if it requires TLS, or null
-	 * @return the wait
+	 * Creates a wait that ends when the member's ensemble has a quorum and the member
+	 * itself serves clients.
+	 * @param config the member's configuration
+	 * @param self the client address at which to poll the member
+	 * @param tls the SSL context supplier if the member requires TLS, otherwise
+	 * {@code null}
+	 * @return the new instance
 	 */
 	static QuorumWait of(MemberConfig config, MemberAddress self, @Nullable Supplier<SSLContext> tls) {
 		List<MemberAddress> members = new ArrayList<>();
@@ -46,6 +51,10 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 		return new QuorumWait(members.isEmpty() ? List.of(self) : members, self, tls);
 	}
 
+	/**
+	 * Blocks until there is a quorum and the required member, if any, serves clients.
+	 * @throws QuorumTimeoutException if the wait times out
+	 */
 	void await(Duration bound) throws InterruptedException {
 		long deadline = System.nanoTime() + bound.toNanos();
 		for (EnsembleStatus status = look(); !isReached(status); status = look()) {
@@ -62,6 +71,9 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 		return EnsembleStatus.of(this.members, List.of(), (this.tls != null) ? LOOK_BY_TLS : LOOK, this.tls);
 	}
 
+	/**
+	 * Returns whether there is a quorum and the required member, if any, serves clients.
+	 */
 	private boolean isReached(EnsembleStatus status) {
 		return status.quorum() && (this.serving == null || status.members()
 			.stream()

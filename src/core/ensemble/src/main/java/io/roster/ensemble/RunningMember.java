@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a member: the thread that ZooKeeper's main class works on, the purge of old
- * snapshots beside it, and the lock on the data directory, which it gives back at the
- * end.
+ * The resources of a member from one start to the next stop: the thread that runs
+ * ZooKeeper's main class, the timer that purges old snapshots, and the lock on the data
+ * directory.
  */
 final class RunningMember {
 
@@ -30,7 +30,10 @@ final class RunningMember {
 
 	private final CompletableFuture<Void> started = new CompletableFuture<>();
 
-	/** False if the run has outlasted its stop. */
+	/**
+	 * Completes with {@code true} when the run ends, or with {@code false} if
+	 * {@link #stop} times out first.
+	 */
 	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
 	private final int id;
@@ -64,8 +67,9 @@ final class RunningMember {
 	}
 
 	/**
-	 * Starts, and blocks until ZooKeeper says that it has, or why not.
-	 * @throws java.util.concurrent.CompletionException with ZooKeeper's reason
+	 * Schedules the purges, starts the member's thread, and blocks until ZooKeeper has
+	 * started or failed.
+	 * @throws java.util.concurrent.CompletionException if ZooKeeper fails to start
 	 */
 	void start() {
 		all.add(this);
@@ -81,6 +85,10 @@ final class RunningMember {
 		this.started.join();
 	}
 
+	/**
+	 * Runs ZooKeeper on the member's thread until it terminates. A failure during startup
+	 * is passed to the caller of {@link #start}, and a later failure is logged.
+	 */
 	private void work() {
 		try {
 			this.run.run();
@@ -100,6 +108,9 @@ final class RunningMember {
 		}
 	}
 
+	/**
+	 * Records and logs a write error, and shuts down ZooKeeper asynchronously.
+	 */
 	private void endAfter(IOException writeError) {
 		this.writeError = writeError;
 		log.error("Member {} ends, because it could not write to {}: {}", this.id, this.storage.dataLogDir(),
@@ -120,6 +131,9 @@ final class RunningMember {
 		return this.run.inQuorum();
 	}
 
+	/**
+	 * Returns whether the member is looking for a leader.
+	 */
 	boolean isLooking() {
 		return this.run.isLooking();
 	}
@@ -130,7 +144,8 @@ final class RunningMember {
 
 	/**
 	 * Blocks until the run has ended.
-	 * @return whether that was by {@link #stop}
+	 * @return {@code true} if {@link #stop} was called, or {@code false} if ZooKeeper
+	 * failed
 	 */
 	boolean awaitEnd() throws InterruptedException {
 		this.thread.join();
@@ -138,8 +153,9 @@ final class RunningMember {
 	}
 
 	/**
-	 * Ends the run; blocks until it has ended and gives the directory back. Not cut short
-	 * by an interrupt, because the next run on the data starts after it.
+	 * Stops ZooKeeper and the purges, waits up to 20 seconds for the run to end, and
+	 * unlocks the data directory. The wait is uninterruptible, because another run may
+	 * use the data as soon as this method returns.
 	 */
 	void stop() {
 		this.stopping = true;
@@ -152,8 +168,9 @@ final class RunningMember {
 	}
 
 	/**
-	 * ZooKeeper wants the process to end, since a member is not fit to go on. It does not
-	 * say which one, so it is ended here where there is only one.
+	 * Handles ZooKeeper's request to exit the process after a fatal error, by logging it
+	 * instead. The request does not identify the affected member, so a member is shut
+	 * down only if it is the only one running in this JVM.
 	 * @param code ZooKeeper's exit code
 	 */
 	static void exitRequested(int code) {

@@ -7,19 +7,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election as it was noticed from outside. That the winner leads in the epoch is
- * known, because it says so itself; what the candidates stood with is inferred from what
- * they had said last before.
+ * An election that was detected by polling the members. The winner and the epoch are
+ * certain, because the leader reports them. The candidates' epochs and zxids are inferred
+ * from their last reports before the election.
  *
- * @param epoch the epoch that began with it
- * @param at when it was noticed
- * @param winner the id of the member that leads in the epoch
- * @param voters how many members have a vote
- * @param before who led before, as far as it was seen
- * @param candidates who took part, as far as it can be seen, by id
- * @param explained whether the rule of {@link ElectionRules}, applied to the candidates
- * as they are here, makes the winner win
- * @param why the sentence that explains it, or says why it cannot be explained
+ * @param epoch the epoch that began with the election
+ * @param at the time at which the election was detected
+ * @param winner the id of the new leader
+ * @param voters the number of voting members
+ * @param before the last leader that was observed before the election
+ * @param candidates the members that probably took part, ordered by id
+ * @param explained whether applying the {@link ElectionRules} to these candidates yields
+ * the actual winner
+ * @param why a sentence that explains the result, or why the result cannot be explained
  */
 public record SeenElection(long epoch, Instant at, int winner, int voters, Before before, List<Stand> candidates,
 		boolean explained, String why) {
@@ -29,25 +29,29 @@ public record SeenElection(long epoch, Instant at, int winner, int voters, Befor
 	}
 
 	/**
-	 * Who led before.
+	 * A leader and the epoch in which it led.
 	 *
-	 * @param epoch in which epoch
+	 * @param epoch the epoch
 	 * @param leader the leader's id
 	 */
 	public record Before(long epoch, int leader) {
 	}
 
 	/**
-	 * What a member stood with, by what it had said last; {@code null} where it had not
-	 * been heard.
+	 * The last state that a candidate reported before the election. All components except
+	 * the id are {@code null} if no report was received.
 	 *
-	 * @param id its id
-	 * @param epoch the epoch that it served in
-	 * @param zxid its last transaction
-	 * @param surveyedAt when it said so
+	 * @param id the member's id
+	 * @param epoch the epoch in which the member served
+	 * @param zxid the id of the member's last transaction
+	 * @param surveyedAt the time of the report
 	 */
 	public record Stand(int id, @Nullable Long epoch, @Nullable Long zxid, @Nullable Instant surveyedAt) {
 
+		/**
+		 * Converts this state to a candidate, or returns empty if the epoch or the zxid
+		 * is unknown.
+		 */
 		Optional<ElectionRules.Candidate> candidate() {
 			return (this.epoch != null && this.zxid != null)
 					? Optional.of(new ElectionRules.Candidate(this.id, this.epoch, this.zxid)) : Optional.empty();

@@ -14,15 +14,19 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Ends a session from outside: joins it with the password that ZooKeeper derives from its
- * id, and closes it. Its owner finds it expired when it connects again.
+ * Terminates another client's session by connecting to it, with the password that
+ * ZooKeeper derives from the session id, and then closing it. The original client finds
+ * the session expired when it reconnects.
  * <p>
- * Only {@link LocalEnsemble} uses this, for tests. It cannot affect safety, because it
- * acts as an ordinary client.
+ * Only {@link LocalEnsemble} uses this class, for tests. It acts as an ordinary client
+ * and so cannot affect safety.
  */
 final class SessionCloser {
 
-	/** ZooKeeperServer.superSecret, from which generatePasswd(sessionId) is seeded. */
+	/**
+	 * The value of {@code ZooKeeperServer.superSecret}, which seeds
+	 * {@code generatePasswd(sessionId)}.
+	 */
 	private static final long SECRET = 0xB3415C00L;
 
 	private static final int PASSWORD_BYTES = 16;
@@ -51,6 +55,9 @@ final class SessionCloser {
 		}
 	}
 
+	/**
+	 * Completes the future if the event reports a connected or an expired session.
+	 */
 	private static void onEvent(WatchedEvent event, CompletableFuture<KeeperState> connected) {
 		if (event.getState() == KeeperState.SyncConnected || event.getState() == KeeperState.Expired) {
 			connected.complete(event.getState());

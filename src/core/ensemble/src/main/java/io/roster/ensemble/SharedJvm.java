@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What all members of one JVM share, because ZooKeeper keeps it in system properties and
- * static fields: who may end the process, the size of a request, how a configuration is
- * read.
+ * Manages the settings that all members in a JVM share, because ZooKeeper stores them in
+ * system properties and static fields. These include the handling of exit requests, the
+ * maximum request size, and the state of the configuration parser.
  * <p>
- * All these settings are documented by ZooKeeper, or are its hook for embedded servers.
- * None of them changes how the members agree on their data.
+ * Each setting is either documented by ZooKeeper or is its hook for embedded servers.
+ * None of them affects the consensus protocol.
  */
 final class SharedJvm {
 
@@ -36,7 +36,8 @@ final class SharedJvm {
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
 
 	static {
-		// Its default ends the JVM, and with it the application around the member.
+		// The default procedure exits the JVM, including the application that embeds the
+		// member.
 		ServiceUtils.setSystemExitProcedure(RunningMember::exitRequested);
 		raiseJuteMaxbuffer();
 		Properties system = System.getProperties();
@@ -56,9 +57,10 @@ final class SharedJvm {
 	}
 
 	/**
-	 * Opens the files of a member. With {@code zookeeper.db.autocreate=false}, an empty
-	 * member does not vote. ZooKeeper reads this property while it opens the files, so it
-	 * is set only for that moment.
+	 * Opens a member's transaction log. For a member that has lost its data, sets
+	 * {@code zookeeper.db.autocreate=false}, which prevents an empty member from voting.
+	 * ZooKeeper reads this system property while it opens the files, so the previous
+	 * value is restored afterwards.
 	 */
 	static synchronized GuardedTransactionLog openLog(QuorumPeerConfig config, boolean hasLostData,
 			Consumer<IOException> onWriteError) throws IOException {
@@ -80,10 +82,10 @@ final class SharedJvm {
 	}
 
 	/**
-	 * Reads a configuration as ZooKeeper does. One at a time: {@code standaloneEnabled}
-	 * goes by a static field from where it is read to where it is used.
+	 * Parses a configuration with ZooKeeper's own parser. Synchronized because the parser
+	 * passes {@code standaloneEnabled} through a static field.
 	 * @param properties the content of a {@code zoo.cfg}
-	 * @return what ZooKeeper made of it
+	 * @return the parsed configuration
 	 */
 	static synchronized QuorumPeerConfig parse(Properties properties) throws IOException, ConfigException {
 		QuorumPeerConfig parsed = new QuorumPeerConfig();
@@ -92,13 +94,16 @@ final class SharedJvm {
 	}
 
 	/**
-	 * {@code jute.maxbuffer} has two readers. {@link BinaryInputArchive} reads the system
-	 * property once, when it is loaded: what a server accepts, from clients and from
-	 * other servers. Each client reads it when it is made: the largest answer that it
-	 * accepts. Only the first is raised here, by setting the property for the moment of
-	 * loading, so that a client in this JVM has the limit that it would have in any other
-	 * one, and a test of that limit tests what happens in production. A property that is
-	 * already set is left alone.
+	 * Raises the maximum request size of the servers in this JVM, unless
+	 * {@code jute.maxbuffer} is already set. Logs a warning if the limit can no longer be
+	 * changed.
+	 * <p>
+	 * The system property is read in two places. {@link BinaryInputArchive} reads it
+	 * once, when the class is loaded, to limit what a server accepts from clients and
+	 * other servers. Each client reads it on creation, to limit the size of responses.
+	 * This method sets the property only while the class is loaded. Clients thus keep the
+	 * limit that they would have in any other JVM, and tests of that limit reflect
+	 * production.
 	 */
 	private static void raiseJuteMaxbuffer() {
 		if (System.getProperty(JUTE_PROPERTY) != null) {

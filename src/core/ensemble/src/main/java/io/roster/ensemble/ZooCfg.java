@@ -16,17 +16,21 @@ import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form in which ZooKeeper keeps a member's parameters. What is read is removed, so
- * that the rest is what ZooKeeper alone knows.
+ * Converts between {@link MemberConfig} and ZooKeeper's {@code zoo.cfg} format. Each
+ * known parameter is consumed as it is read, and the remaining parameters are passed on
+ * to ZooKeeper unchanged.
  */
 final class ZooCfg {
 
-	/** Read once: each member that starts overwrites the property. */
+	/**
+	 * Additional four-letter commands that the user has enabled. The system property is
+	 * read only once, because each member overwrites it on startup.
+	 */
 	private static final String MORE_WORDS = System.getProperty("zookeeper.4lw.commands.whitelist", "");
 
 	/**
-	 * Sessions are unique only if the lowest eight bits of the ids differ
-	 * ({@code SessionTrackerImpl}).
+	 * The highest allowed member id. Session ids are unique only if the members' ids
+	 * differ in their lowest eight bits (see {@code SessionTrackerImpl}).
 	 */
 	private static final int HIGHEST_ID = 255;
 
@@ -37,6 +41,11 @@ final class ZooCfg {
 			.forEach((name) -> this.rest.put(name.strip(), properties.getProperty(name).strip()));
 	}
 
+	/**
+	 * Builds the configuration from the properties.
+	 * @param id the member's id, or {@code null} to read it from {@code myid} (or to use
+	 * 1 for a standalone member)
+	 */
 	MemberConfig read(@Nullable Integer id) {
 		if (this.rest.containsKey("dynamicConfigFile")) {
 			throw new IllegalArgumentException("dynamicConfigFile is not read here, but names "
@@ -47,7 +56,7 @@ final class ZooCfg {
 		List<ServerEntry> servers = servers();
 		int known = (id != null) ? id : servers.isEmpty() ? 1 : readId(storage.dataDir());
 		MemberAddress client = client(known, servers);
-		// Both follow from the server list, and write() says them again.
+		// Both parameters follow from the server list, and write() adds them again.
 		this.rest.remove("standaloneEnabled");
 		this.rest.remove("peerType");
 		return new MemberConfig(known, client, storage, timing, servers, this.rest);
@@ -74,6 +83,9 @@ final class ZooCfg {
 				millis("maxSessionTimeout", ticks.maxSessionTimeout()));
 	}
 
+	/**
+	 * Consumes the {@code server.N} parameters and returns their entries, sorted by id.
+	 */
 	private List<ServerEntry> servers() {
 		List<ServerEntry> servers = new ArrayList<>();
 		this.rest.forEach((name, value) -> {
@@ -90,6 +102,10 @@ final class ZooCfg {
 		return servers;
 	}
 
+	/**
+	 * Consumes {@code clientPortAddress} and {@code clientPort}. A missing value is taken
+	 * from the member's server entry, or else defaults to {@code 127.0.0.1:2181}.
+	 */
 	private MemberAddress client(int id, List<ServerEntry> servers) {
 		String host = this.rest.remove("clientPortAddress");
 		String port = this.rest.remove("clientPort");
@@ -132,11 +148,16 @@ final class ZooCfg {
 		}
 	}
 
+	/**
+	 * Converts a configuration to {@code zoo.cfg} properties. By default, these enable
+	 * Roster's four-letter commands and disable ZooKeeper's admin server.
+	 */
 	static Properties write(MemberConfig config) {
 		Properties properties = new Properties();
 		properties.setProperty("4lw.commands.whitelist",
 				MemberConfig.FOUR_LETTER_WORDS + (MORE_WORDS.isBlank() ? "" : "," + MORE_WORDS));
-		// It would listen on every interface and needs a Jetty that is not there.
+		// The admin server would listen on all interfaces, and needs Jetty, which is not
+		// on the class path.
 		properties.setProperty("admin.enableServer", "false");
 		config.other().forEach(properties::setProperty);
 		properties.setProperty("dataDir", config.storage().dataDir().toString());
@@ -150,7 +171,8 @@ final class ZooCfg {
 		properties.setProperty("syncLimit", String.valueOf(config.timing().syncLimit()));
 		properties.setProperty("minSessionTimeout", String.valueOf(config.timing().minSessionTimeout().toMillis()));
 		properties.setProperty("maxSessionTimeout", String.valueOf(config.timing().maxSessionTimeout().toMillis()));
-		// With one server line and true, ZooKeeper ignores the line and runs standalone.
+		// If standaloneEnabled is true, ZooKeeper ignores a single server entry and runs
+		// standalone.
 		properties.setProperty("standaloneEnabled", String.valueOf(!config.isDistributed()));
 		config.servers().forEach((server) -> properties.setProperty("server." + server.id(), server.value()));
 		ServerEntry self = config.self();

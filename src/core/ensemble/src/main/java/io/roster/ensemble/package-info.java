@@ -1,8 +1,9 @@
 /**
- * ZooKeeper members: real ones run inside this JVM for development and tests, the
- * parameters of a member, and the status of any ensemble. Clients of an ensemble do not
- * live here. Begin with {@code EmbeddedMember} and {@code LocalEnsemble}. A server runs
- * its member through {@code MemberSupervisor}.
+ * Support for configuring ZooKeeper members and running them inside this JVM. Client code
+ * is not part of this package. Begin with {@code EmbeddedMember}, and with
+ * {@code LocalEnsemble} for development and tests. A server runs its member through
+ * {@code MemberSupervisor}. The {@code status} subpackage queries the status of any
+ * ensemble.
  */
 @NullMarked
 package io.roster.ensemble;

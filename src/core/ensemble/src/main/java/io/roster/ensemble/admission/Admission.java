@@ -12,10 +12,11 @@ public sealed interface Admission {
 	}
 
 	/**
-	 * The member does not start yet.
+	 * The member must not start yet.
 	 *
 	 * @param reason the cause and the remedy, for the operator
-	 * @param needsOperator whether starting the other members will not end the wait
+	 * @param needsOperator whether an operator must intervene, because starting the other
+	 * members will not end the wait
 	 */
 	record Wait(String reason, boolean needsOperator) implements Admission {
 	}

@@ -10,15 +10,16 @@ import java.util.stream.Collectors;
 import io.roster.ensemble.status.ServerEntry;
 
 /**
- * The rules by which a member of several is admitted to its ensemble.
+ * The rules that decide when a member may join an ensemble of several members.
  * <ul>
- * <li>A member with data starts when a majority has data of the same installation. So
- * foreign data never takes part in an election.</li>
+ * <li>A member with data starts once a majority has data of the same installation, so
+ * that data of another installation never takes part in an election.</li>
  * <li>An empty member votes only if it is new. Otherwise it may have acknowledged writes
- * that it no longer has, and its vote could elect a leader that lacks them.</li>
+ * that it has since lost, and its vote could elect a leader that lacks them.</li>
  * <li>An empty member is new if all other members are empty, or if the first member
- * brings the data of a single machine. In the second case, only as many new members vote
- * as the first member needs, so that they are no majority without it.</li>
+ * contributes the data of a single-machine installation. In the second case, only as many
+ * new members vote as the first member needs for a majority, so that they cannot form a
+ * majority without it.</li>
  * </ul>
  */
 public final class AdmissionRules {
@@ -48,8 +49,9 @@ public final class AdmissionRules {
 	}
 
 	/**
-	 * Returns whether this member may bring the data of a single machine.
-	 * @return whether it is the first member with a vote
+	 * Returns whether this is the first voting member, which is the only member that may
+	 * contribute the data of a single-machine installation.
+	 * @return {@code true} for the first voting member
 	 */
 	public boolean isFirstMember() {
 		return position() == 0;
@@ -57,8 +59,8 @@ public final class AdmissionRules {
 
 	/**
 	 * Decides whether the member may start.
-	 * @param data what the member's directory holds
-	 * @param peers what the other members have reported
+	 * @param data a description of the member's data
+	 * @param peers the state that the other members have reported
 	 * @param isConfirmed whether the operator has allowed an empty member to vote
 	 * @return the decision
 	 */
@@ -71,6 +73,12 @@ public final class AdmissionRules {
 		};
 	}
 
+	/**
+	 * Decides for an empty member. The member joins without a vote if there is a leader,
+	 * and waits if there is ensemble data but no leader. If a peer has single-machine
+	 * data, {@link #whileGrowing} applies. Otherwise the member may vote once all other
+	 * voters have responded.
+	 */
 	private Admission withoutData(Peers peers) {
 		if (peers.haveLeader()) {
 			return new Admission.WithoutVote();
@@ -92,6 +100,11 @@ public final class AdmissionRules {
 				+ "have answered. " + advice(silent));
 	}
 
+	/**
+	 * Decides for an empty member while a single machine is expanded to an ensemble. The
+	 * member may vote if it belongs to the {@linkplain #firstMajority first majority},
+	 * and waits otherwise.
+	 */
 	private Admission whileGrowing() {
 		if (position() < this.majority) {
 			return new Admission.WithVote();
@@ -100,6 +113,10 @@ public final class AdmissionRules {
 			.formatted(names(firstMajority())));
 	}
 
+	/**
+	 * Decides for a member with single-machine data. The member is refused if an ensemble
+	 * already exists. Otherwise it waits until it forms a majority with new members.
+	 */
 	private Admission withDataOfSingleMachine(Peers peers) {
 		List<Integer> established = peers.established();
 		if (!established.isEmpty()) {
@@ -113,6 +130,11 @@ public final class AdmissionRules {
 		return waitFor("This member brings the data of a single machine, and has no majority yet. " + advice(needed));
 	}
 
+	/**
+	 * Decides for a member with ensemble data. The member may vote once a majority is new
+	 * or has data of the same installation. It is refused if another installation has the
+	 * majority, or is present while the peers have a leader. Otherwise it waits.
+	 */
 	private Admission withDataOfEnsemble(long installation, Peers peers) {
 		List<Integer> same = new ArrayList<>(peers.with(Content.NEW));
 		List<Integer> foreign = new ArrayList<>();
@@ -128,7 +150,8 @@ public final class AdmissionRules {
 			}
 		}
 		if (foreign.isEmpty()) {
-			// Nothing is known about their data, and a rolling upgrade must go on.
+			// Earlier releases do not report their data. Count them as matching, so that
+			// a rolling upgrade can proceed.
 			same.addAll(peers.earlierReleases());
 		}
 		if (same.size() >= this.majority) {
@@ -157,10 +180,17 @@ public final class AdmissionRules {
 		return reason.toString();
 	}
 
+	/**
+	 * Creates a decision to wait that needs no operator intervention.
+	 */
 	private static Admission waitFor(String reason) {
 		return new Admission.Wait(reason, false);
 	}
 
+	/**
+	 * Creates a decision to wait for an operator, with instructions for moving the wrong
+	 * data aside.
+	 */
 	private Admission refuse(String cause) {
 		return new Admission.Wait(
 				cause + " It does not join. If the other members have the right data, stop Roster "
@@ -169,10 +199,17 @@ public final class AdmissionRules {
 				true);
 	}
 
+	/**
+	 * Returns a sentence that asks the operator to start the given members or to check
+	 * the network settings.
+	 */
 	private String advice(List<Integer> missing) {
 		return "Start " + names(missing) + ", or check the names, the list of members and the firewall.";
 	}
 
+	/**
+	 * Returns the ids of the other voters from which there is no current greeting.
+	 */
 	private List<Integer> silentMembers(Peers peers) {
 		List<Integer> silent = new ArrayList<>(voterIds());
 		silent.remove(Integer.valueOf(this.memberId));
@@ -180,6 +217,9 @@ public final class AdmissionRules {
 		return silent;
 	}
 
+	/**
+	 * Returns the lowest voter ids, just enough of them to form a majority.
+	 */
 	private List<Integer> firstMajority() {
 		return voterIds().subList(0, this.majority);
 	}
@@ -188,15 +228,24 @@ public final class AdmissionRules {
 		return this.voters.stream().map(ServerEntry::id).toList();
 	}
 
+	/**
+	 * Returns whether this member is configured as a voter rather than an observer.
+	 */
 	private boolean hasVote() {
 		return voterIds().contains(this.memberId);
 	}
 
-	/** Returns the position among the voters, from 0. An observer comes last. */
+	/**
+	 * Returns this member's zero-based index among the voters, or the number of voters if
+	 * it is an observer.
+	 */
 	private int position() {
 		return hasVote() ? voterIds().indexOf(this.memberId) : this.voters.size();
 	}
 
+	/**
+	 * Formats the given voters for a message, each with its id and quorum address.
+	 */
 	private String names(Collection<Integer> ids) {
 		return this.voters.stream()
 			.filter((server) -> ids.contains(server.id()))

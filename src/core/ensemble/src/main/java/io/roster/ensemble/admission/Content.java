@@ -12,7 +12,9 @@ public enum Content {
 	/** The data of a member that has run without other members. */
 	SINGLE,
 
-	/** The data of a member of several. */
+	/**
+	 * The data of a member that has run in an ensemble of several members.
+	 */
 	ENSEMBLE
 
 }

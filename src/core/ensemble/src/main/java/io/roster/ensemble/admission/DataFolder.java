@@ -62,10 +62,11 @@ public final class DataFolder {
 	}
 
 	/**
-	 * Returns whether the data last ran in an ensemble of several members.
-	 * @return the answer. If an earlier release has left no list, an ensemble is assumed
-	 * to be the configured one
-	 * @throws IOException if the list cannot be read
+	 * Returns whether the data last ran in an ensemble of several members. Earlier
+	 * releases wrote no member list, so their data is assumed to belong to the configured
+	 * members if it has been through an election.
+	 * @return {@code true} if the data last ran with other members
+	 * @throws IOException if the member list cannot be read
 	 */
 	public boolean hasRunWithOthers() throws IOException {
 		if (Files.exists(membersFile())) {
@@ -93,8 +94,8 @@ public final class DataFolder {
 	}
 
 	/**
-	 * Loads the data as ZooKeeper would, and describes it.
-	 * @return what the folder holds
+	 * Loads the data as ZooKeeper would, and classifies it.
+	 * @return a description of the data
 	 * @throws IOException if the data is damaged
 	 */
 	public MemberData read() throws IOException {
@@ -110,6 +111,10 @@ public final class DataFolder {
 		}
 	}
 
+	/**
+	 * Loads the latest snapshot and the subsequent transactions into the given tree.
+	 * @return whether a snapshot or a transaction was found
+	 */
 	private boolean load(DataTree znodes) throws IOException {
 		Map<Long, Integer> sessions = new ConcurrentHashMap<>();
 		boolean hasSnapshot = new FileSnap(this.folder.toFile()).deserialize(znodes, sessions) != -1;
@@ -125,6 +130,10 @@ public final class DataFolder {
 		}
 	}
 
+	/**
+	 * Classifies the loaded data as single-member data, a new empty database, or ensemble
+	 * data.
+	 */
 	private MemberData describe(DataTree znodes) throws IOException {
 		long installation = this.marks.installationOf(znodes);
 		boolean isUsed = this.marks.isUsed(znodes);

@@ -17,22 +17,25 @@ import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges greetings with the other members, on the quorum ports.
+ * Exchanges {@linkplain Greeting greetings} (short status messages) with the other
+ * members over the quorum ports.
  * <p>
- * ZooKeeper listens on the quorum port only while the member leads. So a waiting member
- * can listen there, and firewalls need no further port. A member that runs ZooKeeper
- * cannot be asked, and therefore greets the others regularly without being asked.
+ * ZooKeeper listens on the quorum port only while the member is the leader. A member that
+ * waits for admission can therefore use that port, and no additional port has to be
+ * opened in firewalls. A member that runs ZooKeeper cannot receive greetings, so it sends
+ * its own periodically without being asked.
  * <p>
- * Greetings are neither encrypted nor authenticated. They contain no secret, and the
- * members still log in to each other before any data flows.
+ * Greetings are neither encrypted nor authenticated. They contain no secrets, and the
+ * members still authenticate each other before they exchange any data.
  */
 public final class Greeter implements AutoCloseable {
 
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
 	/**
-	 * How long a member that knows no leader sends nothing. Usually it finds the leader
-	 * in this time, and so does not disturb the leader's quorum port.
+	 * The delay before a member without a leader sends greetings. The member usually
+	 * finds the leader within this time, and so does not disturb the leader's quorum
+	 * port.
 	 */
 	private static final Duration QUIET_TIME = Duration.ofMillis(1500);
 
@@ -71,9 +74,10 @@ public final class Greeter implements AutoCloseable {
 	}
 
 	/**
-	 * Sets what this member reports from now on.
+	 * Sets the greeting that this member sends from now on. If the member has just
+	 * started or has just lost its leader, sending begins after a short delay.
 	 * @param greeting the greeting
-	 * @param leaderId the id of this member's leader, or {@code null} without a leader
+	 * @param leaderId the id of this member's leader, or {@code null} if there is none
 	 */
 	public synchronized void announce(Greeting greeting, @Nullable Integer leaderId) {
 		Own before = this.own;
@@ -94,7 +98,7 @@ public final class Greeter implements AutoCloseable {
 	}
 
 	/**
-	 * Begins to receive greetings.
+	 * Discards the known state of the other members and begins to listen for greetings.
 	 * @param address the quorum address of this member
 	 * @throws IOException if the port cannot be opened
 	 */
@@ -131,6 +135,10 @@ public final class Greeter implements AutoCloseable {
 		return new Peers(greetings, earlierReleases, earlierReleaseLeads);
 	}
 
+	/**
+	 * Reads an incoming greeting, replies with this member's greeting, and records the
+	 * sender's state.
+	 */
 	private void answer(Socket socket) throws IOException {
 		Optional<Greeting> greeting = PeerContact.read(socket);
 		Own current = this.own;
@@ -146,6 +154,12 @@ public final class Greeter implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Performs the periodic exchange with one peer, unless sending is suspended or
+	 * delayed. A running member greets every peer except its leader. A waiting member
+	 * greets a peer that is unknown or also waiting, and probes the peer if there is
+	 * still no greeting from it.
+	 */
 	private void contact(PeerContact contact) {
 		Own current = this.own;
 		if (current == null || this.ticker.getAsLong() - current.greetsFrom() < 0) {

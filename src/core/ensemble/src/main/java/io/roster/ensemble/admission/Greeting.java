@@ -20,9 +20,9 @@ public record Greeting(int memberId, Activity activity, Content content, long in
 		.compile("roster-member (\\d{1,3}) (WAITS|RUNS|LEADS) (NONE|NEW|SINGLE|ENSEMBLE) (-?\\d{1,18})(?: .*)?");
 
 	/**
-	 * Reads a greeting.
+	 * Parses a greeting.
 	 * @param line a line without its line break
-	 * @return the greeting, or nothing if the line is none
+	 * @return the greeting, or empty if the line is not a valid greeting
 	 */
 	static Optional<Greeting> parse(String line) {
 		Matcher words = LINE.matcher(line);

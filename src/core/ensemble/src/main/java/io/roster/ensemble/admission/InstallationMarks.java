@@ -18,7 +18,9 @@ import org.apache.zookeeper.server.DataTree;
  */
 public record InstallationMarks(String root, BiPredicate<String, Boolean> isCreatedByStart) {
 
-	/** The installation of data that has no root. */
+	/**
+	 * The installation id of data that has no root znode.
+	 */
 	static final long NO_INSTALLATION = 0;
 
 	private static final String ZOOKEEPERS_OWN = "/zookeeper";
@@ -35,7 +37,10 @@ public record InstallationMarks(String root, BiPredicate<String, Boolean> isCrea
 		return (node != null) ? statOf(node).getCtime() : NO_INSTALLATION;
 	}
 
-	/** Returns whether the data has a lasting znode that a start does not create. */
+	/**
+	 * Returns whether the data contains a persistent znode other than those that
+	 * ZooKeeper and the server create on startup.
+	 */
 	boolean isUsed(DataTree znodes) {
 		Deque<String> parents = new ArrayDeque<>();
 		parents.add("");

@@ -22,13 +22,21 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerContact {
 
-	/** How long a greeting counts. */
+	/**
+	 * The time for which a received greeting remains valid.
+	 */
 	private static final Duration GREETING_LIFETIME = Duration.ofSeconds(3);
 
-	/** A leader logs each greeting as an error, so it is greeted less often. */
+	/**
+	 * The delay before a presumed leader is greeted again. A leader logs each greeting as
+	 * an error, so it is greeted less often.
+	 */
 	private static final Duration PAUSE_AFTER_LEADER = Duration.ofSeconds(3);
 
-	/** Two probes are further apart than any two greetings of a living member. */
+	/**
+	 * The delay after a successful probe, which is longer than any gap between two
+	 * greetings of a live member.
+	 */
 	private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
 	private static final int MAX_LINE_LENGTH = 512;
@@ -63,35 +71,54 @@ final class PeerContact {
 		return this.server;
 	}
 
-	/** Forgets all that is known about the member, at the beginning of a wait. */
+	/**
+	 * Discards the known state of the peer. Called when the local member begins to wait
+	 * for admission.
+	 */
 	synchronized void reset() {
 		this.greeting = null;
 		this.hasLeadersPort = false;
 		this.probesAnswered = 0;
 	}
 
+	/**
+	 * Stores a greeting from the peer with the current time, and resets the probe count.
+	 */
 	synchronized void received(Greeting greeting) {
 		this.greeting = greeting;
 		this.greetedAt = this.ticker.getAsLong();
 		this.probesAnswered = 0;
 	}
 
+	/**
+	 * Returns the peer's last greeting, or empty if there is none or it has expired.
+	 */
 	synchronized Optional<Greeting> currentGreeting() {
 		boolean isExpired = this.ticker.getAsLong() - this.greetedAt > GREETING_LIFETIME.toNanos();
 		return isExpired ? Optional.empty() : Optional.ofNullable(this.greeting);
 	}
 
-	/** Returns whether the member runs ZooKeeper, but sends no greetings. */
+	/**
+	 * Returns whether the peer appears to run an earlier release: two consecutive probes
+	 * have found ZooKeeper running, but no greeting has arrived.
+	 */
 	synchronized boolean runsEarlierRelease() {
 		return this.probesAnswered >= 2;
 	}
 
-	/** Returns whether the quorum port was open, but did not answer the last greeting. */
+	/**
+	 * Returns whether the peer appears to be the leader: its quorum port accepted the
+	 * last connection, but did not reply to the greeting.
+	 */
 	boolean hasLeadersPort() {
 		return this.hasLeadersPort;
 	}
 
-	/** Sends a greeting to the member's quorum port. Only a waiting member answers. */
+	/**
+	 * Sends a greeting to the peer's quorum port and records the reply. Only a peer that
+	 * waits for admission replies. Does nothing during the delay after an unanswered
+	 * greeting, and ignores connection failures.
+	 */
 	void greet(Greeting own) {
 		if (this.ticker.getAsLong() - this.nextGreetingAt < 0) {
 			return;
@@ -106,6 +133,10 @@ final class PeerContact {
 		}
 	}
 
+	/**
+	 * Writes the greeting and records the reply. Without a valid reply, presumes that the
+	 * peer is the leader and delays the next greeting.
+	 */
 	private void exchange(Greeting own, Socket socket) throws IOException {
 		Optional<Greeting> answer = Optional.empty();
 		try {
@@ -121,7 +152,11 @@ final class PeerContact {
 		}
 	}
 
-	/** Finds out whether a member that sends no greetings runs ZooKeeper. */
+	/**
+	 * Checks whether a peer that sends no greetings is running ZooKeeper, and updates the
+	 * count of consecutive successful probes. Does nothing if the next probe is not due
+	 * yet.
+	 */
 	void probe() {
 		if (this.ticker.getAsLong() - this.nextProbeAt < 0) {
 			return;
@@ -134,8 +169,10 @@ final class PeerContact {
 	}
 
 	/**
-	 * Connects to the election port, and sends nothing. The system also accepts
-	 * connections for a frozen process, but only a living process closes them.
+	 * Returns whether a live process serves the peer's election port. Connects without
+	 * sending anything, and waits for the peer to close the connection. The operating
+	 * system also accepts connections for a frozen process, but only a live process
+	 * closes them.
 	 */
 	private boolean electionPortIsServed() {
 		try (Socket socket = new Socket()) {
@@ -148,6 +185,10 @@ final class PeerContact {
 		}
 	}
 
+	/**
+	 * Shuts down the socket's output, and returns whether the peer closes or resets the
+	 * connection before the read times out.
+	 */
 	private static boolean isClosedByPeer(Socket socket) {
 		try {
 			socket.shutdownOutput();
@@ -168,7 +209,10 @@ final class PeerContact {
 		socket.getOutputStream().write((greeting.toLine() + "\n").getBytes(StandardCharsets.US_ASCII));
 	}
 
-	/** Reads one line. Returns nothing at once if the line cannot be a greeting. */
+	/**
+	 * Reads one line and parses it as a greeting. Returns empty as soon as the input
+	 * cannot be a valid greeting.
+	 */
 	static Optional<Greeting> read(Socket socket) throws IOException {
 		InputStream input = socket.getInputStream();
 		ByteArrayOutputStream line = new ByteArrayOutputStream();

@@ -13,7 +13,9 @@ import org.slf4j.LoggerFactory;
 /** Answers short requests on one of ZooKeeper's ports while ZooKeeper does not run. */
 final class PortListener implements AutoCloseable {
 
-	/** How long a connection or a read may take. */
+	/**
+	 * The timeout for connecting and for reading.
+	 */
 	static final int TIMEOUT_MILLIS = 2000;
 
 	private static final int MAX_CONNECTIONS = 64;
@@ -49,6 +51,10 @@ final class PortListener implements AutoCloseable {
 		return this.port.getLocalPort();
 	}
 
+	/**
+	 * Accepts connections until the port is closed, and handles each on a new thread.
+	 * Connections beyond the limit are closed immediately.
+	 */
 	private void acceptUntilClosed() {
 		while (!this.port.isClosed()) {
 			try {
@@ -67,6 +73,9 @@ final class PortListener implements AutoCloseable {
 		this.ended.complete(null);
 	}
 
+	/**
+	 * Passes the connection to the handler, and then closes it and releases its permit.
+	 */
 	private void answer(Socket socket) {
 		try (socket) {
 			socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -14,10 +14,10 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers {@code srvr} on the client port while the member does not run ZooKeeper. The
- * answer is that of a member without a quorum, followed by the reason. So operators and
- * the other members can tell a waiting member from a dead one. All other connections are
- * closed.
+ * Responds to the {@code srvr} command on the client port while ZooKeeper is not running.
+ * The response is ZooKeeper's usual "not currently serving" message, followed by the
+ * reason, so that operators and other members can distinguish a waiting member from a
+ * dead one. All other connections are closed.
  */
 public final class WaitingNotice implements AutoCloseable {
 
@@ -51,6 +51,10 @@ public final class WaitingNotice implements AutoCloseable {
 		return this.listener.port();
 	}
 
+	/**
+	 * Handles a connection, switching to TLS if it is configured and the client begins a
+	 * handshake. Unencrypted requests are ignored if TLS is required.
+	 */
 	private void answer(Socket socket) throws IOException {
 		byte[] start = socket.getInputStream().readNBytes(REQUEST.length);
 		if (this.tls != null && start.length > 0 && start[0] == TLS_HANDSHAKE) {
@@ -72,6 +76,10 @@ public final class WaitingNotice implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Writes the "not currently serving" message and the reason if the request is
+	 * {@code srvr}.
+	 */
 	private void answer(byte[] request, Socket socket) throws IOException {
 		if (Arrays.equals(request, REQUEST)) {
 			String text = NOT_SERVING + "\nReason: " + this.reason.get().replace('\n', ' ') + "\n";

@@ -13,23 +13,28 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The IP address with the most connections to one member, by the four-letter word
- * {@code stat}.
+ * The client IP address with the most connections to a member, according to the
+ * four-letter command {@code stat}.
  *
- * @param address the address of the clients
- * @param connections how many they have
+ * @param address the IP address of the clients
+ * @param connections the number of connections from that address
  */
 public record BusiestAddress(String address, long connections) {
 
-	/** Nothing has been sent on the connection that asks. */
+	/**
+	 * Matches a client connection and captures its address. Requires at least one sent
+	 * packet, which excludes the connection that issued the command.
+	 */
 	private static final Pattern CLIENT = Pattern.compile("/(\\S+):\\d+\\[\\d+]\\(.*sent=[1-9]");
 
 	/**
-	 * Asks a member, and blocks.
-	 * @param member where to ask
-	 * @param bound the longest wait
-	 * @param tls as for {@link EnsembleSettings}
-	 * @return empty if the member does not list all its clients
+	 * Queries a member for its busiest client address, blocking until the member
+	 * responds.
+	 * @param member the member's client address
+	 * @param bound the maximum time to wait
+	 * @param tls the SSL context supplier, or {@code null} to connect without TLS
+	 * @return the address, or empty if the member has no clients or does not return the
+	 * complete list
 	 */
 	public static Optional<BusiestAddress> of(MemberAddress member, Duration bound,
 			@Nullable Supplier<SSLContext> tls) {

@@ -13,16 +13,18 @@ import io.roster.ensemble.status.FourLetterWord.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of an ensemble as its members tell them. Nothing is guessed: what a member
- * does not tell is not there.
+ * The settings of an ensemble, as reported by its members. Settings that a member does
+ * not report are omitted rather than guessed.
  *
- * @param members one for each that is known
+ * @param members the settings of each known member
  */
 public record EnsembleSettings(List<MemberSettings> members) {
 
 	private static final String SERVER = "server.";
 
-	/** ZooKeeper keeps its files in a folder of this name below the configured ones. */
+	/**
+	 * The subfolder of the configured directories in which ZooKeeper stores its files.
+	 */
 	private static final String VERSION_FOLDER = "/version-2";
 
 	public EnsembleSettings {
@@ -30,13 +32,13 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	}
 
 	/**
-	 * Asks every member that answers, all at the same time, and blocks until they have
-	 * answered or the bound has passed.
-	 * @param status which members there are
-	 * @param bound the longest wait
-	 * @param tls gives the trusted certificates, and a key if the members want one; null
-	 * to ask without TLS
-	 * @return what they tell
+	 * Queries all reachable members concurrently, and blocks until they have responded or
+	 * the timeout has elapsed.
+	 * @param status the status that lists the members
+	 * @param bound the maximum time to wait
+	 * @param tls supplies the trusted certificates, and a client key if the members
+	 * require one; {@code null} to connect without TLS
+	 * @return the reported settings
 	 */
 	public static EnsembleSettings of(EnsembleStatus status, Duration bound, @Nullable Supplier<SSLContext> tls) {
 		long deadline = System.nanoTime() + bound.toNanos();
@@ -44,10 +46,17 @@ public record EnsembleSettings(List<MemberSettings> members) {
 				(member) -> ask(member, deadline, tls), (member, problem) -> silent(member)));
 	}
 
+	/**
+	 * Returns empty settings for a member that has not reported any.
+	 */
 	private static MemberSettings silent(MemberStatus member) {
 		return new MemberSettings(member.id(), member.address(), false, Map.of(), Map.of());
 	}
 
+	/**
+	 * Queries a member with {@code conf}. Returns empty settings if there is no usable
+	 * response.
+	 */
 	private static MemberSettings ask(MemberStatus member, long deadline, @Nullable Supplier<SSLContext> tls) {
 		if (!member.answers()) {
 			return silent(member);
@@ -57,11 +66,15 @@ public record EnsembleSettings(List<MemberSettings> members) {
 			return conf.isUseful() ? parse(member, conf.text()) : silent(member);
 		}
 		catch (IOException ex) {
-			// It may have gone since the survey; the status says why.
+			// The member may have gone down since its status was queried. The status
+			// reports the cause.
 			return silent(member);
 		}
 	}
 
+	/**
+	 * Parses a {@code conf} response into server entries and other settings.
+	 */
 	static MemberSettings parse(MemberStatus member, String conf) {
 		Map<String, String> values = new TreeMap<>();
 		Map<Integer, String> servers = new TreeMap<>();

@@ -14,15 +14,15 @@ import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an ensemble, as its members tell it over their client ports. It is a
- * picture put together from answers that were given at slightly different moments.
+ * The state of an ensemble, as reported by its members on their client ports. The members
+ * respond at slightly different times, so this is not an atomic snapshot.
  *
- * @param quorum whether more than half of the voters serve and one of them leads. A
- * standalone member that serves counts as one
- * @param voters how many members vote: by the ensemble's own list of servers where a
- * member tells it, otherwise all that were asked and are no observers
- * @param members the members that were asked for, in that order, and after them those
- * that were found in the ensemble's list of servers
+ * @param quorum whether more than half of the voters serve clients and one of them is the
+ * leader. A serving standalone member counts as a quorum
+ * @param voters the number of voting members, taken from the ensemble's server list if a
+ * member reports it, and otherwise the number of queried members that are not observers
+ * @param members the requested members in the order of the request, followed by any
+ * members discovered in the ensemble's server list
  */
 public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> members) {
 
@@ -33,15 +33,16 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * Asks every member, all at the same time, and blocks until they have answered or the
-	 * bound has passed; a dead one delays nothing beyond it. Any ZooKeeper from 3.8 on
-	 * will do, also one that allows no more than {@code srvr}, which is ZooKeeper's
-	 * default: ids are those of the order of the list then, unless a member tells another
-	 * one.
-	 * @param members client addresses, best of all members; others are found by the
-	 * ensemble's own list of servers where {@code conf} is allowed
-	 * @param bound the longest wait for one round of answers; members that are found
-	 * rather than named take a second round
+	 * Queries all members concurrently, and blocks until they have responded or the
+	 * timeout has elapsed, even if a member is down.
+	 * <p>
+	 * Works with ZooKeeper 3.8 and later, including servers that allow only {@code srvr},
+	 * which is ZooKeeper's default. In that case, ids are assigned in list order unless a
+	 * member reports a conflicting id.
+	 * @param members the client addresses, preferably of all members. Further members are
+	 * discovered from the ensemble's server list if {@code conf} is allowed
+	 * @param bound the timeout for one round of queries; discovered members require a
+	 * second round
 	 * @return the status
 	 */
 	public static EnsembleStatus of(List<MemberAddress> members, Duration bound) {
@@ -49,13 +50,14 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * The same for an ensemble with TLS, or with observers that its voters do not list.
-	 * @param members client addresses of the members that vote
-	 * @param observers client addresses of the observers. One that cannot be reached
-	 * still counts as an observer
-	 * @param bound the longest wait for one round of answers
-	 * @param tls gives the trusted certificates, and a key if the members want one; null
-	 * to ask without TLS
+	 * Queries an ensemble that uses TLS, or that has observers that its voters do not
+	 * list.
+	 * @param members the client addresses of the voting members
+	 * @param observers the client addresses of the observers, which count as observers
+	 * even if they are unreachable
+	 * @param bound the timeout for one round of queries
+	 * @param tls supplies the trusted certificates, and a client key if the members
+	 * require one; {@code null} to connect without TLS
 	 * @return the status
 	 */
 	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers, Duration bound,
@@ -64,13 +66,13 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * Asks members whose ids are known from a configuration, or from an earlier status.
-	 * @param members client addresses of the members that vote
-	 * @param observers client addresses of the observers
+	 * Queries members whose ids are known from a configuration or from an earlier status.
+	 * @param members the client addresses of the voting members
+	 * @param observers the client addresses of the observers
 	 * @param ids the ids by address, for members that do not report their id
-	 * @param bound the longest wait for one round of answers
-	 * @param tls gives the trusted certificates, and a key if the members want one; null
-	 * to ask without TLS
+	 * @param bound the timeout for one round of queries
+	 * @param tls supplies the trusted certificates, and a client key if the members
+	 * require one; {@code null} to connect without TLS
 	 * @return the status
 	 */
 	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers,
@@ -79,9 +81,9 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * The same for a connect string.
+	 * Queries the members in a connect string, without TLS.
 	 * @param connectString addresses separated by commas
-	 * @param bound the longest wait for one round of answers
+	 * @param bound the timeout for one round of queries
 	 * @return the status
 	 * @throws IllegalArgumentException if the connect string is malformed
 	 */
@@ -89,6 +91,15 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 		return of(MemberAddress.parseAll(connectString), bound);
 	}
 
+	/**
+	 * Combines the given member statuses and determines whether there is a quorum,
+	 * without querying any member. A quorum consists of the leader with the highest epoch
+	 * and enough followers that are not in a later epoch, or of a single standalone
+	 * member.
+	 * @param members the status of each member
+	 * @param voters the number of voting members
+	 * @return the status of the ensemble
+	 */
 	public static EnsembleStatus judge(List<MemberStatus> members, int voters) {
 		if (members.size() == 1 && members.get(0).role() == Role.STANDALONE) {
 			return new EnsembleStatus(true, 1, members);
@@ -105,8 +116,10 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * Until the first write of an epoch, followers show zxids of the one before; but they
-	 * serve only after they have acknowledged the leader's (Learner.syncWithLeader).
+	 * Returns the statuses with the epoch of each serving ensemble member raised to the
+	 * leader's epoch. Until the first write of an epoch, followers report zxids of the
+	 * previous epoch, although they serve only after they have acknowledged the new one
+	 * (see {@code Learner.syncWithLeader}).
 	 */
 	private static List<MemberStatus> inEpoch(long epoch, List<MemberStatus> members) {
 		return members.stream()
@@ -120,8 +133,8 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * The member that leads, or the standalone one.
-	 * @return its status, or empty where none is known
+	 * Returns the leader with the highest epoch, or the standalone member.
+	 * @return the member's status, or empty if no leader is known
 	 */
 	public Optional<MemberStatus> leader() {
 		return this.members.stream()
@@ -130,18 +143,19 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * One member's status.
+	 * Returns the status of the member with the given id.
 	 * @param id the member's id
-	 * @return its status, or empty where no member with that id is known
+	 * @return the status, or empty if no such member is known
 	 */
 	public Optional<MemberStatus> member(int id) {
 		return this.members.stream().filter((member) -> member.id() != null && member.id() == id).findFirst();
 	}
 
 	/**
-	 * What is missing for a quorum, in words.
-	 * @return such as {@code 1 of 3 members answers (member 2 at 127.0.0.1:2182 refuses
-	 * connections, member 3 at 127.0.0.1:2183 refuses connections), 2 are needed}
+	 * Describes how many voters respond, how many a quorum needs, and why members are not
+	 * serving.
+	 * @return a text such as
+	 * {@code 1 of 3 members answers (member 2 at 127.0.0.1:2182 refuses connections, member 3 at 127.0.0.1:2183 refuses connections), 2 are needed}
 	 */
 	public String describe() {
 		List<MemberStatus> voting = this.members.stream().filter(MemberStatus::voter).toList();

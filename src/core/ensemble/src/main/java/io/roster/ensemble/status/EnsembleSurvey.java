@@ -24,13 +24,18 @@ import io.roster.ensemble.status.MemberProbe.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all members at once and puts their answers together: each of them knows its own
- * state and, mostly, the list of servers, so one that answers gives names to those that
- * do not.
+ * Queries all members concurrently and combines their replies into an
+ * {@link EnsembleStatus}. Each member reports its own state and usually the server list,
+ * so a single reply can identify the members that do not respond.
  */
 record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberAddress, Integer> knownIds,
 		@Nullable Supplier<SSLContext> tls) {
 
+	/**
+	 * Queries the given members and the observers, and then any further members found in
+	 * their server lists. Fills in missing ids, marks the observers, and returns the
+	 * combined status.
+	 */
 	EnsembleStatus ask(List<MemberAddress> named) {
 		if (named.isEmpty()) {
 			throw new IllegalArgumentException(
@@ -54,6 +59,10 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		return EnsembleStatus.judge(members, voters(members, servers));
 	}
 
+	/**
+	 * Probes each distinct address concurrently. Members that do not respond in time are
+	 * reported as unreachable.
+	 */
 	private List<Reply> round(List<MemberAddress> addresses) {
 		long deadline = System.nanoTime() + this.bound.toNanos();
 		return askAll(addresses.stream().distinct().toList(), deadline,
@@ -61,7 +70,13 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 				(address, problem) -> new Reply(MemberStatus.unreachable(address, problem), List.of()));
 	}
 
-	/** Asks each member on a thread of its own. The answers have the members' order. */
+	/**
+	 * Runs the query for each member on a separate thread, and returns the results in the
+	 * order of the members.
+	 * @param deadline the deadline, in terms of {@link System#nanoTime()}
+	 * @param unanswered creates a substitute result from the member and a description of
+	 * the problem, after a timeout or an interrupt
+	 */
 	static <M, T> List<T> askAll(List<M> members, long deadline, Function<M, T> question,
 			BiFunction<M, String, T> unanswered) {
 		Map<M, Future<T>> asked = new LinkedHashMap<>();
@@ -77,7 +92,11 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		return answers;
 	}
 
-	/** Bounded here too: the look-up of a name cannot be. */
+	/**
+	 * Waits for a reply until just after the deadline, and returns the fallback result
+	 * after a timeout or an interrupt. The deadline is also enforced here because a host
+	 * name lookup cannot be given a timeout.
+	 */
 	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> unanswered) {
 		try {
 			return reply.get(Math.max(0, deadline - System.nanoTime()) + TimeUnit.MILLISECONDS.toNanos(20),
@@ -95,6 +114,10 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		}
 	}
 
+	/**
+	 * Merges the server lists of the replies by id, preferring entries that have a client
+	 * address.
+	 */
 	private static Map<Integer, ServerEntry> servers(Collection<Reply> replies) {
 		Map<Integer, ServerEntry> servers = new TreeMap<>();
 		for (Reply reply : replies) {
@@ -107,12 +130,15 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	}
 
 	/**
-	 * The members that only the list of servers knows, as far as it says where they are.
+	 * Returns the client addresses of the listed servers that have not been queried yet.
+	 * An entry without a client port is assumed to use the port of the first member.
+	 * Returns no addresses if the id of a serving member is unknown.
 	 */
 	private static List<MemberAddress> unasked(List<MemberStatus> members, Map<Integer, ServerEntry> servers) {
 		List<Integer> known = ids(members);
 		List<MemberAddress> asked = members.stream().map(MemberStatus::address).toList();
-		// One that serves without an id might be any of them, and would be counted twice.
+		// A serving member without an id could be any listed server, and would be counted
+		// twice.
 		if (members.stream().anyMatch((member) -> member.isServing() && member.id() == null)) {
 			return List.of();
 		}
@@ -128,6 +154,10 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		return members.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
 	}
 
+	/**
+	 * Returns the status with a missing id filled in from the server entry that has the
+	 * same client address, if any.
+	 */
 	private static MemberStatus identified(MemberStatus member, Map<Integer, ServerEntry> servers) {
 		if (member.id() != null) {
 			return member;
@@ -141,8 +171,9 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	}
 
 	/**
-	 * A member that does not serve reports no id. Without its id, the survey would list
-	 * the member again under its address in the list of servers.
+	 * Fills in missing ids in the list from the ids that the caller supplied, unless an
+	 * id is already taken. A member that is not serving reports no id, and would
+	 * otherwise appear a second time under its address from the server list.
 	 */
 	private void applyKnownIds(List<MemberStatus> members) {
 		for (int index = 0; index < members.size(); index++) {
@@ -155,8 +186,9 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	}
 
 	/**
-	 * Most lists stand in the order of the ids; no member must say otherwise. Observers
-	 * that are named apart have any ids.
+	 * Assigns the ids 1, 2, 3 and so on by list position, because most address lists are
+	 * ordered by id. Does nothing if a known id contradicts that order. Observers that
+	 * the caller listed separately are skipped, as they can have any id.
 	 */
 	private void numberInOrder(List<MemberStatus> members) {
 		for (int index = 0; index < members.size(); index++) {
@@ -172,15 +204,25 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		}
 	}
 
+	/**
+	 * Returns whether the caller listed the member as an observer.
+	 */
 	private boolean isNamedObserver(MemberStatus member) {
 		return this.observers.contains(member.address());
 	}
 
+	/**
+	 * Returns whether the caller or the server list declares the member an observer.
+	 */
 	private boolean isObserver(MemberStatus member, Map<Integer, ServerEntry> servers) {
 		ServerEntry server = (member.id() != null) ? servers.get(member.id()) : null;
 		return isNamedObserver(member) || (server != null && server.observer());
 	}
 
+	/**
+	 * Counts the voters in the server list, or among the queried members if there is no
+	 * server list.
+	 */
 	private static int voters(List<MemberStatus> members, Map<Integer, ServerEntry> servers) {
 		if (!servers.isEmpty()) {
 			return (int) servers.values().stream().filter((server) -> !server.observer()).count();

@@ -19,12 +19,14 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper's four-letter words over the client port. Each is a connection of its own,
- * which the server closes after its answer.
+ * Sends ZooKeeper's four-letter commands to a client port. Each command uses its own
+ * connection, which the server closes after its response.
  */
 final class FourLetterWord {
 
-	/** What a member says that runs but has found no leader. */
+	/**
+	 * Part of the response of a member that is running but has no leader.
+	 */
 	private static final String NOT_SERVING = "not currently serving requests";
 
 	private static final String NOT_ALLOWED = "is not executed because it is not in the whitelist";
@@ -35,14 +37,15 @@ final class FourLetterWord {
 	}
 
 	/**
-	 * Asks, and blocks until the answer is there.
-	 * @param address the member
-	 * @param word the four letters
-	 * @param deadline when to give up, by {@link System#nanoTime()}
-	 * @param tls gives the trusted certificates, and perhaps a key, for a member that
-	 * requires TLS; null for others
-	 * @return the answer
-	 * @throws IOException if there is none in time
+	 * Sends a command and blocks until the response has arrived. If the member does not
+	 * appear to support TLS, retries without it.
+	 * @param address the member's client address
+	 * @param word the four-letter command
+	 * @param deadline the deadline, in terms of {@link System#nanoTime()}
+	 * @param tls supplies the trusted certificates and an optional client key;
+	 * {@code null} to connect without TLS
+	 * @return the response
+	 * @throws IOException if the connection fails or times out
 	 */
 	static Answer ask(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
 			throws IOException {
@@ -58,8 +61,9 @@ final class FourLetterWord {
 	}
 
 	/**
-	 * While an ensemble changes to TLS, some members do not offer it yet. The words have
-	 * no secret.
+	 * Retries a command without TLS, and throws the original TLS failure if that yields
+	 * no text response. While an ensemble migrates to TLS, some members do not support it
+	 * yet. The commands contain no secrets.
 	 */
 	private static Answer askWithoutTls(MemberAddress address, String word, long deadline, IOException withTls)
 			throws IOException {
@@ -90,6 +94,10 @@ final class FourLetterWord {
 		}
 	}
 
+	/**
+	 * Writes the command and reads the response until the server closes the connection or
+	 * the size limit is reached.
+	 */
 	private static Answer ask(Socket socket, String word, long deadline) throws IOException {
 		socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
 		socket.getOutputStream().flush();
@@ -106,6 +114,9 @@ final class FourLetterWord {
 		return new Answer(answer.toString(StandardCharsets.UTF_8));
 	}
 
+	/**
+	 * Layers TLS with host name verification over a connected socket.
+	 */
 	private static SSLSocket encrypt(Socket socket, MemberAddress address, SSLContext context) throws IOException {
 		SSLSocket encrypted = (SSLSocket) context.getSocketFactory()
 			.createSocket(socket, address.host(), address.port(), true);
@@ -124,20 +135,30 @@ final class FourLetterWord {
 	}
 
 	/**
-	 * What came back.
+	 * The response to a four-letter command.
 	 *
-	 * @param text all of it
+	 * @param text the full text of the response
 	 */
 	record Answer(String text) {
 
+		/**
+		 * Returns {@code false} if the member reports that it is not serving requests.
+		 */
 		boolean isServing() {
 			return !this.text.contains(NOT_SERVING);
 		}
 
+		/**
+		 * Returns {@code false} if the member reports that the command is not enabled.
+		 */
 		boolean isAllowed() {
 			return !this.text.contains(NOT_ALLOWED);
 		}
 
+		/**
+		 * Returns whether the response contains the command's output, rather than being
+		 * blank or a refusal.
+		 */
 		boolean isUseful() {
 			return isServing() && isAllowed() && !this.text.isBlank();
 		}

@@ -12,10 +12,14 @@ import java.util.stream.Stream;
  */
 public record MemberAddress(String host, int port) {
 
-	/** The address that members listen on unless told otherwise. */
+	/**
+	 * The address that members listen on by default.
+	 */
 	public static final String LOOPBACK = "127.0.0.1";
 
-	/** ZooKeeper's port for clients where none is named. */
+	/**
+	 * ZooKeeper's default client port.
+	 */
 	public static final int DEFAULT_CLIENT_PORT = 2181;
 
 	public MemberAddress {
@@ -26,10 +30,10 @@ public record MemberAddress(String host, int port) {
 	}
 
 	/**
-	 * Reads {@code host:port}, {@code [ipv6]:port} or a host alone.
-	 * @param address the text
-	 * @return the address, with port 2181 where none is named
-	 * @throws IllegalArgumentException if it is none of these
+	 * Parses {@code host:port}, {@code [ipv6]:port}, or a host without a port.
+	 * @param address the text to parse
+	 * @return the address, with port 2181 if none is specified
+	 * @throws IllegalArgumentException if the text is malformed
 	 */
 	public static MemberAddress parse(String address) {
 		String text = address.strip();
@@ -43,11 +47,10 @@ public record MemberAddress(String host, int port) {
 	}
 
 	/**
-	 * Reads a connect string: addresses separated by commas, with or without a chroot at
-	 * its end.
-	 * @param connectString for instance {@code 127.0.0.1:2181,127.0.0.1:2182/app}
-	 * @return its addresses, at least one
-	 * @throws IllegalArgumentException if it holds none, or one that is malformed
+	 * Parses a connect string of comma-separated addresses, ignoring any chroot suffix.
+	 * @param connectString a string such as {@code 127.0.0.1:2181,127.0.0.1:2182/app}
+	 * @return the addresses, never empty
+	 * @throws IllegalArgumentException if there is no address, or an address is malformed
 	 */
 	public static List<MemberAddress> parseAll(String connectString) {
 		int chroot = connectString.indexOf('/');
@@ -64,8 +67,8 @@ public record MemberAddress(String host, int port) {
 	}
 
 	/**
-	 * Resolves the host; a look-up of a name blocks.
-	 * @return the socket address, unresolved where the name is unknown
+	 * Resolves the host, which may block for a name lookup.
+	 * @return the socket address, which is unresolved if the host name is unknown
 	 */
 	public InetSocketAddress resolve() {
 		return new InetSocketAddress(this.host, this.port);
@@ -96,7 +99,7 @@ public record MemberAddress(String host, int port) {
 	}
 
 	/**
-	 * The address as a connect string holds it.
+	 * Formats the address for use in a connect string.
 	 * @return {@code host:port}, or {@code [ipv6]:port}
 	 */
 	@Override
@@ -104,6 +107,9 @@ public record MemberAddress(String host, int port) {
 		return bracketed(this.host) + ":" + this.port;
 	}
 
+	/**
+	 * Encloses an IPv6 address in brackets, and returns any other host unchanged.
+	 */
 	static String bracketed(String host) {
 		return (host.indexOf(':') < 0) ? host : "[" + host + "]";
 	}

@@ -21,9 +21,9 @@ import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one member. {@code srvr} is always allowed and suffices; {@code conf} adds the id
- * and the list of servers; {@code mntr} stands in where a server was built without
- * {@code srvr}.
+ * Queries the status of a single member. The {@code srvr} command, which ZooKeeper always
+ * allows, provides the basic status, and {@code conf} adds the id and the server list.
+ * {@code mntr} is the fallback for servers that were built without {@code srvr}.
  */
 record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLContext> tls) {
 
@@ -31,20 +31,27 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 
 	private static final Pattern NOT_PRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
 
-	/** Java has no types for these failures. */
+	/**
+	 * Matches the messages of a closed connection, for which Java has no specific
+	 * exception type.
+	 */
 	private static final Pattern CLOSED = Pattern.compile("Connection reset|Broken pipe");
 
 	private static final int MAX_TEXT = 1_000;
 
 	/**
-	 * What a member said.
+	 * The result of a probe.
 	 *
-	 * @param status its status
-	 * @param servers the members that it knows; empty where it does not tell
+	 * @param status the member's status
+	 * @param servers the member's server list, or an empty list if it was not reported
 	 */
 	record Reply(MemberStatus status, List<ServerEntry> servers) {
 	}
 
+	/**
+	 * Queries the member. I/O failures and unusable responses result in the role
+	 * {@link Role#UNREACHABLE}, with a description of the problem.
+	 */
 	Reply ask() {
 		try {
 			Answer srvr = ask("srvr");
@@ -79,13 +86,19 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return new Reply(MemberStatus.unreachable(this.address, printable(problem)), List.of());
 	}
 
-	/** A member of Roster adds the line "Reason: ..." to ZooKeeper's usual answer. */
+	/**
+	 * Returns the text of the {@code Reason:} line that a Roster member adds to
+	 * ZooKeeper's usual response, or {@code null} if there is none.
+	 */
 	private static @Nullable String reason(Answer srvr) {
 		String reason = printable(fields(srvr.text(), ':').getOrDefault("Reason", ""));
 		return reason.isEmpty() ? null : reason;
 	}
 
-	/** Limits a text from the network, and removes its control characters. */
+	/**
+	 * Replaces control characters in text from the network with spaces, and truncates the
+	 * text if it is too long.
+	 */
 	private static String printable(String text) {
 		String line = NOT_PRINTABLE.matcher(text).replaceAll(" ").strip();
 		if (line.codePointCount(0, line.length()) <= MAX_TEXT) {
@@ -94,6 +107,10 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return line.substring(0, line.offsetByCodePoints(0, MAX_TEXT)) + "...";
 	}
 
+	/**
+	 * Describes an I/O failure as a phrase that follows the member's name, such as
+	 * "refuses connections".
+	 */
 	private static String explain(IOException ex) {
 		if (ex instanceof SocketTimeoutException) {
 			return EnsembleStatus.TOO_LATE;
@@ -118,12 +135,20 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 				fields.get("Zookeeper version"), fields.getOrDefault("Connections", "0"), latency.split("/", -1)[1]);
 	}
 
-	/** Only the leader's mntr tells a zxid. */
+	/**
+	 * Creates a status from the fields of an {@code mntr} response. The zxid is omitted,
+	 * because only a leader reports it there.
+	 */
 	private MemberStatus fromMntr(Map<String, String> fields) {
 		return status(fields.get("zk_server_state"), null, fields.get("zk_version"),
 				fields.getOrDefault("zk_num_alive_connections", "0"), fields.getOrDefault("zk_avg_latency", "0"));
 	}
 
+	/**
+	 * Creates a status from the reported values. The epoch is derived from the zxid, and
+	 * the probe's own connection is not counted. An unknown mode results in an
+	 * unreachable status.
+	 */
 	private MemberStatus status(@Nullable String mode, @Nullable Long zxid, @Nullable String version,
 			String connections, String latency) {
 		Role role = Stream.of(Role.values())
@@ -138,18 +163,25 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 				Math.max(0, Integer.parseInt(connections) - 1), Double.valueOf(latency), null);
 	}
 
-	/** The version without the commit and the date of its build. */
+	/**
+	 * Returns the version without the commit hash and the build date.
+	 */
 	private static @Nullable String shortVersion(@Nullable String version) {
 		return (version != null) ? version.split("-", 2)[0].strip() : null;
 	}
 
+	/**
+	 * Sends {@code conf} to add the member's id and the server list to the reply. If that
+	 * fails, the reply contains only the given status.
+	 */
 	private Reply withConf(MemberStatus status) {
 		try {
 			Answer conf = ask("conf");
 			Map<String, String> fields = conf.isUseful() ? fields(conf.text(), '=') : Map.of();
 			List<ServerEntry> servers = servers(fields);
 			int id = Integer.parseInt(fields.getOrDefault("serverId", "0"));
-			// A standalone member says 0, too, and has no list.
+			// The id 0 is valid only if it is listed, because a standalone member also
+			// reports 0.
 			boolean known = id > 0 || servers.stream().anyMatch((server) -> server.id() == id);
 			return new Reply(known ? status.withId(id) : status, servers);
 		}
@@ -163,7 +195,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		List<ServerEntry> servers = new ArrayList<>();
 		fields.forEach((name, value) -> {
 			if (name.startsWith("server.")) {
-				// Of a server with several addresses the first will do.
+				// If a server has several addresses, use only the first.
 				String first = OTHER_ADDRESSES.matcher(value).replaceAll("");
 				servers.add(ServerEntry.parse(Integer.parseInt(name.substring("server.".length())), first));
 			}
@@ -171,6 +203,10 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return servers;
 	}
 
+	/**
+	 * Splits each line into a name and a value at the first separator, skipping lines
+	 * that have no separator or no name.
+	 */
 	static Map<String, String> fields(String text, char separator) {
 		Map<String, String> fields = new HashMap<>();
 		text.lines().forEach((line) -> {

@@ -5,14 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member says of its settings, by the four-letter word {@code conf}.
+ * The settings that a member reports through the four-letter command {@code conf}.
  *
- * @param id its id, {@code null} where it is not known
- * @param address where it was asked
- * @param told whether it has told its settings
- * @param values the effective values by ZooKeeper's names; empty where it does not tell
- * @param servers the {@code server.N} lines that it goes by, by id; empty where it does
- * not tell, and where it is alone
+ * @param id the member's id, or {@code null} if unknown
+ * @param address the address at which the member was queried
+ * @param told whether the member reported its settings
+ * @param values the effective values, keyed by ZooKeeper's parameter names; empty if not
+ * reported
+ * @param servers the member's {@code server.N} entries, keyed by id; empty if not
+ * reported or if the member is standalone
  */
 public record MemberSettings(@Nullable Integer id, MemberAddress address, boolean told, Map<String, String> values,
 		Map<Integer, String> servers) {
@@ -23,9 +24,9 @@ public record MemberSettings(@Nullable Integer id, MemberAddress address, boolea
 	}
 
 	/**
-	 * One setting.
-	 * @param name ZooKeeper's name of it
-	 * @return its effective value, {@code null} where the member does not tell
+	 * Returns the effective value of a setting.
+	 * @param name ZooKeeper's name for the setting
+	 * @return the value, or {@code null} if the member did not report it
 	 */
 	public @Nullable String value(String name) {
 		return this.values.get(name);

@@ -5,25 +5,25 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member says of itself.
+ * The status that a member reports. The epoch, zxid, version, connections and latency are
+ * {@code null} unless the member is serving clients.
  *
- * @param id its id; null where it does not tell and no other one does
- * @param address where it was asked
- * @param role what it is in the ensemble
- * @param voter whether it has a vote; an unreachable one has, unless it is known to be an
- * observer
- * @param epoch the epoch that it serves in: that of its last zxid, or of the only leader
- * where that is ahead of it; null unless it serves
- * @param zxid its last zxid; null unless it serves
- * @param version ZooKeeper's version; null unless it serves
- * @param connections its open client connections, without the one that asked; null unless
- * it serves
- * @param latencyMs the average time in milliseconds that its requests took since it
- * started; null unless it serves
- * @param problem why the role is {@link Role#UNREACHABLE}, to follow the member's name in
- * a sentence, such as "refuses connections"; null for other roles
- * @param reason why a member of Roster does not serve, and what to do, in the member's
- * own words: one line of limited length. Null if the member gives no reason
+ * @param id the member's id, or {@code null} if unknown
+ * @param address the address at which the member was queried
+ * @param role the member's role in the ensemble
+ * @param voter whether the member has a vote. An unreachable member counts as a voter
+ * unless it is known to be an observer
+ * @param epoch the epoch of the member's last zxid, or the epoch of the only leader if
+ * that is higher
+ * @param zxid the id of the member's last transaction
+ * @param version the ZooKeeper version
+ * @param connections the number of open client connections, excluding that of the status
+ * query
+ * @param latencyMs the average request latency since the member started, in milliseconds
+ * @param problem the cause of the role {@link Role#UNREACHABLE}, as a phrase that follows
+ * the member's name, such as "refuses connections"; {@code null} for other roles
+ * @param reason the cause and the remedy that a Roster member reports while it is not
+ * serving, as one line of limited length; {@code null} if none was reported
  */
 public record MemberStatus(@Nullable Integer id, MemberAddress address, Role role, boolean voter, @Nullable Long epoch,
 		@Nullable Long zxid, @Nullable String version, @Nullable Integer connections, @Nullable Double latencyMs,
@@ -71,47 +71,65 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 	}
 
 	/**
-	 * Whether the member's process answers, though it may serve nobody.
-	 * @return false if nothing came back
+	 * Returns whether the member's process responds to queries, even if it does not serve
+	 * clients.
+	 * @return {@code false} if no valid response was received
 	 */
 	public boolean answers() {
 		return this.role != Role.UNREACHABLE || LOOKING.equals(this.problem) || HIDING.equals(this.problem);
 	}
 
 	/**
-	 * Whether clients get answers from this member.
-	 * @return true for every role but {@link Role#UNREACHABLE}
+	 * Returns whether the member serves clients.
+	 * @return {@code true} for every role except {@link Role#UNREACHABLE}
 	 */
 	public boolean isServing() {
 		return this.role != Role.UNREACHABLE;
 	}
 
+	/**
+	 * Returns a phrase with the member's id and address, followed by its problem or its
+	 * role.
+	 */
 	String describe() {
 		String kind = this.voter ? "member" : "observer";
 		String name = (this.id != null) ? kind + " " + this.id : "the " + kind;
 		return name + " at " + this.address + " " + ((this.problem != null) ? this.problem : "is " + this.role.text());
 	}
 
-	/** What a member is in its ensemble. */
+	/**
+	 * The role of a member in its ensemble.
+	 */
 	public enum Role {
 
-		/** It orders all writes. */
+		/**
+		 * The member that orders all writes.
+		 */
 		LEADER,
 
-		/** It follows the leader and votes. */
+		/**
+		 * A member that follows the leader and votes.
+		 */
 		FOLLOWER,
 
-		/** It follows the leader without a vote. */
+		/**
+		 * A member that follows the leader without voting.
+		 */
 		OBSERVER,
 
-		/** It is alone. */
+		/**
+		 * A member that runs without an ensemble.
+		 */
 		STANDALONE,
 
-		/** It serves nobody: it cannot be reached, or it has found no leader. */
+		/**
+		 * A member that serves no clients, because it cannot be reached or has no leader.
+		 */
 		UNREACHABLE;
 
 		/**
-		 * The role as the wire and ZooKeeper name it.
+		 * Returns the name of the role as it appears in API responses and in ZooKeeper's
+		 * output.
 		 * @return the name in lower case
 		 */
 		public String text() {

@@ -7,16 +7,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@code server.N} line: where a member of an ensemble is found by the other ones.
+ * A {@code server.N} line of a ZooKeeper configuration, which holds the addresses of one
+ * member.
  *
- * @param id the member's id, the N. ZooKeeper's documentation has 1 to 255, and its
- * {@code QuorumPeerConfig} takes any number
- * @param host the host or address that the other members connect to, and that this one
- * listens on
- * @param quorumPort where followers follow it while it leads
- * @param electionPort where it takes part in elections
- * @param observer whether it follows without a vote
- * @param client where its clients connect; null when its own configuration says so alone
+ * @param id the member's id (the N). ZooKeeper documents a range of 1 to 255, but its
+ * {@code QuorumPeerConfig} accepts any number
+ * @param host the host name or address that the member listens on and other members
+ * connect to
+ * @param quorumPort the port that followers connect to while the member is the leader
+ * @param electionPort the port for leader elections
+ * @param observer whether the member follows without voting
+ * @param client the client address, or {@code null} if only the member's own
+ * configuration specifies it
  */
 public record ServerEntry(int id, String host, int quorumPort, int electionPort, boolean observer,
 		@Nullable MemberAddress client) {
@@ -58,6 +60,10 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 				MemberAddress.parsePort(where, line.group(3)), "observer".equals(line.group(4)), client(where, line));
 	}
 
+	/**
+	 * Returns the client address of a matched line, or {@code null} if there is no client
+	 * port. The host defaults to the wildcard address.
+	 */
 	private static @Nullable MemberAddress client(String where, Matcher line) {
 		if (line.group(6) == null) {
 			return null;
@@ -67,9 +73,9 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	}
 
 	/**
-	 * Where a client finds this member: a wildcard address is one to listen on, so the
-	 * host of the quorum stands in for it.
-	 * @return the address, or null where the line names no client port
+	 * Returns the address that clients can connect to. A wildcard address is only valid
+	 * for listening, so it is replaced by the member's host.
+	 * @return the address, or {@code null} if the entry has no client port
 	 */
 	public @Nullable MemberAddress reachableClient() {
 		if (this.client == null || !this.client.isWildcard()) {
@@ -79,9 +85,10 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	}
 
 	/**
-	 * The same, with a guess for a line of the classic form, which has no client port:
-	 * most ensembles use one port on all hosts.
+	 * Returns the address that clients can connect to, assuming the given port if the
+	 * entry has no client port. Most ensembles use the same client port on all hosts.
 	 * @param port the client port of another member
+	 * @return the known or assumed address
 	 */
 	public MemberAddress reachableClient(int port) {
 		MemberAddress known = reachableClient();
@@ -97,8 +104,8 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	}
 
 	/**
-	 * The value of the line.
-	 * @return the text that {@link #parse} reads
+	 * Formats this entry as the value of a {@code server.N} line.
+	 * @return text that {@link #parse} accepts
 	 */
 	public String value() {
 		String value = MemberAddress.bracketed(this.host) + ":" + this.quorumPort + ":" + this.electionPort

@@ -17,8 +17,8 @@ import io.roster.ensemble.status.SettingsWarning.Severity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for what is unsound in the settings of an ensemble. What a member does not tell
- * is no reason to warn.
+ * Checks the settings of an ensemble for common mistakes. A setting that is not reported
+ * results at most in a notice, never in a warning.
  */
 public final class SettingsReview {
 
@@ -26,11 +26,16 @@ public final class SettingsReview {
 
 	private static final String DATA_LOG_DIR = "dataLogDir";
 
-	/** What all members must have alike, by ZooKeeper's administrator's guide. */
+	/**
+	 * The settings that must be identical on all members, according to the ZooKeeper
+	 * Administrator's Guide.
+	 */
 	private static final List<String> ALIKE = List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout",
 			"maxSessionTimeout");
 
-	/** Folders that systems empty at a start, or now and then. */
+	/**
+	 * Matches folders that operating systems clear at boot or periodically.
+	 */
 	private static final Pattern TEMPORARY = Pattern
 		.compile("(?i)(/private)?(/tmp|/var/tmp|/var/folders|/dev/shm)(/.*)?|[a-z]:\\\\(.*\\\\)?temp(\\\\.*)?");
 
@@ -46,13 +51,13 @@ public final class SettingsReview {
 	}
 
 	/**
-	 * Reviews an ensemble.
-	 * @param status its members
-	 * @param settings what they tell
-	 * @param sessionTimeout the session timeout that Roster asks for
-	 * @param purgeHours hours from one purge to the next, 0 for none, {@code null} where
-	 * it is not known, because no member of ZooKeeper's tells it
-	 * @return what is unsound, the worse first
+	 * Reviews the settings of an ensemble.
+	 * @param status the status of the members
+	 * @param settings the settings that the members reported
+	 * @param sessionTimeout the session timeout that Roster requests
+	 * @param purgeHours the hours between purges, 0 if purging is disabled, or
+	 * {@code null} if unknown (ZooKeeper does not report this setting)
+	 * @return the findings, most severe first
 	 */
 	public static List<SettingsWarning> of(EnsembleStatus status, EnsembleSettings settings, Duration sessionTimeout,
 			@Nullable Integer purgeHours) {
@@ -66,6 +71,9 @@ public final class SettingsReview {
 		return review.warnings.stream().sorted(Comparator.comparing(SettingsWarning::severity)).toList();
 	}
 
+	/**
+	 * Adds a notice for a single voter, or a warning for an even number of voters.
+	 */
 	private void voters() {
 		int voters = this.status.voters();
 		if (voters == 1) {
@@ -81,6 +89,10 @@ public final class SettingsReview {
 		}
 	}
 
+	/**
+	 * Adds a notice if the purge interval is unknown, or a warning if purging is
+	 * disabled.
+	 */
 	private void purge(@Nullable Integer hours) {
 		if (hours == null) {
 			add("autopurge-not-told", Severity.NOTICE, List.of(),
@@ -94,6 +106,10 @@ public final class SettingsReview {
 		}
 	}
 
+	/**
+	 * Adds a warning for each member that stores its snapshots or transaction logs in a
+	 * temporary folder.
+	 */
 	private void folders() {
 		for (MemberSettings member : told()) {
 			Optional<String> temporary = Stream.of(DATA_DIR, DATA_LOG_DIR)
@@ -110,6 +126,10 @@ public final class SettingsReview {
 		return folder != null && TEMPORARY.matcher(folder).matches();
 	}
 
+	/**
+	 * Adds a warning for each member whose allowed range excludes the requested session
+	 * timeout.
+	 */
 	private void sessionTimeout(Duration asked) {
 		for (MemberSettings member : told()) {
 			Long min = number(member.value("minSessionTimeout"));
@@ -125,6 +145,10 @@ public final class SettingsReview {
 		}
 	}
 
+	/**
+	 * Adds a warning for each timing setting that differs between members, and for
+	 * differing server lists.
+	 */
 	private void disagreement() {
 		for (String name : ALIKE) {
 			disagreement(name, (member) -> member.value(name));
@@ -133,8 +157,9 @@ public final class SettingsReview {
 	}
 
 	/**
-	 * Only the member itself has the client port of a classic line. Only an observer
-	 * itself must know that it is there.
+	 * Returns the member's server list in a form that can be compared between members.
+	 * Client addresses are omitted, because with classic entries each member knows only
+	 * its own. Observers are omitted, because other members need not list them.
 	 */
 	private static String sameForm(MemberSettings member) {
 		return member.servers()
@@ -146,6 +171,10 @@ public final class SettingsReview {
 			.collect(Collectors.joining(" "));
 	}
 
+	/**
+	 * Adds a warning if the members report different values for a setting. Members
+	 * without a value are ignored.
+	 */
 	private void disagreement(String name, Function<MemberSettings, @Nullable String> value) {
 		Map<String, List<MemberSettings>> byValue = told().stream()
 			.filter((member) -> value.apply(member) != null)
@@ -162,6 +191,10 @@ public final class SettingsReview {
 		}
 	}
 
+	/**
+	 * Adds a notice that lists the serving members that did not report their settings, if
+	 * there are any.
+	 */
 	private void silence() {
 		Predicate<MemberSettings> hides = (member) -> !member.told() && this.status.members()
 			.stream()

@@ -3,13 +3,14 @@ package io.roster.ensemble.status;
 import java.util.List;
 
 /**
- * Something about an ensemble's settings that is unsound, or that nobody tells.
+ * A finding about an ensemble setting that is risky or could not be checked.
  *
- * @param code what it is, a name that stays the same
- * @param severity how much it matters
- * @param members the ids of the members that it is about; empty where it is about all
- * @param fact what is so, as a sentence
- * @param action what to do, as a sentence
+ * @param code a stable identifier for the kind of finding
+ * @param severity the severity
+ * @param members the ids of the affected members; empty if the finding concerns the whole
+ * ensemble
+ * @param fact a sentence that describes the finding
+ * @param action a sentence that describes the remedy
  */
 public record SettingsWarning(String code, Severity severity, List<Integer> members, String fact, String action) {
 
@@ -17,13 +18,19 @@ public record SettingsWarning(String code, Severity severity, List<Integer> memb
 		members = List.copyOf(members);
 	}
 
-	/** How much it matters. */
+	/**
+	 * The severity of a finding.
+	 */
 	public enum Severity {
 
-		/** It will hurt some day. */
+		/**
+		 * A setting that will eventually cause problems.
+		 */
 		WARNING,
 
-		/** Good to know, or not to be known from here. */
+		/**
+		 * Useful information, or a setting that cannot be checked remotely.
+		 */
 		NOTICE
 
 	}

@@ -1,6 +1,6 @@
 /**
- * Asks ZooKeeper members for their status, their settings and their leader.
- * {@link io.roster.ensemble.status.EnsembleStatus} is the way in.
+ * Queries ZooKeeper members for their status, their settings and their leader. The entry
+ * point is {@link io.roster.ensemble.status.EnsembleStatus}.
  */
 @NullMarked
 package io.roster.ensemble.status;
