@@ -78,7 +78,7 @@ final class CommandLine {
 		if (words.size() == 3 && "member".equals(words.get(0))) {
 			return new Member(action(words.get(1)), number("member", words.get(2), 1, Ports.MEMBERS), options);
 		}
-		throw new UsageException("'" + String.join(" ", words) + "' is no command");
+		throw new UsageException("'" + String.join(" ", words) + "' is not a command");
 	}
 
 	/**
@@ -120,7 +120,7 @@ final class CommandLine {
 			return MemberAction.valueOf(word.toUpperCase(Locale.ROOT));
 		}
 		catch (IllegalArgumentException ex) {
-			throw new UsageException("'member " + word + "' is no command: it is start, stop or status");
+			throw new UsageException("'member " + word + "' is not a command: use start, stop or status");
 		}
 	}
 

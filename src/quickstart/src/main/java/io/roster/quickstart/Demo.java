@@ -65,8 +65,9 @@ final class Demo {
 		Readiness readiness = new Readiness(System::nanoTime, this.console);
 		List<Application> applications = Application.all(this.ports);
 		Map<String, Path> jars = new LinkedHashMap<>();
-		applications
-			.forEach((application) -> jars.computeIfAbsent(application.module(), this.installation::application));
+		for (Application application : applications) {
+			jars.computeIfAbsent(application.module(), this.installation::application);
+		}
 		jars.put(Installation.QUICKSTART, this.installation.quickstart());
 		Ports.requireFree(this.ports.all());
 		prepareFolder();

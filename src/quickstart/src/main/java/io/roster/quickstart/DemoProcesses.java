@@ -83,7 +83,8 @@ final class DemoProcesses {
 		alive.forEach((each) -> each.process().destroy());
 		for (DemoProcess process : alive) {
 			boolean byItself = process.awaitEnd(GRACE);
-			this.console.event(process.name() + (byItself ? " stopped" : " did not stop in time and was killed"));
+			String outcome = byItself ? " stopped" : " did not stop in time and was killed";
+			this.console.event(process.name() + outcome);
 		}
 	}
 

@@ -75,11 +75,12 @@ final class EnsembleWatch implements AutoCloseable {
 		if (role == before) {
 			return;
 		}
-		this.console.event(switch (role) {
+		String message = switch (role) {
 			case LEADER -> "member " + id + " leads, epoch " + member.epoch();
 			case UNREACHABLE -> "member " + id + " " + member.problem();
 			default -> "member " + id + " is " + role.text();
-		});
+		};
+		this.console.event(message);
 	}
 
 	@Override

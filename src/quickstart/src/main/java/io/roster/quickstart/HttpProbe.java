@@ -54,7 +54,10 @@ final class HttpProbe {
 			.build();
 		try {
 			HttpResponse<byte[]> response = this.http.send(request, BodyHandlers.ofByteArray());
-			return (response.statusCode() == 200) ? JSON.readTree(response.body()) : JSON.missingNode();
+			if (response.statusCode() != 200) {
+				return JSON.missingNode();
+			}
+			return JSON.readTree(response.body());
 		}
 		catch (IOException | JacksonException ex) {
 			return JSON.missingNode();

@@ -53,7 +53,10 @@ record Installation(Path home, List<String> self) {
 	static Path defaultHome() {
 		String first = System.getProperty("java.class.path", "").split(File.pathSeparator, 2)[0];
 		Path jar = Path.of(first).toAbsolutePath().normalize();
-		return jar.endsWith(OWN_JAR) ? jar.resolve("../../../..").normalize() : Path.of("").toAbsolutePath();
+		if (jar.endsWith(OWN_JAR)) {
+			return jar.resolve("../../../..").normalize();
+		}
+		return Path.of("").toAbsolutePath();
 	}
 
 	/**
@@ -75,7 +78,8 @@ record Installation(Path home, List<String> self) {
 			throw notBuilt(target.resolve(module + "-*.jar"), this.home);
 		}
 		if (jars.size() > 1) {
-			throw new DemoException("Which jar is the application? " + jars + ": run ./mvnw clean package");
+			throw new DemoException(
+					"Found more than one jar for the application, " + jars + ": run ./mvnw clean package");
 		}
 		return jars.get(0);
 	}

@@ -35,7 +35,12 @@ final class JavaCommand {
 	static List<String> member(Installation installation, int id, DemoFolder folder, boolean tethered) {
 		List<String> command = java("128m");
 		command.add("-Droster.log.level=INFO");
-		command.addAll(tethered ? List.of("@" + folder.program(Installation.QUICKSTART)) : installation.self());
+		if (tethered) {
+			command.add("@" + folder.program(Installation.QUICKSTART));
+		}
+		else {
+			command.addAll(installation.self());
+		}
 		command.addAll(List.of("member", "run", Integer.toString(id), "--dir", folder.root().toString()));
 		return command;
 	}
@@ -82,8 +87,10 @@ final class JavaCommand {
 			return List.of("-XX:SharedArchiveFile=" + archive);
 		}
 		// One application writes the list: two would write into the same file.
-		return application.module().equals("registry-server")
-				? List.of("-XX:DumpLoadedClassList=" + folder.program(UnpackedJar.CLASS_LIST)) : List.of();
+		if (application.module().equals("registry-server")) {
+			return List.of("-XX:DumpLoadedClassList=" + folder.program(UnpackedJar.CLASS_LIST));
+		}
+		return List.of();
 	}
 
 	/**

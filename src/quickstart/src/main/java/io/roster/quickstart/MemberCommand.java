@@ -60,8 +60,8 @@ final class MemberCommand {
 		boolean demoRuns = DemoLock.isTaken(this.members.folder());
 		DemoProcess started = DemoProcess.start(Members.name(this.id),
 				JavaCommand.member(installation, this.id, this.members.folder(), demoRuns), this.members.folder());
-		this.console.say("member " + this.id + " started, pid " + started.pid()
-				+ (demoRuns ? ", ends with the demo" : ", runs until it is stopped") + ", log " + started.log());
+		String lifetime = demoRuns ? ", ends with the demo" : ", runs until it is stopped";
+		this.console.say("member " + this.id + " started, pid " + started.pid() + lifetime + ", log " + started.log());
 		return awaitRole(started);
 	}
 
@@ -95,8 +95,12 @@ final class MemberCommand {
 	 */
 	int stop() throws IOException {
 		boolean stopped = process().stop(DemoProcesses.GRACE);
-		this.console.say("member " + this.id + (stopped ? " stopped" : " does not run"));
-		return stopped ? 0 : 1;
+		if (!stopped) {
+			this.console.say("member " + this.id + " does not run");
+			return 1;
+		}
+		this.console.say("member " + this.id + " stopped");
+		return 0;
 	}
 
 	/**

@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Properties;
 import java.util.stream.IntStream;
 
 import io.roster.ensemble.MemberConfig;
@@ -28,7 +27,10 @@ record Members(DemoFolder folder, Ports ports) {
 	 */
 	static Members in(DemoFolder folder) throws IOException {
 		Path file = folder.portsFile();
-		return new Members(folder, Files.exists(file) ? Ports.read(file) : Ports.standard(1, 0));
+		if (Files.exists(file)) {
+			return new Members(folder, Ports.read(file));
+		}
+		return new Members(folder, Ports.standard(1, 0));
 	}
 
 	static String name(int id) {

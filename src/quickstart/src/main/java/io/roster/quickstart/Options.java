@@ -21,7 +21,10 @@ record Options(Path folder, Path home, int portOffset, boolean freePorts, int bi
 	 * plus the offset.
 	 */
 	Ports ports() {
-		return this.freePorts ? Ports.free(this.bikesvcs) : Ports.standard(this.bikesvcs, this.portOffset);
+		if (this.freePorts) {
+			return Ports.free(this.bikesvcs);
+		}
+		return Ports.standard(this.bikesvcs, this.portOffset);
 	}
 
 }

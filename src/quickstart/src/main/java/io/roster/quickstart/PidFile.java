@@ -58,7 +58,10 @@ record PidFile(Path file) {
 	 * Waits for the process to exit, and returns whether it did so within the timeout.
 	 */
 	private static boolean ends(ProcessHandle process, Duration bound) {
-		return !process.onExit().completeOnTimeout(process, bound.toMillis(), TimeUnit.MILLISECONDS).join().isAlive();
+		ProcessHandle awaited = process.onExit()
+			.completeOnTimeout(process, bound.toMillis(), TimeUnit.MILLISECONDS)
+			.join();
+		return !awaited.isAlive();
 	}
 
 	void delete() throws IOException {

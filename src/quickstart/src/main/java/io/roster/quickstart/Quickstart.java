@@ -41,7 +41,8 @@ public final class Quickstart {
 			return USAGE_ERROR;
 		}
 		catch (DemoException | MemberStartException | IOException ex) {
-			System.err.println((ex instanceof IOException) ? ex.toString() : ex.getMessage());
+			String message = (ex instanceof IOException) ? ex.toString() : ex.getMessage();
+			System.err.println(message);
 			return 1;
 		}
 	}
@@ -80,7 +81,7 @@ public final class Quickstart {
 			demo.stop();
 		}
 		catch (IOException ex) {
-			this.console.say("The demo's lock cannot be given back: " + ex);
+			this.console.say("Could not release the demo's lock: " + ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -99,9 +99,14 @@ final class UnpackedJar {
 		Set<String> shared = shared(libraries);
 		Files.writeString(this.folder.program(SHARED), "-cp " + String.join(File.pathSeparator, shared));
 		for (Map.Entry<String, Path> jar : jars.entrySet()) {
-			// The archive is for the applications alone.
-			Set<String> classPath = new LinkedHashSet<>(
-					jar.getKey().equals(Installation.QUICKSTART) ? Set.of(tether()) : shared);
+			Set<String> classPath = new LinkedHashSet<>();
+			if (jar.getKey().equals(Installation.QUICKSTART)) {
+				// Only the applications use the class archive and its shared class path.
+				classPath.add(tether());
+			}
+			else {
+				classPath.addAll(shared);
+			}
 			classPath.add(relative(ownJar(jar.getKey(), jar.getValue())));
 			classPath.addAll(libraries.getOrDefault(jar.getKey(), Set.of()));
 			Files.writeString(this.folder.program(jar.getKey()), "-cp " + String.join(File.pathSeparator, classPath)

@@ -27,8 +27,12 @@ final class LockStreamMapping extends RequestMappingHandlerMapping {
 	@Override
 	protected @Nullable RequestMappingInfo getMappingForMethod(Method method, Class<?> handlerType) {
 		RequestMappingInfo mapping = super.getMappingForMethod(method, handlerType);
-		if (mapping == null || !handlerType.getPackageName().startsWith(LOCK_SERVICE)
-				|| !mapping.getPatternValues().equals(STREAM)) {
+		if (mapping == null) {
+			return null;
+		}
+		boolean isLockStream = handlerType.getPackageName().startsWith(LOCK_SERVICE)
+				&& mapping.getPatternValues().equals(STREAM);
+		if (!isLockStream) {
 			return mapping;
 		}
 		return mapping.mutate().params("locks").build();

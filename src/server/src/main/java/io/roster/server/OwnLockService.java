@@ -36,16 +36,20 @@ class OwnLockService implements EnvironmentPostProcessor {
 	 * the server uses Roster's own bundle, and otherwise an HTTP URL.
 	 */
 	private static Map<String, Object> defaults(Environment environment) {
-		if (!BUNDLE.equals(environment.getProperty("server.ssl.bundle"))
-				|| !environment.getProperty("server.ssl.enabled", Boolean.class, true)) {
+		boolean usesRosterBundle = BUNDLE.equals(environment.getProperty("server.ssl.bundle"))
+				&& environment.getProperty("server.ssl.enabled", Boolean.class, true);
+		if (!usesRosterBundle) {
 			return Map.of(URL, "http://${server.address}:${server.port}");
 		}
 		// The certificate is valid for the server's address and for loopback, but not for
 		// a wildcard address.
 		String address = environment.getProperty("server.address", "");
 		String host = WILDCARDS.contains(address) ? "127.0.0.1" : address;
-		return Map.of(URL, "https://" + (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host) + ":${server.port}",
-				URL + "-ssl-bundle", BUNDLE);
+		boolean isIpv6WithoutBrackets = host.matches("[^\\[]*:.*");
+		if (isIpv6WithoutBrackets) {
+			host = "[" + host + "]";
+		}
+		return Map.of(URL, "https://" + host + ":${server.port}", URL + "-ssl-bundle", BUNDLE);
 	}
 
 }

@@ -159,7 +159,10 @@ final class DataDirectory implements AutoCloseable {
 	 */
 	private static void checkId(Path file, int id) throws IOException {
 		// A power cut or a full disk may have left an empty file.
-		String found = Files.notExists(file) ? "" : Files.readString(file).strip();
+		String found = "";
+		if (!Files.notExists(file)) {
+			found = Files.readString(file).strip();
+		}
 		if (found.isEmpty()) {
 			Files.writeString(file, id + "\n");
 		}
@@ -186,7 +189,8 @@ final class DataDirectory implements AutoCloseable {
 				this.channel.close();
 			}
 			catch (IOException ex) {
-				log.warn("The lock on {} could not be given back; it ends with this process", this.directory, ex);
+				log.warn("Could not release the lock on {}; it will be released when this process exits",
+						this.directory, ex);
 			}
 		}
 	}

@@ -53,8 +53,10 @@ public final class ElectionWatch {
 			return Optional.empty();
 		}
 		Before before = this.leading;
-		Optional<SeenElection> election = (before != null && now.epoch() > before.epoch())
-				? Optional.of(seen(status, now, before, at)) : Optional.empty();
+		Optional<SeenElection> election = Optional.empty();
+		if (before != null && now.epoch() > before.epoch()) {
+			election = Optional.of(seen(status, now, before, at));
+		}
 		if (before != null && now.epoch() < before.epoch()) {
 			this.last.clear();
 		}
@@ -74,7 +76,10 @@ public final class ElectionWatch {
 			Integer id = member.id();
 			Long epoch = member.epoch();
 			boolean leads = status.quorum() && member.role() == Role.LEADER;
-			if (leads && id != null && epoch != null && (leading == null || epoch > leading.epoch())) {
+			if (!leads || id == null || epoch == null) {
+				continue;
+			}
+			if (leading == null || epoch > leading.epoch()) {
 				leading = new Before(epoch, id);
 			}
 		}
@@ -99,25 +104,32 @@ public final class ElectionWatch {
 		List<ElectionRules.Candidate> known = candidates.stream()
 			.flatMap((stand) -> stand.candidate().stream())
 			.toList();
-		String unknown = "Member %d leads epoch %d. What the members stood with is not known in full, as not all of them had been asked before."
-			.formatted(now.leader(), now.epoch());
 		if (known.size() < candidates.size()) {
+			String unknown = "Member %d leads epoch %d. The candidates' epochs and zxids are not known in full, because some members had not been polled before."
+				.formatted(now.leader(), now.epoch());
 			return new SeenElection(now.epoch(), at, now.leader(), status.voters(), before, candidates, false, unknown);
 		}
 		Result result = ElectionRules.decide(Math.max(status.voters(), known.size()), known);
 		boolean explained = Integer.valueOf(now.leader()).equals(result.winner());
+		String explanation = result.why();
+		if (!explained) {
+			explanation = unexplained(now, result);
+		}
 		return new SeenElection(now.epoch(), at, now.leader(), status.voters(), before, candidates, explained,
-				explained ? result.why() : unexplained(now, result));
+				explanation);
 	}
 
 	/**
 	 * Returns the explanation for a leader that the rules would not have elected.
 	 */
 	private static String unexplained(Before now, Result result) {
-		return ("Member %d leads epoch %d, although by what the members had said last %s: there were writes since then, "
+		String expected = "there was no majority";
+		if (result.winner() != null) {
+			expected = "member " + result.winner() + " was ahead";
+		}
+		return ("Member %d leads epoch %d, although according to the members' last reports %s: there were writes since then, "
 				+ "or not all of these members took part.")
-			.formatted(now.leader(), now.epoch(), (result.winner() != null)
-					? "member " + result.winner() + " stood in front" : "there was no majority");
+			.formatted(now.leader(), now.epoch(), expected);
 	}
 
 	/**
@@ -137,9 +149,8 @@ public final class ElectionWatch {
 		List<Integer> late = this.absent.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
 		List<Integer> stood = serving.stream().filter((id) -> !late.contains(id)).toList();
 		boolean plausible = stood.contains(winner) && stood.size() * 2 > status.voters();
-		return (plausible ? stood : serving).stream()
-			.map((id) -> this.last.getOrDefault(id, new Stand(id, null, null, null)))
-			.toList();
+		List<Integer> candidateIds = plausible ? stood : serving;
+		return candidateIds.stream().map((id) -> this.last.getOrDefault(id, new Stand(id, null, null, null))).toList();
 	}
 
 }

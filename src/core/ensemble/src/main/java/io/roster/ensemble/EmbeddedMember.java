@@ -109,8 +109,7 @@ public final class EmbeddedMember implements AutoCloseable {
 		try {
 			MemberPorts.requireFree(this.config);
 			new EpochMigration(this.config).run();
-			Properties properties = (this.tls != null) ? this.tls.applyTo(this.config) : this.config.toProperties();
-			launched = new RunningMember(this.config, SharedJvm.parse(properties), directory, hasLostData);
+			launched = new RunningMember(this.config, SharedJvm.parse(zooKeeperProperties()), directory, hasLostData);
 		}
 		catch (IOException | ConfigException | IllegalArgumentException ex) {
 			directory.close();
@@ -130,6 +129,16 @@ public final class EmbeddedMember implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns the properties to start ZooKeeper with, after applying any TLS settings.
+	 */
+	private Properties zooKeeperProperties() {
+		if (this.tls == null) {
+			return this.config.toProperties();
+		}
+		return this.tls.applyTo(this.config);
+	}
+
 	private MemberStartException explain(Throwable cause) {
 		if (cause instanceof BindException bind) {
 			return MemberPorts.bindFailed("client port (clientPort)", this.config.client(), bind);
@@ -143,7 +152,10 @@ public final class EmbeddedMember implements AutoCloseable {
 
 	private static Throwable rootOf(Throwable failure) {
 		Throwable cause = failure.getCause();
-		return (cause != null) ? rootOf(cause) : failure;
+		if (cause == null) {
+			return failure;
+		}
+		return rootOf(cause);
 	}
 
 	/**
@@ -196,7 +208,10 @@ public final class EmbeddedMember implements AutoCloseable {
 	 * member accepts unencrypted connections.
 	 */
 	@Nullable Supplier<SSLContext> requiredTls() {
-		return (this.tls != null && this.tls.mode() == Mode.REQUIRED) ? this.tls.contexts() : null;
+		if (this.tls != null && this.tls.mode() == Mode.REQUIRED) {
+			return this.tls.contexts();
+		}
+		return null;
 	}
 
 	/**
@@ -237,8 +252,10 @@ public final class EmbeddedMember implements AutoCloseable {
 	 */
 	public MemberAddress reachableClient() {
 		ServerEntry self = this.config.self();
-		return (this.tls != null && self != null && this.config.client().isWildcard())
-				? new MemberAddress(self.host(), this.config.client().port()) : this.config.reachableClient();
+		if (this.tls != null && self != null && this.config.client().isWildcard()) {
+			return new MemberAddress(self.host(), this.config.client().port());
+		}
+		return this.config.reachableClient();
 	}
 
 	/**

@@ -100,7 +100,7 @@ final class FreePorts implements AutoCloseable {
 				lock.release();
 			}
 			catch (IOException ex) {
-				throw new UncheckedIOException("A port could not be given back", ex);
+				throw new UncheckedIOException("Could not release a port reservation", ex);
 			}
 		}
 		this.locks.clear();

@@ -82,7 +82,10 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 			return super.save(znodes, sessions, isFromLeader);
 		}
 		catch (IOException ex) {
-			throw isFromLeader ? failed(ex) : ex;
+			if (isFromLeader) {
+				throw failed(ex);
+			}
+			throw ex;
 		}
 	}
 

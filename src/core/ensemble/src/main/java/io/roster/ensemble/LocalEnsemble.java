@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -122,7 +121,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	private static LocalEnsemble start(int members, Path directory, boolean temporary, MemberTiming timing,
 			@Nullable MemberTls tls) {
 		if (members < 1) {
-			throw new IllegalArgumentException("An ensemble needs at least 1 member, but is to have " + members);
+			throw new IllegalArgumentException(
+					"An ensemble needs at least 1 member, but the requested number is " + members);
 		}
 		for (int tries = 1;; tries++) {
 			LocalEnsemble ensemble = new LocalEnsemble(directory, temporary);
@@ -146,11 +146,19 @@ public final class LocalEnsemble implements AutoCloseable {
 	 * Creates and starts the members, and waits until all of them serve clients.
 	 */
 	private synchronized void startAll(int count, MemberTiming timing, @Nullable MemberTls tls) {
-		List<ServerEntry> servers = (count == 1) ? List.of() : servers(count);
+		List<ServerEntry> servers = List.of();
+		if (count != 1) {
+			servers = servers(count);
+		}
 		for (int id = 1; id <= count; id++) {
 			Path data = this.directory.resolve("member-" + id);
-			MemberConfig config = servers.isEmpty() ? MemberConfig.standalone(data, this.ports.next())
-					: MemberConfig.member(id, data, servers);
+			MemberConfig config;
+			if (servers.isEmpty()) {
+				config = MemberConfig.standalone(data, this.ports.next());
+			}
+			else {
+				config = MemberConfig.member(id, data, servers);
+			}
 			this.members.put(id, new EmbeddedMember(configure(config, timing), tls));
 		}
 		this.members.values().forEach(EmbeddedMember::start);
@@ -374,9 +382,12 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	private synchronized EmbeddedMember member(int id) {
-		return Optional.ofNullable(this.members.get(id))
-			.orElseThrow(() -> new IllegalArgumentException(
-					"There is no member " + id + ", the members are " + this.members.keySet()));
+		EmbeddedMember member = this.members.get(id);
+		if (member == null) {
+			throw new IllegalArgumentException(
+					"There is no member " + id + ", the members are " + this.members.keySet());
+		}
+		return member;
 	}
 
 	private synchronized List<MemberAddress> voters() {
@@ -405,7 +416,10 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	private static void delete(Path directory) {
-		try (Stream<Path> tree = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
+		if (!Files.exists(directory)) {
+			return;
+		}
+		try (Stream<Path> tree = Files.walk(directory)) {
 			for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
 				Files.deleteIfExists(path);
 			}

@@ -49,9 +49,9 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 		long ids = servers.stream().mapToInt(ServerEntry::id).distinct().count();
 		if (ids != servers.size()) {
 			throw new IllegalArgumentException(
-					"Each server.N must stand in the list once, but the ids are " + ids(servers));
+					"Each server.N must appear in the list once, but the ids are " + ids(servers));
 		}
-		if (!servers.isEmpty() && servers.stream().noneMatch((server) -> !server.observer())) {
+		if (!servers.isEmpty() && servers.stream().allMatch(ServerEntry::observer)) {
 			throw new IllegalArgumentException(
 					"An ensemble needs a member that votes, but all of server." + ids(servers) + " are observers");
 		}
@@ -180,7 +180,10 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	 * @return the client address, with a wildcard replaced by loopback
 	 */
 	public MemberAddress reachableClient() {
-		return this.client.isWildcard() ? new MemberAddress(MemberAddress.LOOPBACK, this.client.port()) : this.client;
+		if (this.client.isWildcard()) {
+			return new MemberAddress(MemberAddress.LOOPBACK, this.client.port());
+		}
+		return this.client;
 	}
 
 	private static String ids(List<ServerEntry> servers) {

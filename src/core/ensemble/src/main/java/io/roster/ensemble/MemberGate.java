@@ -191,7 +191,8 @@ final class MemberGate implements AutoCloseable {
 		}
 		int leaderId = quorum.get().leaderId();
 		this.data = new MemberData(Content.ENSEMBLE, this.marks.installationOf(quorum.get().znodes()), true);
-		announce((leaderId == this.config.id()) ? Activity.LEADS : Activity.RUNS, leaderId);
+		Activity activity = (leaderId == this.config.id()) ? Activity.LEADS : Activity.RUNS;
+		announce(activity, leaderId);
 	}
 
 	/**

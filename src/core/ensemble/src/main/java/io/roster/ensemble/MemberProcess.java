@@ -55,11 +55,15 @@ public final class MemberProcess {
 			return BAD_CONFIGURATION;
 		}
 		try {
-			Integer id = (args.length == 2) ? ZooCfg.parse("The member's id", args[1]) : null;
+			Integer id = null;
+			if (args.length == 2) {
+				id = ZooCfg.parse("The member's id", args[1]);
+			}
 			return run(MemberConfig.read(Path.of(args[0]), id));
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			log.error("{} cannot be used: {}", args[0], (ex instanceof IOException) ? ex.toString() : ex.getMessage());
+			String detail = (ex instanceof IOException) ? ex.toString() : ex.getMessage();
+			log.error("{} cannot be used: {}", args[0], detail);
 			return BAD_CONFIGURATION;
 		}
 	}
@@ -76,7 +80,8 @@ public final class MemberProcess {
 		try (EmbeddedMember member = new EmbeddedMember(config)) {
 			Runtime.getRuntime().addShutdownHook(new Thread(member::close, "zookeeper-member-stop"));
 			member.start();
-			return member.awaitStop() ? STOPPED : FAILED;
+			boolean stoppedNormally = member.awaitStop();
+			return stoppedNormally ? STOPPED : FAILED;
 		}
 		catch (MemberStartException ex) {
 			log.error(ex.getMessage());

@@ -186,7 +186,8 @@ public final class MemberSupervisor implements AutoCloseable {
 		if (admission instanceof Admission.Wait wait) {
 			show(wait.reason());
 			if (hasLasted(USUAL_WAIT)) {
-				logOnce(wait.needsOperator() ? Level.ERROR : Level.WARN, wait.reason());
+				Level level = wait.needsOperator() ? Level.ERROR : Level.WARN;
+				logOnce(level, wait.reason());
 			}
 			return;
 		}
@@ -215,7 +216,12 @@ public final class MemberSupervisor implements AutoCloseable {
 			this.pause = Duration.ZERO;
 		}
 		if (!this.member.isRunning()) {
-			stopAfter(isDiskFull() ? diskIsFull() : hasFailed());
+			if (isDiskFull()) {
+				stopAfter(diskIsFull());
+			}
+			else {
+				stopAfter(hasFailed());
+			}
 			return;
 		}
 		if (!this.config.isDistributed()) {
@@ -228,8 +234,9 @@ public final class MemberSupervisor implements AutoCloseable {
 			return;
 		}
 		this.gate.observe(quorum);
-		if (this.gate.lacksVote() && this.member.isLooking() && hasLasted(LEADER_SEARCH)) {
-			// The leader is gone. Only a waiting member learns whether it may vote now.
+		boolean hasLostLeader = this.gate.lacksVote() && this.member.isLooking() && hasLasted(LEADER_SEARCH);
+		if (hasLostLeader) {
+			// Only a new admission can determine whether the member may vote now.
 			this.gate.leave();
 			this.member.stop();
 			tryToStart();
@@ -243,8 +250,13 @@ public final class MemberSupervisor implements AutoCloseable {
 	private void stopAfter(String problem) {
 		this.gate.leave();
 		this.member.stop();
-		// Looking at a full disk is cheap, and the member should return soon.
-		this.pause = isDiskFull() ? FIRST_PAUSE : longer(this.pause);
+		if (isDiskFull()) {
+			// Checking the disk is cheap, and the member should return soon.
+			this.pause = FIRST_PAUSE;
+		}
+		else {
+			this.pause = longer(this.pause);
+		}
 		changeTo(State.STOPPED);
 		logOnce(Level.ERROR, problem);
 		try {
@@ -279,10 +291,12 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	private String hasFailed() {
-		String cause = this.member.writeError()
-			.map((error) -> "it could not write to " + this.config.storage().dataDir() + " (" + error.getMessage()
-					+ "). Check the disk")
-			.orElse("ZooKeeper has given up. Read the log of its machine");
+		String cause = "ZooKeeper has failed. Read the log of its machine";
+		Optional<IOException> writeError = this.member.writeError();
+		if (writeError.isPresent()) {
+			cause = "it could not write to " + this.config.storage().dataDir() + " (" + writeError.get().getMessage()
+					+ "). Check the disk";
+		}
 		return "This member has stopped, because " + cause + ". Roster tries again.";
 	}
 

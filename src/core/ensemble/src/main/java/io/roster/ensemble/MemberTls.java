@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
+import io.roster.ensemble.status.ServerEntry;
 import org.apache.zookeeper.common.ClientX509Util;
 import org.apache.zookeeper.common.QuorumX509Util;
 import org.apache.zookeeper.common.X509Util;
@@ -51,7 +52,8 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 		properties.setProperty("serverCnxnFactory", NettyServerCnxnFactory.class.getName());
 		try (X509Util clients = new ClientX509Util(); X509Util members = new QuorumX509Util()) {
 			set(properties, clients.getSslContextSupplierClassProperty(), MemberSslContext.class.getName());
-			set(properties, clients.getSslClientAuthProperty(), this.clientCertificates ? "need" : "want");
+			String clientAuth = this.clientCertificates ? "need" : "want";
+			set(properties, clients.getSslClientAuthProperty(), clientAuth);
 			set(properties, members.getSslContextSupplierClassProperty(), MemberSslContext.OfPeers.class.getName());
 			// A connecting member is known only by its IP address, but certificates
 			// contain host names.
@@ -87,12 +89,15 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 		properties.remove("clientPortAddress");
 		properties.setProperty("secureClientPort", String.valueOf(config.client().port()));
 		properties.setProperty("secureClientPortAddress", config.client().host());
-		// The end of a server's line opens a port without TLS.
-		config.servers().forEach((server) -> {
+		// A client address at the end of a server entry would open a port without TLS.
+		for (ServerEntry server : config.servers()) {
 			String value = server.value();
-			int end = value.indexOf(';');
-			properties.setProperty("server." + server.id(), (end < 0) ? value : value.substring(0, end));
-		});
+			int separator = value.indexOf(';');
+			if (separator >= 0) {
+				value = value.substring(0, separator);
+			}
+			properties.setProperty("server." + server.id(), value);
+		}
 	}
 
 	/**

@@ -54,7 +54,10 @@ public record PortHolder(long pid, String command) {
 				}
 			}
 		}
-		return sockets.isEmpty() ? Optional.empty() : find(sockets);
+		if (sockets.isEmpty()) {
+			return Optional.empty();
+		}
+		return find(sockets);
 	}
 
 	/**
@@ -122,7 +125,10 @@ public record PortHolder(long pid, String command) {
 
 	private static String command(ProcessHandle process) {
 		String command = process.info().commandLine().orElse("");
-		return (command.length() <= MAX_COMMAND) ? command : command.substring(0, MAX_COMMAND) + "...";
+		if (command.length() <= MAX_COMMAND) {
+			return command;
+		}
+		return command.substring(0, MAX_COMMAND) + "...";
 	}
 
 	/**
@@ -134,7 +140,10 @@ public record PortHolder(long pid, String command) {
 		if (this.pid == ProcessHandle.current().pid()) {
 			return "pid " + this.pid + " (this process)";
 		}
-		return this.command.isEmpty() ? "pid " + this.pid : "pid " + this.pid + " (" + this.command + ")";
+		if (this.command.isEmpty()) {
+			return "pid " + this.pid;
+		}
+		return "pid " + this.pid + " (" + this.command + ")";
 	}
 
 }

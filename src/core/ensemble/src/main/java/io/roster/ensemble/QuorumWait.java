@@ -9,6 +9,7 @@ import javax.net.ssl.SSLContext;
 
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
+import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +43,16 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 	 */
 	static QuorumWait of(MemberConfig config, MemberAddress self, @Nullable Supplier<SSLContext> tls) {
 		List<MemberAddress> members = new ArrayList<>();
-		config.servers().forEach((server) -> {
+		for (ServerEntry server : config.servers()) {
 			MemberAddress client = (server.id() == config.id()) ? self : server.reachableClient();
 			if (client != null) {
 				members.add(client);
 			}
-		});
-		return new QuorumWait(members.isEmpty() ? List.of(self) : members, self, tls);
+		}
+		if (members.isEmpty()) {
+			return new QuorumWait(List.of(self), self, tls);
+		}
+		return new QuorumWait(members, self, tls);
 	}
 
 	/**
@@ -59,29 +63,41 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 		long deadline = System.nanoTime() + bound.toNanos();
 		for (EnsembleStatus status = look(); !isReached(status); status = look()) {
 			if (System.nanoTime() - deadline >= 0) {
-				throw new QuorumTimeoutException(
-						(status.quorum() ? this.serving + " has not joined the quorum after " : "No quorum after ")
-								+ readable(bound) + ": " + status.describe());
+				String prefix = "No quorum after ";
+				if (status.quorum()) {
+					prefix = this.serving + " has not joined the quorum after ";
+				}
+				throw new QuorumTimeoutException(prefix + readable(bound) + ": " + status.describe());
 			}
 			Thread.sleep(PAUSE.toMillis());
 		}
 	}
 
 	private EnsembleStatus look() {
-		return EnsembleStatus.of(this.members, List.of(), (this.tls != null) ? LOOK_BY_TLS : LOOK, this.tls);
+		Duration pollTimeout = (this.tls != null) ? LOOK_BY_TLS : LOOK;
+		return EnsembleStatus.of(this.members, List.of(), pollTimeout, this.tls);
 	}
 
 	/**
 	 * Returns whether there is a quorum and the required member, if any, serves clients.
 	 */
 	private boolean isReached(EnsembleStatus status) {
-		return status.quorum() && (this.serving == null || status.members()
+		if (!status.quorum()) {
+			return false;
+		}
+		if (this.serving == null) {
+			return true;
+		}
+		return status.members()
 			.stream()
-			.anyMatch((member) -> member.isServing() && member.address().equals(this.serving)));
+			.anyMatch((member) -> member.isServing() && member.address().equals(this.serving));
 	}
 
 	private static String readable(Duration bound) {
-		return (bound.toMillis() % 1000 == 0) ? bound.toSeconds() + " s" : bound.toMillis() + " ms";
+		if (bound.toMillis() % 1000 == 0) {
+			return bound.toSeconds() + " s";
+		}
+		return bound.toMillis() + " ms";
 	}
 
 }

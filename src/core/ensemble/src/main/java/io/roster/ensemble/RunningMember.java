@@ -59,8 +59,12 @@ final class RunningMember {
 	RunningMember(MemberConfig config, QuorumPeerConfig parsed, DataDirectory directory, boolean hasLostData) {
 		this.id = config.id();
 		this.directory = directory;
-		this.run = config.isDistributed() ? new MemberRun.Peer(parsed, hasLostData, this.started, this::endAfter)
-				: new MemberRun.Standalone(parsed, this.started);
+		if (config.isDistributed()) {
+			this.run = new MemberRun.Peer(parsed, hasLostData, this.started, this::endAfter);
+		}
+		else {
+			this.run = new MemberRun.Standalone(parsed, this.started);
+		}
 		this.storage = config.storage();
 		this.purges = new Timer("zookeeper-purge-" + this.id, true);
 		this.thread = new Thread(this::work, "zookeeper-member-" + this.id);
@@ -92,14 +96,17 @@ final class RunningMember {
 	private void work() {
 		try {
 			this.run.run();
-			if (!this.started.completeExceptionally(new IllegalStateException("it ended before it served"))
-					&& !this.stopping && this.writeError == null) {
-				log.error("Member {} has given up; what ZooKeeper logged before says why", this.id);
+			boolean endedDuringStartup = this.started
+				.completeExceptionally(new IllegalStateException("it ended before it served"));
+			boolean endedUnexpectedly = !endedDuringStartup && !this.stopping && this.writeError == null;
+			if (endedUnexpectedly) {
+				log.error("Member {} has failed; see ZooKeeper's earlier log messages for the cause", this.id);
 			}
 		}
 		catch (Exception | Error ex) {
-			if (!this.started.completeExceptionally(ex)) {
-				log.error("Member {} has given up", this.id, ex);
+			boolean failedDuringStartup = this.started.completeExceptionally(ex);
+			if (!failedDuringStartup) {
+				log.error("Member {} has failed", this.id, ex);
 			}
 		}
 		finally {
@@ -161,7 +168,8 @@ final class RunningMember {
 		this.stopping = true;
 		this.purges.cancel();
 		this.run.close();
-		if (!this.ended.completeOnTimeout(false, STOP_BOUND.toSeconds(), TimeUnit.SECONDS).join()) {
+		boolean endedInTime = this.ended.completeOnTimeout(false, STOP_BOUND.toSeconds(), TimeUnit.SECONDS).join();
+		if (!endedInTime) {
 			log.warn("Member {} has not ended within {} s of its stop", this.id, STOP_BOUND.toSeconds());
 		}
 		this.directory.close();
@@ -175,11 +183,15 @@ final class RunningMember {
 	 */
 	static void exitRequested(int code) {
 		Set<RunningMember> members = Set.copyOf(all);
-		log.error("ZooKeeper asked for the end of the process, exit code {}: {}", code,
-				(members.size() == 1) ? "the member ends, start it again"
-						: "one of " + members.size() + " members here cannot go on, start them again");
 		if (members.size() == 1) {
+			log.error(
+					"ZooKeeper requested a process exit with exit code {}: the member is stopping and must be restarted",
+					code);
 			members.forEach(RunningMember::end);
+		}
+		else {
+			log.error("ZooKeeper requested a process exit with exit code {}: one of the {} members in this JVM "
+					+ "cannot continue, so restart them", code, members.size());
 		}
 	}
 

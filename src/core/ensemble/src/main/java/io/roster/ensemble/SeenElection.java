@@ -53,8 +53,10 @@ public record SeenElection(long epoch, Instant at, int winner, int voters, Befor
 		 * is unknown.
 		 */
 		Optional<ElectionRules.Candidate> candidate() {
-			return (this.epoch != null && this.zxid != null)
-					? Optional.of(new ElectionRules.Candidate(this.id, this.epoch, this.zxid)) : Optional.empty();
+			if (this.epoch == null || this.zxid == null) {
+				return Optional.empty();
+			}
+			return Optional.of(new ElectionRules.Candidate(this.id, this.epoch, this.zxid));
 		}
 
 	}

@@ -54,7 +54,16 @@ final class ZooCfg {
 		MemberStorage storage = storage();
 		MemberTiming timing = timing();
 		List<ServerEntry> servers = servers();
-		int known = (id != null) ? id : servers.isEmpty() ? 1 : readId(storage.dataDir());
+		int known;
+		if (id != null) {
+			known = id;
+		}
+		else if (servers.isEmpty()) {
+			known = 1;
+		}
+		else {
+			known = readId(storage.dataDir());
+		}
 		MemberAddress client = client(known, servers);
 		// Both parameters follow from the server list, and write() adds them again.
 		this.rest.remove("standaloneEnabled");
@@ -68,7 +77,10 @@ final class ZooCfg {
 			throw new IllegalArgumentException("dataDir must name the directory of the member's data, but is missing");
 		}
 		String dataLogDir = this.rest.remove("dataLogDir");
-		return new MemberStorage(Path.of(dataDir), Path.of((dataLogDir != null) ? dataLogDir : dataDir),
+		if (dataLogDir == null) {
+			dataLogDir = dataDir;
+		}
+		return new MemberStorage(Path.of(dataDir), Path.of(dataLogDir),
 				number("autopurge.snapRetainCount", MemberStorage.DEFAULT_SNAP_RETAIN_COUNT),
 				number("autopurge.purgeInterval", MemberStorage.DEFAULT_PURGE_INTERVAL_HOURS));
 	}
@@ -114,18 +126,31 @@ final class ZooCfg {
 			.findFirst()
 			.map(ServerEntry::client)
 			.orElse(new MemberAddress(MemberAddress.LOOPBACK, MemberAddress.DEFAULT_CLIENT_PORT));
-		return new MemberAddress((host != null) ? MemberAddress.withoutBrackets(host) : listed.host(),
-				(port != null) ? parse("clientPort", port) : listed.port());
+		String clientHost = listed.host();
+		if (host != null) {
+			clientHost = MemberAddress.withoutBrackets(host);
+		}
+		int clientPort = listed.port();
+		if (port != null) {
+			clientPort = parse("clientPort", port);
+		}
+		return new MemberAddress(clientHost, clientPort);
 	}
 
 	private int number(String name, int otherwise) {
 		String value = this.rest.remove(name);
-		return (value != null) ? parse(name, value) : otherwise;
+		if (value == null) {
+			return otherwise;
+		}
+		return parse(name, value);
 	}
 
 	private Duration millis(String name, Duration otherwise) {
 		String value = this.rest.remove(name);
-		return (value != null) ? Duration.ofMillis(parse(name, value)) : otherwise;
+		if (value == null) {
+			return otherwise;
+		}
+		return Duration.ofMillis(parse(name, value));
 	}
 
 	static int parse(String name, String value) {
@@ -154,8 +179,11 @@ final class ZooCfg {
 	 */
 	static Properties write(MemberConfig config) {
 		Properties properties = new Properties();
-		properties.setProperty("4lw.commands.whitelist",
-				MemberConfig.FOUR_LETTER_WORDS + (MORE_WORDS.isBlank() ? "" : "," + MORE_WORDS));
+		String enabledCommands = MemberConfig.FOUR_LETTER_WORDS;
+		if (!MORE_WORDS.isBlank()) {
+			enabledCommands += "," + MORE_WORDS;
+		}
+		properties.setProperty("4lw.commands.whitelist", enabledCommands);
 		// The admin server would listen on all interfaces, and needs Jetty, which is not
 		// on the class path.
 		properties.setProperty("admin.enableServer", "false");
@@ -177,7 +205,8 @@ final class ZooCfg {
 		config.servers().forEach((server) -> properties.setProperty("server." + server.id(), server.value()));
 		ServerEntry self = config.self();
 		if (self != null) {
-			properties.setProperty("peerType", self.observer() ? "observer" : "participant");
+			String peerType = self.observer() ? "observer" : "participant";
+			properties.setProperty("peerType", peerType);
 		}
 		return properties;
 	}

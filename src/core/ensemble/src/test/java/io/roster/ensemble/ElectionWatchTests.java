@@ -57,7 +57,7 @@ class ElectionWatchTests {
 		SeenElection election = this.watch.observe(status(follower(3, 2, 0), leader(1, 2, 0), follower(2, 2, 0)), NOW)
 			.orElseThrow();
 		assertThat(election.explained()).isFalse();
-		assertThat(election.why()).contains("Member 1 leads epoch 2, although").contains("member 3 stood in front");
+		assertThat(election.why()).contains("Member 1 leads epoch 2, although").contains("member 3 was ahead");
 	}
 
 	@Test

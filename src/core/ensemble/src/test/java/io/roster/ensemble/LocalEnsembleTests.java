@@ -177,7 +177,7 @@ class LocalEnsembleTests {
 				.withMessage("There is no member 7, the members are [1]");
 		}
 		assertThatIllegalArgumentException().isThrownBy(() -> LocalEnsemble.start(0))
-			.withMessageContaining("is to have 0");
+			.withMessageContaining("the requested number is 0");
 	}
 
 }

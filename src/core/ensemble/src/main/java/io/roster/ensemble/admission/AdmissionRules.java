@@ -66,7 +66,12 @@ public final class AdmissionRules {
 	 */
 	public Admission decide(MemberData data, Peers peers, boolean isConfirmed) {
 		return switch (data.content()) {
-			case NONE -> isConfirmed ? new Admission.WithVote() : withoutData(peers);
+			case NONE -> {
+				if (isConfirmed) {
+					yield new Admission.WithVote();
+				}
+				yield withoutData(peers);
+			}
 			case NEW -> new Admission.WithVote();
 			case SINGLE -> withDataOfSingleMachine(peers);
 			case ENSEMBLE -> withDataOfEnsemble(data.installation(), peers);
@@ -157,7 +162,9 @@ public final class AdmissionRules {
 		if (same.size() >= this.majority) {
 			return new Admission.WithVote();
 		}
-		if (foreign.size() >= this.majority || (!foreign.isEmpty() && peers.haveLeader())) {
+		boolean otherInstallationPrevails = foreign.size() >= this.majority
+				|| (!foreign.isEmpty() && peers.haveLeader());
+		if (otherInstallationPrevails) {
 			return refuse("This member has data of another installation than %s. Its data was created at %s."
 				.formatted(names(foreign), Instant.ofEpochMilli(installation).truncatedTo(ChronoUnit.SECONDS)));
 		}
@@ -176,7 +183,12 @@ public final class AdmissionRules {
 			reason.append(" There is no data on ").append(names(empty)).append('.');
 		}
 		List<Integer> silent = silentMembers(peers);
-		reason.append(' ').append(silent.isEmpty() ? MAJORITY_LOST : advice(silent));
+		if (silent.isEmpty()) {
+			reason.append(' ').append(MAJORITY_LOST);
+		}
+		else {
+			reason.append(' ').append(advice(silent));
+		}
 		return reason.toString();
 	}
 
@@ -240,7 +252,10 @@ public final class AdmissionRules {
 	 * it is an observer.
 	 */
 	private int position() {
-		return hasVote() ? voterIds().indexOf(this.memberId) : this.voters.size();
+		if (!hasVote()) {
+			return this.voters.size();
+		}
+		return voterIds().indexOf(this.memberId);
 	}
 
 	/**

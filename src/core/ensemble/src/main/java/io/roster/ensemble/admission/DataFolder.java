@@ -104,7 +104,11 @@ public final class DataFolder {
 		}
 		DataTree znodes = new DataTree();
 		try {
-			return load(znodes) ? describe(znodes) : MemberData.NONE;
+			boolean hasDatabase = load(znodes);
+			if (!hasDatabase) {
+				return MemberData.NONE;
+			}
+			return describe(znodes);
 		}
 		finally {
 			znodes.shutdownWatcher();
@@ -141,7 +145,8 @@ public final class DataFolder {
 			return new MemberData(Content.SINGLE, installation, isUsed);
 		}
 		boolean isEmpty = installation == InstallationMarks.NO_INSTALLATION && !isUsed;
-		return new MemberData(isEmpty ? Content.NEW : Content.ENSEMBLE, installation, isUsed);
+		Content content = isEmpty ? Content.NEW : Content.ENSEMBLE;
+		return new MemberData(content, installation, isUsed);
 	}
 
 	/**

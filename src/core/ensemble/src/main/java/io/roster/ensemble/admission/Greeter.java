@@ -166,7 +166,8 @@ public final class Greeter implements AutoCloseable {
 			return;
 		}
 		if (current.greeting().activity() != Activity.WAITS) {
-			if (!Integer.valueOf(contact.server().id()).equals(current.leaderId())) {
+			boolean isOwnLeader = Integer.valueOf(contact.server().id()).equals(current.leaderId());
+			if (!isOwnLeader) {
 				contact.greet(current.greeting());
 			}
 			return;

@@ -34,7 +34,10 @@ public record InstallationMarks(String root, BiPredicate<String, Boolean> isCrea
 	 */
 	public long installationOf(DataTree znodes) {
 		DataNode node = znodes.getNode(this.root);
-		return (node != null) ? statOf(node).getCtime() : NO_INSTALLATION;
+		if (node == null) {
+			return NO_INSTALLATION;
+		}
+		return statOf(node).getCtime();
 	}
 
 	/**
@@ -52,7 +55,8 @@ public record InstallationMarks(String root, BiPredicate<String, Boolean> isCrea
 				if (path.equals(ZOOKEEPERS_OWN) || isEphemeral(node)) {
 					continue;
 				}
-				if (!this.isCreatedByStart.test(path, statOf(node).getDataLength() > 0)) {
+				boolean hasData = statOf(node).getDataLength() > 0;
+				if (!this.isCreatedByStart.test(path, hasData)) {
 					return true;
 				}
 				parents.add(path);

@@ -95,7 +95,10 @@ final class PeerContact {
 	 */
 	synchronized Optional<Greeting> currentGreeting() {
 		boolean isExpired = this.ticker.getAsLong() - this.greetedAt > GREETING_LIFETIME.toNanos();
-		return isExpired ? Optional.empty() : Optional.ofNullable(this.greeting);
+		if (isExpired) {
+			return Optional.empty();
+		}
+		return Optional.ofNullable(this.greeting);
 	}
 
 	/**
@@ -162,9 +165,15 @@ final class PeerContact {
 			return;
 		}
 		boolean runs = electionPortIsServed();
-		this.nextProbeAt = this.ticker.getAsLong() + (runs ? PROBE_INTERVAL.toNanos() : 0);
+		long delay = runs ? PROBE_INTERVAL.toNanos() : 0;
+		this.nextProbeAt = this.ticker.getAsLong() + delay;
 		synchronized (this) {
-			this.probesAnswered = (runs && currentGreeting().isEmpty()) ? this.probesAnswered + 1 : 0;
+			if (runs && currentGreeting().isEmpty()) {
+				this.probesAnswered++;
+			}
+			else {
+				this.probesAnswered = 0;
+			}
 		}
 	}
 

@@ -57,7 +57,8 @@ public final class WaitingNotice implements AutoCloseable {
 	 */
 	private void answer(Socket socket) throws IOException {
 		byte[] start = socket.getInputStream().readNBytes(REQUEST.length);
-		if (this.tls != null && start.length > 0 && start[0] == TLS_HANDSHAKE) {
+		boolean isHandshake = start.length > 0 && start[0] == TLS_HANDSHAKE;
+		if (this.tls != null && isHandshake) {
 			try (SSLSocket encrypted = (SSLSocket) this.tls.contexts()
 				.get()
 				.getSocketFactory()

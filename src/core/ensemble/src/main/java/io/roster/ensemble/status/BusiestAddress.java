@@ -40,11 +40,14 @@ public record BusiestAddress(String address, long connections) {
 			@Nullable Supplier<SSLContext> tls) {
 		try {
 			String stat = FourLetterWord.ask(member, "stat", System.nanoTime() + bound.toNanos(), tls).text();
-			// The mode stands behind the list.
-			return CLIENT.matcher(stat.contains("Mode: ") ? stat : "")
+			// The mode follows the client list, so the list is incomplete without it.
+			if (!stat.contains("Mode: ")) {
+				return Optional.empty();
+			}
+			Map<String, Long> connectionsByAddress = CLIENT.matcher(stat)
 				.results()
-				.collect(Collectors.groupingBy((client) -> client.group(1), Collectors.counting()))
-				.entrySet()
+				.collect(Collectors.groupingBy((client) -> client.group(1), Collectors.counting()));
+			return connectionsByAddress.entrySet()
 				.stream()
 				.max(Map.Entry.comparingByValue())
 				.map((most) -> new BusiestAddress(most.getKey(), most.getValue()));

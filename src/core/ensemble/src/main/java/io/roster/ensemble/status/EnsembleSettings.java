@@ -63,7 +63,10 @@ public record EnsembleSettings(List<MemberSettings> members) {
 		}
 		try {
 			Answer conf = FourLetterWord.ask(member.address(), "conf", deadline, tls);
-			return conf.isUseful() ? parse(member, conf.text()) : silent(member);
+			if (!conf.isUseful()) {
+				return silent(member);
+			}
+			return parse(member, conf.text());
 		}
 		catch (IOException ex) {
 			// The member may have gone down since its status was queried. The status
@@ -82,16 +85,21 @@ public record EnsembleSettings(List<MemberSettings> members) {
 			if (name.matches("server\\.\\d{1,9}")) {
 				servers.put(Integer.parseInt(name.substring(SERVER.length())), value);
 			}
+			else if (name.endsWith("Dir")) {
+				values.put(name, configured(value));
+			}
 			else {
-				values.put(name, name.endsWith("Dir") ? configured(value) : value);
+				values.put(name, value);
 			}
 		});
 		return new MemberSettings(member.id(), member.address(), !values.isEmpty(), values, servers);
 	}
 
 	private static String configured(String folder) {
-		return folder.endsWith(VERSION_FOLDER) ? folder.substring(0, folder.length() - VERSION_FOLDER.length())
-				: folder;
+		if (folder.endsWith(VERSION_FOLDER)) {
+			return folder.substring(0, folder.length() - VERSION_FOLDER.length());
+		}
+		return folder;
 	}
 
 }

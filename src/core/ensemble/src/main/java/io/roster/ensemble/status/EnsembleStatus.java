@@ -1,6 +1,7 @@
 package io.roster.ensemble.status;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -107,12 +108,23 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 		List<MemberStatus> leaders = members.stream().filter((member) -> member.role() == Role.LEADER).toList();
 		// A cut-off leader keeps its role for up to syncLimit ticks, in a lower epoch.
 		long leading = leaders.stream().mapToLong(EnsembleStatus::epoch).max().orElse(-1);
-		long agreeing = members.stream()
-			.filter((member) -> (member.role() == Role.LEADER) ? epoch(member) == leading
-					: member.role() == Role.FOLLOWER && epoch(member) <= leading)
-			.count();
-		return new EnsembleStatus(leading >= 0 && agreeing * 2 > voters, voters,
-				(leaders.size() == 1) ? inEpoch(leading, members) : members);
+		long agreeing = members.stream().filter((member) -> countsTowardQuorum(member, leading)).count();
+		boolean hasQuorum = leading >= 0 && agreeing * 2 > voters;
+		if (leaders.size() == 1) {
+			return new EnsembleStatus(hasQuorum, voters, inEpoch(leading, members));
+		}
+		return new EnsembleStatus(hasQuorum, voters, members);
+	}
+
+	/**
+	 * Returns whether the member leads the given epoch, or is a follower that is not in a
+	 * later epoch.
+	 */
+	private static boolean countsTowardQuorum(MemberStatus member, long currentEpoch) {
+		if (member.role() == Role.LEADER) {
+			return epoch(member) == currentEpoch;
+		}
+		return member.role() == Role.FOLLOWER && epoch(member) <= currentEpoch;
 	}
 
 	/**
@@ -122,10 +134,17 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * (see {@code Learner.syncWithLeader}).
 	 */
 	private static List<MemberStatus> inEpoch(long epoch, List<MemberStatus> members) {
-		return members.stream()
-			.map((member) -> (member.isServing() && member.role() != Role.STANDALONE && epoch(member) < epoch)
-					? member.withEpoch(epoch) : member)
-			.toList();
+		List<MemberStatus> aligned = new ArrayList<>();
+		for (MemberStatus member : members) {
+			boolean servesInEnsemble = member.isServing() && member.role() != Role.STANDALONE;
+			if (servesInEnsemble && epoch(member) < epoch) {
+				aligned.add(member.withEpoch(epoch));
+			}
+			else {
+				aligned.add(member);
+			}
+		}
+		return aligned;
 	}
 
 	private static long epoch(MemberStatus member) {
@@ -165,11 +184,19 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 		String problems = this.members.stream()
 			.filter((member) -> !member.isServing())
 			.map(MemberStatus::describe)
-			.collect(Collectors.joining(", ", " (", ")"));
-		boolean leaderless = answering >= needed && leader().isEmpty();
-		return answering + " of " + known + ((known == 1) ? " member" : " members")
-				+ ((answering == 1) ? " answers" : " answer") + (problems.equals(" ()") ? "" : problems) + ", " + needed
-				+ ((needed == 1) ? " is" : " are") + " needed" + (leaderless ? "; none of them leads" : "");
+			.collect(Collectors.joining(", "));
+		String noun = (known == 1) ? " member" : " members";
+		String verb = (answering == 1) ? " answers" : " answer";
+		String description = answering + " of " + known + noun + verb;
+		if (!problems.isEmpty()) {
+			description += " (" + problems + ")";
+		}
+		String areNeeded = (needed == 1) ? " is needed" : " are needed";
+		description += ", " + needed + areNeeded;
+		if (answering >= needed && leader().isEmpty()) {
+			description += "; none of them leads";
+		}
+		return description;
 	}
 
 }

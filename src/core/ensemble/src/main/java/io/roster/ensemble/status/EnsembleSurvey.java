@@ -44,9 +44,13 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		List<Reply> replies = round(Stream.concat(named.stream(), this.observers.stream()).toList());
 		Map<Integer, ServerEntry> servers = servers(replies);
 		List<MemberStatus> members = new ArrayList<>();
-		replies.forEach((reply) -> members.add(identified(reply.status(), servers)));
+		for (Reply reply : replies) {
+			members.add(identified(reply.status(), servers));
+		}
 		applyKnownIds(members);
-		if (servers.isEmpty() || servers.values().stream().anyMatch((server) -> server.client() == null)) {
+		boolean lacksClientAddresses = servers.isEmpty()
+				|| servers.values().stream().anyMatch((server) -> server.client() == null);
+		if (lacksClientAddresses) {
 			numberInOrder(members);
 		}
 		for (Reply found : round(unasked(members, servers))) {
@@ -55,7 +59,12 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 				members.add(member);
 			}
 		}
-		members.replaceAll((member) -> isObserver(member, servers) ? member.withoutVote() : member);
+		for (int index = 0; index < members.size(); index++) {
+			MemberStatus member = members.get(index);
+			if (isObserver(member, servers)) {
+				members.set(index, member.withoutVote());
+			}
+		}
 		return EnsembleStatus.judge(members, voters(members, servers));
 	}
 
@@ -123,7 +132,10 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		for (Reply reply : replies) {
 			for (ServerEntry server : reply.servers()) {
 				// A classic server.N line has no client port. Only its member knows it.
-				servers.merge(server.id(), server, (known, other) -> (known.client() != null) ? known : other);
+				ServerEntry existing = servers.get(server.id());
+				if (existing == null || existing.client() == null) {
+					servers.put(server.id(), server);
+				}
 			}
 		}
 		return servers;
@@ -162,12 +174,12 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 		if (member.id() != null) {
 			return member;
 		}
-		return servers.values()
-			.stream()
-			.filter((server) -> member.address().equals(server.reachableClient()))
-			.findFirst()
-			.map((server) -> member.withId(server.id()))
-			.orElse(member);
+		for (ServerEntry server : servers.values()) {
+			if (member.address().equals(server.reachableClient())) {
+				return member.withId(server.id());
+			}
+		}
+		return member;
 	}
 
 	/**
@@ -215,8 +227,14 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * Returns whether the caller or the server list declares the member an observer.
 	 */
 	private boolean isObserver(MemberStatus member, Map<Integer, ServerEntry> servers) {
-		ServerEntry server = (member.id() != null) ? servers.get(member.id()) : null;
-		return isNamedObserver(member) || (server != null && server.observer());
+		if (isNamedObserver(member)) {
+			return true;
+		}
+		if (member.id() == null) {
+			return false;
+		}
+		ServerEntry server = servers.get(member.id());
+		return server != null && server.observer();
 	}
 
 	/**

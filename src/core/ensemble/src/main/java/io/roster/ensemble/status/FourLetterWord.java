@@ -53,7 +53,9 @@ final class FourLetterWord {
 			return askOnce(address, word, deadline, tls);
 		}
 		catch (SSLException | SocketException ex) {
-			if (tls == null || ex instanceof ConnectException || ex.getCause() instanceof CertificateException) {
+			boolean mayLackTlsSupport = tls != null && !(ex instanceof ConnectException)
+					&& !(ex.getCause() instanceof CertificateException);
+			if (!mayLackTlsSupport) {
 				throw ex;
 			}
 			return askWithoutTls(address, word, deadline, ex);

@@ -38,8 +38,15 @@ public record MemberAddress(String host, int port) {
 	public static MemberAddress parse(String address) {
 		String text = address.strip();
 		int colon = text.lastIndexOf(':');
-		boolean bracketed = text.startsWith("[");
-		if (bracketed ? colon < text.indexOf(']') : colon < 0 || text.indexOf(':') != colon) {
+		boolean hasPort;
+		if (text.startsWith("[")) {
+			hasPort = colon >= text.indexOf(']');
+		}
+		else {
+			// Several colons indicate an IPv6 address without a port.
+			hasPort = colon >= 0 && text.indexOf(':') == colon;
+		}
+		if (!hasPort) {
 			return new MemberAddress(withoutBrackets(text), DEFAULT_CLIENT_PORT);
 		}
 		return new MemberAddress(withoutBrackets(text.substring(0, colon)),
@@ -95,7 +102,10 @@ public record MemberAddress(String host, int port) {
 	}
 
 	public static String withoutBrackets(String host) {
-		return (host.startsWith("[") && host.endsWith("]")) ? host.substring(1, host.length() - 1) : host;
+		if (host.startsWith("[") && host.endsWith("]")) {
+			return host.substring(1, host.length() - 1);
+		}
+		return host;
 	}
 
 	/**

@@ -68,13 +68,14 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 			if (mntr.isUseful()) {
 				return withConf(fromMntr(fields(mntr.text(), '\t')));
 			}
-			return unreachable(mntr.isServing() ? MemberStatus.HIDING : MemberStatus.LOOKING);
+			String problem = mntr.isServing() ? MemberStatus.HIDING : MemberStatus.LOOKING;
+			return unreachable(problem);
 		}
 		catch (IOException ex) {
 			return unreachable(explain(ex));
 		}
 		catch (IllegalArgumentException ex) {
-			return unreachable("answers as no ZooKeeper member does (" + ex.getMessage() + ")");
+			return unreachable("sends an invalid ZooKeeper response (" + ex.getMessage() + ")");
 		}
 	}
 
@@ -126,7 +127,10 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 			return MemberStatus.REFUSING;
 		}
 		boolean isClosed = ex.getCause() instanceof EOFException || CLOSED.matcher(message).find();
-		return isClosed ? MemberStatus.CLOSING : "cannot be reached (" + message + ")";
+		if (isClosed) {
+			return MemberStatus.CLOSING;
+		}
+		return "cannot be reached (" + message + ")";
 	}
 
 	private MemberStatus fromSrvr(Map<String, String> fields) {
@@ -158,16 +162,23 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		if (role == Role.UNREACHABLE) {
 			return MemberStatus.unreachable(this.address, printable("answers with the unknown mode '" + mode + "'"));
 		}
-		return new MemberStatus(null, this.address, role, role != Role.OBSERVER,
-				(zxid != null) ? Long.valueOf(zxid >>> 32) : null, zxid, shortVersion(version),
-				Math.max(0, Integer.parseInt(connections) - 1), Double.valueOf(latency), null);
+		Long epoch = null;
+		if (zxid != null) {
+			epoch = zxid >>> 32;
+		}
+		int otherConnections = Math.max(0, Integer.parseInt(connections) - 1);
+		return new MemberStatus(null, this.address, role, role != Role.OBSERVER, epoch, zxid, shortVersion(version),
+				otherConnections, Double.valueOf(latency), null);
 	}
 
 	/**
 	 * Returns the version without the commit hash and the build date.
 	 */
 	private static @Nullable String shortVersion(@Nullable String version) {
-		return (version != null) ? version.split("-", 2)[0].strip() : null;
+		if (version == null) {
+			return null;
+		}
+		return version.split("-", 2)[0].strip();
 	}
 
 	/**
@@ -177,13 +188,19 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	private Reply withConf(MemberStatus status) {
 		try {
 			Answer conf = ask("conf");
-			Map<String, String> fields = conf.isUseful() ? fields(conf.text(), '=') : Map.of();
+			if (!conf.isUseful()) {
+				return new Reply(status, List.of());
+			}
+			Map<String, String> fields = fields(conf.text(), '=');
 			List<ServerEntry> servers = servers(fields);
 			int id = Integer.parseInt(fields.getOrDefault("serverId", "0"));
 			// The id 0 is valid only if it is listed, because a standalone member also
 			// reports 0.
 			boolean known = id > 0 || servers.stream().anyMatch((server) -> server.id() == id);
-			return new Reply(known ? status.withId(id) : status, servers);
+			if (known) {
+				return new Reply(status.withId(id), servers);
+			}
+			return new Reply(status, servers);
 		}
 		catch (IOException | IllegalArgumentException ex) {
 			// No answer, or an id or an address that only ZooKeeper understands.
@@ -209,12 +226,12 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 */
 	static Map<String, String> fields(String text, char separator) {
 		Map<String, String> fields = new HashMap<>();
-		text.lines().forEach((line) -> {
+		for (String line : text.lines().toList()) {
 			int end = line.indexOf(separator);
 			if (end > 0) {
 				fields.put(line.substring(0, end).strip(), line.substring(end + 1).strip());
 			}
-		});
+		}
 		return fields;
 	}
 

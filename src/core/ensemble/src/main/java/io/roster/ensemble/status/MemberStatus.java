@@ -93,8 +93,14 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 	 */
 	String describe() {
 		String kind = this.voter ? "member" : "observer";
-		String name = (this.id != null) ? kind + " " + this.id : "the " + kind;
-		return name + " at " + this.address + " " + ((this.problem != null) ? this.problem : "is " + this.role.text());
+		String name = "the " + kind;
+		if (this.id != null) {
+			name = kind + " " + this.id;
+		}
+		if (this.problem != null) {
+			return name + " at " + this.address + " " + this.problem;
+		}
+		return name + " at " + this.address + " is " + this.role.text();
 	}
 
 	/**

@@ -68,7 +68,10 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 		if (line.group(6) == null) {
 			return null;
 		}
-		String host = (line.group(5) == null) ? "0.0.0.0" : MemberAddress.withoutBrackets(line.group(5));
+		String host = "0.0.0.0";
+		if (line.group(5) != null) {
+			host = MemberAddress.withoutBrackets(line.group(5));
+		}
 		return new MemberAddress(host, MemberAddress.parsePort(where, line.group(6)));
 	}
 
@@ -92,7 +95,10 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	 */
 	public MemberAddress reachableClient(int port) {
 		MemberAddress known = reachableClient();
-		return (known != null) ? known : new MemberAddress(this.host, port);
+		if (known != null) {
+			return known;
+		}
+		return new MemberAddress(this.host, port);
 	}
 
 	public MemberAddress quorum() {
@@ -108,9 +114,13 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	 * @return text that {@link #parse} accepts
 	 */
 	public String value() {
+		String roleSuffix = this.observer ? ":observer" : ":participant";
 		String value = MemberAddress.bracketed(this.host) + ":" + this.quorumPort + ":" + this.electionPort
-				+ (this.observer ? ":observer" : ":participant");
-		return (this.client != null) ? value + ";" + this.client : value;
+				+ roleSuffix;
+		if (this.client == null) {
+			return value;
+		}
+		return value + ";" + this.client;
 	}
 
 }

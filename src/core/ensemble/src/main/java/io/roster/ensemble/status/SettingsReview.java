@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,7 +78,7 @@ public final class SettingsReview {
 		if (voters == 1) {
 			add("single-member", Severity.NOTICE, List.of(),
 					"There is one member: while it is stopped nothing can be written or read.",
-					"Three members go on while one of them is away.");
+					"An ensemble of three members stays available while one member is down.");
 		}
 		else if (voters % 2 == 0) {
 			add("even-members", Severity.WARNING, List.of(),
@@ -96,13 +95,13 @@ public final class SettingsReview {
 	private void purge(@Nullable Integer hours) {
 		if (hours == null) {
 			add("autopurge-not-told", Severity.NOTICE, List.of(),
-					"No member tells whether it purges old snapshots and transaction logs; ZooKeeper's default is not to.",
+					"Members do not report whether they purge old snapshots and transaction logs; ZooKeeper's default is not to.",
 					"Look for autopurge.purgeInterval in each member's zoo.cfg; 1 purges every hour.");
 		}
 		else if (hours == 0) {
 			add("no-autopurge", Severity.WARNING, List.of(),
 					"Old snapshots and transaction logs are never purged, so that they fill the disk.",
-					"Set autopurge.purgeInterval=1, and start the member anew.");
+					"Set autopurge.purgeInterval=1, and restart the member.");
 		}
 	}
 
@@ -115,10 +114,13 @@ public final class SettingsReview {
 			Optional<String> temporary = Stream.of(DATA_DIR, DATA_LOG_DIR)
 				.filter((name) -> isTemporary(member.value(name)))
 				.findFirst();
-			temporary.ifPresent((name) -> add("temporary-folder", Severity.WARNING, ids(List.of(member)),
-					"%s of the member at %s is %s, which the system may empty.".formatted(name, member.address(),
-							member.value(name)),
-					"Move it to a folder that stays, set " + name + " in its zoo.cfg, and start it anew."));
+			if (temporary.isPresent()) {
+				String name = temporary.get();
+				add("temporary-folder", Severity.WARNING, ids(List.of(member)),
+						"%s of the member at %s is %s, which the system may empty.".formatted(name, member.address(),
+								member.value(name)),
+						"Move it to a permanent folder, set " + name + " in its zoo.cfg, and restart the member.");
+			}
 		}
 	}
 
@@ -135,7 +137,8 @@ public final class SettingsReview {
 			Long min = number(member.value("minSessionTimeout"));
 			Long max = number(member.value("maxSessionTimeout"));
 			long millis = asked.toMillis();
-			if (min != null && max != null && (millis < min || millis > max)) {
+			boolean isOutOfRange = min != null && max != null && (millis < min || millis > max);
+			if (isOutOfRange) {
 				add("session-timeout-out-of-range", Severity.WARNING, ids(List.of(member)),
 						"Roster asks for sessions of %d ms, and the member at %s grants from %d to %d ms."
 							.formatted(millis, member.address(), min, max),
@@ -153,7 +156,12 @@ public final class SettingsReview {
 		for (String name : ALIKE) {
 			disagreement(name, (member) -> member.value(name));
 		}
-		disagreement("the list of servers", (member) -> member.servers().isEmpty() ? null : sameForm(member));
+		disagreement("the list of servers", (member) -> {
+			if (member.servers().isEmpty()) {
+				return null;
+			}
+			return sameForm(member);
+		});
 	}
 
 	/**
@@ -187,7 +195,7 @@ public final class SettingsReview {
 				.collect(Collectors.joining("; "));
 			add("members-disagree", Severity.WARNING, ids(told()),
 					"The members do not agree on " + name + ": " + said + ".",
-					"Give all members the same, and start those anew that differ, one by one.");
+					"Give all members the same value, and restart those that differ, one by one.");
 		}
 	}
 
@@ -196,16 +204,22 @@ public final class SettingsReview {
 	 * there are any.
 	 */
 	private void silence() {
-		Predicate<MemberSettings> hides = (member) -> !member.told() && this.status.members()
+		List<MemberSettings> hiding = this.settings.members()
 			.stream()
-			.anyMatch((each) -> each.address().equals(member.address()) && each.isServing());
-		List<MemberSettings> hiding = this.settings.members().stream().filter(hides).toList();
+			.filter((member) -> !member.told() && isServing(member.address()))
+			.toList();
 		if (!hiding.isEmpty()) {
 			add("settings-not-told", Severity.NOTICE, ids(hiding),
-					"Not told by: %s. These members serve and do not allow the four-letter word conf.".formatted(
-							addresses(hiding)),
+					"Settings not reported by: %s. These members serve and do not allow the four-letter word conf."
+						.formatted(addresses(hiding)),
 					"Add conf to 4lw.commands.whitelist, or look into their zoo.cfg.");
 		}
+	}
+
+	private boolean isServing(MemberAddress address) {
+		return this.status.members()
+			.stream()
+			.anyMatch((member) -> member.address().equals(address) && member.isServing());
 	}
 
 	private List<MemberSettings> told() {
@@ -221,7 +235,10 @@ public final class SettingsReview {
 	}
 
 	private static @Nullable Long number(@Nullable String text) {
-		return (text != null && text.matches("\\d{1,18}")) ? Long.valueOf(text) : null;
+		if (text == null || !text.matches("\\d{1,18}")) {
+			return null;
+		}
+		return Long.valueOf(text);
 	}
 
 	private void add(String code, Severity severity, List<Integer> members, String fact, String action) {
