@@ -9,10 +9,12 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Whether this replica can grant and renew. A part of readiness, because a replica that
- * is cut off can only answer 503 and others may not be; never a part of liveness, because
- * a restart would not mend the ensemble. Asks nobody: a health check must answer while
- * the ensemble is away.
+ * Health indicator that reports whether this replica can grant and renew leases.
+ * <p>
+ * The indicator belongs to the readiness group, because a replica that is cut off from
+ * ZooKeeper can only respond with 503, while other replicas may still work. It must not
+ * belong to the liveness group, because a restart would not repair the ensemble. The
+ * check makes no remote call, so that it also responds during an outage.
  */
 @Component
 @RequiredArgsConstructor

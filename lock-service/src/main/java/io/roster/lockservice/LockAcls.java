@@ -15,10 +15,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
 /**
- * Closes what programs with ZooKeeper's defaults create open to the world below the root
- * of the locks: locks as they are made, and places whose names a stranger could guess. A
- * name with 128 random bits, as Curator and Go's client give it, is known to nobody who
- * may not list the lock, and costs no request here.
+ * Restricts the ACLs of znodes that other programs create below the root of the locks
+ * with ZooKeeper's default ACL, which is open to everyone. This applies to the znode of
+ * each new lock, and to queue nodes whose names could be guessed.
+ * <p>
+ * Curator and the Go client put 128 random bits into the name of a queue node. Only a
+ * client that may list the lock can learn such a name, so these nodes are skipped, which
+ * saves a request.
  */
 @Component
 @ConditionalOnProperty("roster.zookeeper.username")
@@ -35,6 +38,9 @@ class LockAcls {
 		CompletableFuture<AclKeeper.Summary> unused = keeper.converge();
 	}
 
+	/**
+	 * Returns whether the name of the znode contains neither a UUID nor 32 hex digits.
+	 */
 	private static boolean mayBeGuessed(String path) {
 		return !RANDOM.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
 	}

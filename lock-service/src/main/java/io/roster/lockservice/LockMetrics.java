@@ -20,9 +20,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.stereotype.Component;
 
 /**
- * The meters {@code roster.locks.*}. The gauges show the locks of all replicas, so take
- * their maximum. The other meters count the work of this replica, so take their sum. No
- * meter has a lock's name, because there is no bound to their number.
+ * Publishes the {@code roster.locks.*} meters.
+ * <p>
+ * The gauges cover the locks of all replicas, so aggregate them by their maximum. The
+ * other meters count the work of this replica, so aggregate them by their sum. No meter
+ * is tagged with a lock name, because the number of names is unbounded.
  */
 @Component
 @Lazy(false)
@@ -77,6 +79,10 @@ class LockMetrics {
 		Gauge.builder(name, value).description(description).register(registry);
 	}
 
+	/**
+	 * Registers a timer whose histogram ranges from one millisecond to the given
+	 * duration.
+	 */
 	private static Timer timer(MeterRegistry registry, String name, String description, Duration longest) {
 		return Timer.builder(name)
 			.description(description)
@@ -90,6 +96,9 @@ class LockMetrics {
 		return Counter.builder(name).description(description).register(registry);
 	}
 
+	/**
+	 * Updates the counters and timers that the event affects.
+	 */
 	private void count(LockEvent event) {
 		if (event instanceof LockEvent.Granted granted) {
 			this.wait.record(granted.waited());
@@ -111,6 +120,10 @@ class LockMetrics {
 		}
 	}
 
+	/**
+	 * Records how long the lock was held, if at all, and counts an expiry or a forced
+	 * release.
+	 */
 	private void ended(LockEvent.Ended ended) {
 		if (ended.held() != null) {
 			this.hold.record(ended.held());

@@ -5,7 +5,8 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 /**
- * The lock service: locks over REST, with leases and fencing tokens.
+ * Main class of the lock service, which offers locks with leases and fencing tokens over
+ * REST.
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan

@@ -18,12 +18,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The locks, over the one connection that the process has.
+ * Configures the lock engine on top of the single ZooKeeper connection of this process.
  */
 @Configuration(proxyBeanMethods = false)
 class LockServiceConfiguration {
 
-	/** A call that waits takes some 54 KB, its connection included. */
+	/**
+	 * The bytes to reserve for a waiting call, which uses about 54 KB including its
+	 * connection.
+	 */
 	private static final int WAITING_CALL = 64 * 1024;
 
 	@Bean
@@ -42,7 +45,10 @@ class LockServiceConfiguration {
 		return ZooKeeperLocks.over(coordination, properties.toOptions());
 	}
 
-	/** Streams count among the calls that wait. */
+	/**
+	 * Creates the limit that waiting calls and event streams share. Unless a total is
+	 * configured, the limit admits as many requests as fit into half of the heap.
+	 */
 	@Bean
 	OpenRequestLimit openRequestLimit(LockServiceProperties properties, StreamProperties streams,
 			ServerProperties server) {

@@ -48,8 +48,8 @@ public record LockServiceProperties(@DefaultValue("/locks") String root, @Defaul
 		@DefaultValue("true") boolean writesTogether) {
 
 	/**
-	 * Checks that a request which names no TTL would not be refused, and the limit of the
-	 * waits.
+	 * Checks that the default TTL is within the allowed range, and that the limit of
+	 * waiting calls is not negative.
 	 */
 	public LockServiceProperties {
 		if (maxWaitsPerPrincipal < 0) {
@@ -65,7 +65,7 @@ public record LockServiceProperties(@DefaultValue("/locks") String root, @Defaul
 	}
 
 	/**
-	 * The limits as the queues take them.
+	 * Converts these properties to the options of the lock engine.
 	 * @return the options
 	 */
 	public LockOptions toOptions() {

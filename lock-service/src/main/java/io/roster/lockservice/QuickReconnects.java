@@ -17,14 +17,17 @@ import org.apache.zookeeper.client.HostProviderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets ZooKeeper's client come back as soon as an election is over. By itself it pauses
- * for up to a second before each try, and for another after each round, so that thousands
- * of applications do not come at once. A lock service has few replicas, and no lock is
- * granted meanwhile. So it leaves these pauses out for the first seconds.
+ * {@link HostProvider} that lets the ZooKeeper client reconnect as soon as a leader
+ * election is over.
  * <p>
- * This class sets one private field of the client, which decides only whether the client
- * sleeps before it connects. It cannot affect safety: sessions, their timeouts and the
- * order of events stay as they are. If the field is missing, the client keeps its pause.
+ * By default, the client pauses for up to a second before each attempt, and for another
+ * second after it has tried all servers, so that thousands of applications do not
+ * reconnect at once. A lock service has only a few replicas, and grants no locks while it
+ * is disconnected. These pauses are therefore skipped for the first few seconds.
+ * <p>
+ * This class sets one private field of the client, which only controls whether the client
+ * sleeps before it connects. That cannot affect safety: sessions, their timeouts and the
+ * order of events are unchanged. If the field is missing, the client keeps its pause.
  * <p>
  * Called by the client's {@code SendThread}.
  */
@@ -32,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 @RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 final class QuickReconnects implements HostProvider {
 
-	/** How long tries are quick, and how long the connection before must have lasted. */
+	/**
+	 * The period after a disconnect in which the pauses are skipped. The lost connection
+	 * must also have lasted at least this long.
+	 */
 	static final Duration QUICK = Duration.ofSeconds(3);
 
 	private static final Duration BETWEEN_TRIES = Duration.ofMillis(20);
@@ -41,21 +47,33 @@ final class QuickReconnects implements HostProvider {
 
 	private final LongSupplier ticker;
 
-	/** {@code null} from the first try until it has succeeded. */
+	/**
+	 * The ticker value when the client connected, or {@code null} while it is trying to
+	 * connect.
+	 */
 	private @Nullable Long connectedAt;
 
-	/** {@code null} while the client makes its own pauses. */
+	/**
+	 * The ticker value until which the pauses are skipped, or {@code null} while the
+	 * client pauses as usual.
+	 */
 	private @Nullable Long quickUntil;
 
 	/**
-	 * For Curator.
-	 * @param ticker nanoseconds of a monotonic clock
+	 * Returns a factory with which Curator creates ZooKeeper clients that use this host
+	 * provider.
+	 * @param ticker a monotonic clock, in nanoseconds
 	 */
 	static HandleFactory clients(LongSupplier ticker) {
 		return new HandleFactory((connectString, config) -> new QuickReconnects(
 				HostProviderFactory.create(new ConnectStringParser(connectString), config), ticker));
 	}
 
+	/**
+	 * Returns the next server to try. Shortly after the loss of a stable connection,
+	 * sleeps only briefly and disables the client's own pauses. Later attempts enable
+	 * them again.
+	 */
 	@Override
 	public InetSocketAddress next(long spinDelay) {
 		long now = this.ticker.getAsLong();
@@ -76,8 +94,10 @@ final class QuickReconnects implements HostProvider {
 	}
 
 	/**
-	 * The pause before a try has no setting. The client leaves it out until it was
-	 * connected once, and uses this field for nothing else.
+	 * Enables or disables the client's pause before each connection attempt. There is no
+	 * setting for this pause, so the {@code isFirstConnect} field of the calling
+	 * {@code SendThread} is set by reflection. The client uses that field only to skip
+	 * the pause until it has connected once. A failure is logged and ignored.
 	 */
 	private static void setPausing(boolean pausing) {
 		Thread sender = Thread.currentThread();

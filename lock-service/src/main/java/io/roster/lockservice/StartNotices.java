@@ -9,7 +9,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * What the person who starts the lock service should know, said once.
+ * Logs a single warning if ZooKeeper is not connected when the lock service has started.
  */
 @Slf4j
 @Component

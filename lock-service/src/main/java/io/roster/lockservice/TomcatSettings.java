@@ -7,14 +7,17 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets Tomcat open WebSockets, and keeps the buffers of connections small. Thousands of
- * calls may wait, and each keeps the buffers of its connection. A larger answer is sent
- * in parts.
+ * Enables WebSockets in Tomcat, and reduces the write buffer of each connection.
+ * Thousands of calls may be waiting, and each retains the buffers of its connection. A
+ * response that exceeds the buffer is sent in parts.
  */
 @Component
 class TomcatSettings implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
-	/** Bytes; more than nearly every answer of this API has. */
+	/**
+	 * The size of the write buffer in bytes. Nearly all responses of this API are
+	 * smaller.
+	 */
 	private static final String BUFFER = "1024";
 
 	@Override

@@ -12,7 +12,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link AcquireFields}, with their descriptions for the OpenAPI document.
+ * The body of a request to acquire a lock. Mirrors {@link AcquireFields}, and adds the
+ * descriptions for the OpenAPI document.
  */
 @Schema(name = "Acquire", description = "How to acquire the lock. All fields are optional, and so is the body.")
 record AcquireBody(
@@ -43,6 +44,10 @@ record AcquireBody(
 
 	static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
 
+	/**
+	 * Parses the fields into a request to the lock engine, using defaults for missing
+	 * fields.
+	 */
 	AcquireRequest toRequest(List<String> locks, UUID lease, Requester requester, Duration defaultTtl) {
 		return new AcquireFields(this.owner, this.mode, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,
 				this.metadata)

@@ -49,33 +49,46 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 
 /**
- * A WebSocket on which a client makes many calls at once. Each message is a JSON array:
- * of {@link ConnectionCall calls} from the client, and of answers to it, each when it is
- * due. Calls and answers that come together share a message. The client is also told when
- * a lease that it holds ends without it.
+ * A WebSocket connection on which a client makes many concurrent calls.
  * <p>
- * No thread waits for an answer. When the client leaves, its calls for locks are
- * cancelled as those of a client that closes its HTTP connection.
+ * Each message is a JSON array. The client sends {@link ConnectionCall calls}, and the
+ * server sends each reply as soon as it is available. Calls or replies that are ready at
+ * the same time share a message. The client is also notified when a lease that it holds
+ * ends for another reason than its own release.
+ * <p>
+ * No thread waits for a reply. When the client disconnects, its pending acquire calls are
+ * canceled, just like those of a client that closes its HTTP connection.
  */
 @Slf4j
 @RequiredArgsConstructor
 final class CallConnection extends Endpoint implements MessageHandler.Partial<String>, Consumer<UUID> {
 
-	/** As many as application.yaml allows for JSON. */
+	/**
+	 * The maximum length of an incoming message. Matches the limit for JSON in
+	 * {@code application.yaml}.
+	 */
 	private static final int MAX_MESSAGE_CHARS = 65_536;
 
-	/** Also the web server's keep-alive-timeout. */
+	/**
+	 * The idle timeout. Matches the web server's {@code keep-alive-timeout}.
+	 */
 	private static final Duration IDLE = Duration.ofSeconds(75);
 
-	/** Bytes of an answer that names a hundred holders. */
+	/**
+	 * The size in bytes of a reply that lists a hundred holders.
+	 */
 	private static final int LARGE_ANSWER = 32 * 1024;
 
-	/** How many calls of all connections should be unanswered at once. */
+	/**
+	 * The soft limit on the number of unanswered calls across all connections.
+	 */
 	private static final int MAX_UNANSWERED = OpenRequestLimit.inHalfOfTheHeap(LARGE_ANSWER);
 
 	private static final int ANSWERS_IN_A_MESSAGE = 100;
 
-	/** Also a message ends here, as soon as an answer is complete. */
+	/**
+	 * The length from which an outgoing message ends after the current answer.
+	 */
 	private static final int LONG_MESSAGE_CHARS = 65_536;
 
 	private final LeaseCalls calls;
@@ -94,19 +107,30 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 
 	private final OpenRequestLimit limit;
 
-	/** All connections of this replica, with this one as long as it is open. */
+	/**
+	 * The open connections of this replica. This connection adds and removes itself.
+	 */
 	private final Set<CallConnection> open;
 
-	/** The calls of all these connections whose answers are not written yet. */
+	/**
+	 * The number of calls, across all connections, whose replies have not been written
+	 * yet.
+	 */
 	private final AtomicInteger unansweredInAll;
 
 	private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
 	private final Set<LeaseCalls.Pending> waiting = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * The parts of the current incoming message that have been received so far.
+	 */
 	private final StringBuilder message = new StringBuilder();
 
-	/** Guarded by itself, as is the field below. */
+	/**
+	 * The answers that have yet to be sent. Also the lock that guards this queue and
+	 * {@link #writing}.
+	 */
 	private final Queue<Answer> answers = new ArrayDeque<>();
 
 	private boolean writing;
@@ -115,6 +139,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 
 	private volatile boolean closing;
 
+	/**
+	 * Registers the connection and starts to receive messages, or closes the session if
+	 * too many connections are open.
+	 */
 	@Override
 	public void onOpen(Session opened, EndpointConfig config) {
 		this.session = opened;
@@ -122,7 +150,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			CompletableFuture<?> unused = this.limit.admit(this.caller.principal().orElse(null), () -> this.ended);
 		}
 		catch (ProblemException ex) {
-			// Before anything of the client is answered, so that it goes on over HTTP.
+			// Close before any call is answered, so that the client falls back to HTTP.
 			closeNow(opened, CloseCodes.TRY_AGAIN_LATER, "Too many connections are open.");
 			return;
 		}
@@ -131,6 +159,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		this.open.add(this);
 	}
 
+	/**
+	 * Collects the parts of a message, and handles the message once it is complete.
+	 * Closes the connection if the message is too long.
+	 */
 	@Override
 	public void onMessage(String part, boolean last) {
 		if (this.closing) {
@@ -147,6 +179,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
+	/**
+	 * Starts the calls in a complete message. Closes the connection instead if the
+	 * credentials have expired, this replica is unavailable, or the message is malformed.
+	 */
 	private void take(String whole) {
 		if (this.caller.isExpired(Instant.now())) {
 			close(CloseCodes.VIOLATED_POLICY, "The credentials have expired.");
@@ -161,7 +197,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			close(CloseCodes.CANNOT_ACCEPT, "A message is a JSON array of calls.");
 			return;
 		}
-		// What is answered at once is written by this thread, and wakes no other one.
+		// This thread writes the immediate replies itself, to avoid waking another
+		// thread.
 		boolean free = claim();
 		taken.forEach(this::begin);
 		if (free) {
@@ -172,7 +209,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
-	/** Whether nobody else writes answers. From now on, this thread must do so. */
+	/**
+	 * Tries to become the only writer. If {@code true} is returned, the caller must
+	 * ensure that the queued answers are written.
+	 */
 	private boolean claim() {
 		synchronized (this.answers) {
 			boolean free = !this.writing;
@@ -181,7 +221,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
-	/** The calls of a message; {@code null} in place of what is none. */
+	/**
+	 * Parses the calls in a message. The returned list contains {@code null} if the
+	 * message is malformed.
+	 */
 	private List<@Nullable ConnectionCall> read(String whole) {
 		try {
 			ConnectionCall[] read = this.json.readValue(whole, ConnectionCall[].class);
@@ -193,9 +236,14 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
+	/**
+	 * Starts a call, and sends the reply once it is available. Closes the connection
+	 * instead if this replica has too many unanswered calls and the connection has used
+	 * up its share. Ignores the call if the connection is closing.
+	 */
 	private void begin(ConnectionCall call) {
 		int unanswered = this.waiting.size() + unread();
-		// While there is memory left, a connection may take more than its share.
+		// A connection may exceed its share as long as there is memory left.
 		if (this.unansweredInAll.get() >= MAX_UNANSWERED
 				&& unanswered >= MAX_UNANSWERED / Math.max(1, this.open.size())) {
 			close(CloseCodes.TRY_AGAIN_LATER, "%d calls have no answer yet.".formatted(unanswered));
@@ -207,7 +255,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		LeaseRoute route = LeaseRoute.parse(call.method(), call.path());
 		IntConsumer report = this.reports.begin(route, call.method(), call.path(), this.caller, this.remote);
 		if (route != null && call.method().equals("DELETE") && LockNames.isLease(route.lease())) {
-			// The client wants to hear no more of it.
+			// A client that releases a lease needs no notification of its end.
 			this.locks.forget(UUID.fromString(route.lease()));
 		}
 		LeaseCalls.Pending pending = (route != null) ? this.calls.begin(route, call::body, Requester.of(this.caller))
@@ -231,8 +279,9 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * Before the client has its answer: after that, it may release the lease, and wants
-	 * to hear no more of it.
+	 * Subscribes this connection to the end of the lease, unless the connection is
+	 * closing. Must be called before the reply is sent: from then on the client may
+	 * release the lease, which has to cancel the subscription.
 	 */
 	private void listen(UUID lease) {
 		if (this.closing) {
@@ -240,7 +289,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 		this.locks.onEnd(lease, this);
 		if (this.closing) {
-			// Perhaps since it was forgotten.
+			// onClose may have removed the subscriptions before this one was added.
 			this.locks.forget(this);
 		}
 	}
@@ -252,7 +301,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * A lease that the client holds was revoked, has expired, or was removed.
+	 * Notifies the client that a lease that it holds was revoked, has expired, or was
+	 * removed.
 	 * @param lease the id of the lease
 	 */
 	@Override
@@ -261,7 +311,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}));
 	}
 
-	/** Never blocks, because ZooKeeper's event thread brings most answers. */
+	/**
+	 * Queues an answer, and starts a writer if none is active. Never blocks, because most
+	 * answers come from ZooKeeper's event thread.
+	 */
 	private void answer(Answer answer) {
 		synchronized (this.answers) {
 			this.answers.add(answer);
@@ -278,7 +331,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		while (hasMore());
 	}
 
-	/** Whether there are answers left to write. If not, nobody writes any more. */
+	/**
+	 * Returns whether answers are left to write. If there are none, the caller ceases to
+	 * be the writer.
+	 */
 	private boolean hasMore() {
 		synchronized (this.answers) {
 			this.writing = !this.answers.isEmpty();
@@ -286,6 +342,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
+	/**
+	 * Sends the next batch of queued answers, and runs their callbacks even if sending
+	 * fails.
+	 */
 	private void writeNext() {
 		List<Answer> next = new ArrayList<>();
 		synchronized (this.answers) {
@@ -306,15 +366,16 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * Writes each answer as it is sent. A client that reads slowly keeps one part of one
-	 * message here, and no more.
+	 * Sends the answers as one or more JSON arrays, as long as the session is open. Each
+	 * answer is serialized while it is sent, so at most one part of one message is
+	 * buffered for a slow client.
 	 */
 	private void send(List<Answer> next) throws IOException {
 		Session to = this.session;
 		Iterator<Answer> rest = next.iterator();
 		while (to != null && to.isOpen() && rest.hasNext()) {
 			MessageWriter message = new MessageWriter(to.getBasicRemote());
-			// An owner may have half of a surrogate pair, which no WebSocket takes.
+			// An owner's name may contain an unpaired surrogate, which WebSockets reject.
 			try (SequenceWriter array = this.json.writer()
 				.with(JsonWriteFeature.ESCAPE_NON_ASCII)
 				.writeValuesAsArray(message)) {
@@ -328,10 +389,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * Closes the connection soon. The client repeats what has no answer yet, there or at
-	 * another replica.
-	 * @param code why, as RFC 6455 has it
-	 * @param reason why, as a sentence
+	 * Stops accepting calls, and closes the connection asynchronously. The client retries
+	 * its unanswered calls, at this replica or at another one.
+	 * @param code the status code, as defined by RFC 6455
+	 * @param reason a sentence that explains why the connection is closed
 	 */
 	void close(CloseCodes code, String reason) {
 		this.closing = true;
@@ -351,13 +412,16 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * The end of the connection.
-	 * @return completes when it is closed
+	 * Returns a future that completes when the connection has been closed.
 	 */
 	CompletableFuture<Void> ended() {
 		return this.ended;
 	}
 
+	/**
+	 * Unregisters the connection, interrupts its pending acquire calls, and cancels its
+	 * subscriptions to the ends of leases.
+	 */
 	@Override
 	public void onClose(Session closed, CloseReason reason) {
 		this.closing = true;
@@ -373,23 +437,26 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * Something to tell the client.
+	 * A reply or notification that is queued for the client.
 	 *
-	 * @param message what is written
-	 * @param report what is done then
+	 * @param message the object to send as JSON
+	 * @param report the callback to run after the attempt to send it
 	 */
 	private record Answer(Object message, Runnable report) {
 	}
 
 	/**
-	 * Says that a lease was revoked, has expired, or was removed.
+	 * The notification that a lease was revoked, has expired, or was removed.
 	 *
 	 * @param lease the id of the lease
 	 */
 	private record Ended(UUID lease) {
 	}
 
-	/** Sends a message in parts as it is written. */
+	/**
+	 * {@link Writer} that sends a single WebSocket message in parts while it is being
+	 * written.
+	 */
 	@RequiredArgsConstructor
 	private static final class MessageWriter extends Writer {
 
@@ -411,33 +478,40 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			this.part.append(text, from, count);
 		}
 
+		/**
+		 * Returns the number of characters written so far, whether sent or buffered.
+		 */
 		int length() {
 			return this.sent + this.part.length();
 		}
 
+		/**
+		 * Sends the buffered text as the last part of the message.
+		 */
 		void end() throws IOException {
 			this.to.sendText(this.part.toString(), true);
 		}
 
 		@Override
 		public void flush() {
-			// A part goes when it is full.
+			// A part is only sent when it is full.
 		}
 
 		@Override
 		public void close() {
-			// Jackson does this also after a failure.
+			// Must not end the message, because Jackson also closes the writer after a
+			// failure.
 		}
 
 	}
 
 	/**
-	 * An answer as the client reads it.
+	 * The JSON representation of the response to a call.
 	 *
 	 * @param id the id of the call
 	 * @param status the HTTP status
-	 * @param retryAfter the header Retry-After, in seconds
-	 * @param body the body
+	 * @param retryAfter the value of the {@code Retry-After} header, in seconds
+	 * @param body the response body
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	private record Reply(long id, int status, @Nullable Integer retryAfter, @Nullable Object body) {

@@ -18,8 +18,8 @@ import org.springframework.boot.micrometer.observation.autoconfigure.Observation
 import org.springframework.stereotype.Component;
 
 /**
- * Writes a call to the audit log and counts it, as the servlet filters do for a request
- * that passes them.
+ * Records calls that bypass the servlet filters in the audit log and in the HTTP request
+ * metrics, in the same way as those filters record other requests.
  */
 @Component
 @RequiredArgsConstructor
@@ -32,9 +32,10 @@ class CallReports {
 	private final Map<Key, Timer> timers = new ConcurrentHashMap<>();
 
 	/**
-	 * Notes that a call begins.
-	 * @param route {@code null} for a call that the API does not have
-	 * @return takes the status of the answer
+	 * Starts to time a call.
+	 * @param route the route of the call, or {@code null} if the API has no such call
+	 * @return a callback that accepts the response status, records the duration, and
+	 * writes the audit log
 	 */
 	IntConsumer begin(@Nullable LeaseRoute route, String method, String path, Caller caller, String remote) {
 		long began = System.nanoTime();
@@ -46,6 +47,9 @@ class CallReports {
 		};
 	}
 
+	/**
+	 * Registers a timer with the name and tags that Spring uses for HTTP server requests.
+	 */
 	private Timer timer(Key key) {
 		Timer.Builder timer = Timer.builder(this.observations.getHttp().getServer().getRequests().getName())
 			.tags("error", "none", "exception", "none", "method", key.method(), "outcome",

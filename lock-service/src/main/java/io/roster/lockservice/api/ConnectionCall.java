@@ -7,12 +7,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A call on a {@link CallConnection}: a request of the REST API in one JSON object.
+ * A call on a {@link CallConnection}: a request of the REST API, represented as a JSON
+ * object.
  *
- * @param id what the client calls it; its answer has the same id
- * @param method the method of the request, one of those that the REST API has
- * @param path its path, in visible ASCII characters
- * @param body its body, if it has one
+ * @param id an identifier that the client chooses, and that the reply repeats
+ * @param method the HTTP method, which must be one that the REST API uses
+ * @param path the request path, which must consist of visible ASCII characters
+ * @param body the request body, if any
  */
 record ConnectionCall(long id, String method, String path, @Nullable JsonNode body) {
 
@@ -21,7 +22,8 @@ record ConnectionCall(long id, String method, String path, @Nullable JsonNode bo
 	ConnectionCall {
 		Objects.requireNonNull(method, "method");
 		Objects.requireNonNull(path, "path");
-		// Both are written to logs, and the method to metrics.
+		// Validate both values, because they are logged, and the method is also a metric
+		// tag.
 		if (!METHODS.contains(method) || path.chars().anyMatch((character) -> character <= ' ' || character > '~')) {
 			throw new IllegalArgumentException("the method or the path is none of the API");
 		}

@@ -34,21 +34,28 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Opens {@link CallConnection}s, and closes them when the replica stops, so that their
- * clients go on at another one.
+ * Controller that opens {@link CallConnection WebSocket connections}. Closes them when
+ * this replica stops, so that their clients switch to another replica.
  */
 @RestController
 class ConnectionController extends GracefulLifecycle {
 
-	/** Described in src/docs/reference/http-api.md, because OpenAPI has no WebSockets. */
+	/**
+	 * The path of the WebSocket endpoint. It is documented in
+	 * {@code src/docs/reference/http-api.md}, because OpenAPI cannot describe WebSockets.
+	 */
 	static final String PATH = "/api/v1/connection";
 
-	/** For each connection, so many calls may wait at this replica. */
+	/**
+	 * The ratio of this replica's limit on waiting calls to its limit on connections.
+	 */
 	private static final int SHARE = 3;
 
 	private final LeaseCalls calls;
 
-	/** Makes the connection for a handshake. */
+	/**
+	 * The factory that creates the connection for a handshake request.
+	 */
 	private final Function<HttpServletRequest, CallConnection> factory;
 
 	private final Set<CallConnection> open = ConcurrentHashMap.newKeySet();
@@ -57,7 +64,8 @@ class ConnectionController extends GracefulLifecycle {
 			JsonMapper json, OpenRequestLimit openRequests, MeterRegistry meters) {
 		this.calls = calls;
 		AtomicInteger unanswered = new AtomicInteger();
-		// Counted apart from waiting calls: many clients share a key.
+		// Count connections separately from waiting calls, because many clients share an
+		// API key.
 		OpenRequestLimit limit = openRequests.part(SHARE);
 		this.factory = (request) -> new CallConnection(calls, reports, locks, writers, json,
 				Caller.of(request).orElseThrow(), request.getRemoteAddr(), limit, this.open, unanswered);
@@ -66,10 +74,15 @@ class ConnectionController extends GracefulLifecycle {
 			.register(meters);
 	}
 
+	/**
+	 * Upgrades the request to a WebSocket connection.
+	 * @throws LocksUnavailableException if this replica is stopping, or cannot reach
+	 * ZooKeeper
+	 */
 	@Hidden
 	@GetMapping(PATH)
 	void connect(HttpServletRequest request, HttpServletResponse response) throws IOException, DeploymentException {
-		// Spring stops this bean before the calls, because it depends on them.
+		// Check both beans, because Spring stops this one before its dependency.
 		if (isStopping() || !this.calls.available()) {
 			throw LocksUnavailableException.because("this replica stops, or does not reach ZooKeeper");
 		}
@@ -82,6 +95,9 @@ class ConnectionController extends GracefulLifecycle {
 				Map.of());
 	}
 
+	/**
+	 * Starts to close all connections, and returns a future for the end of each.
+	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<CallConnection> connections = List.copyOf(this.open);
@@ -89,18 +105,24 @@ class ConnectionController extends GracefulLifecycle {
 		return connections.stream().map(CallConnection::ended);
 	}
 
-	// At the latest before the web server stops.
+	// The connections must be closed before the web server stops, at the latest.
 	@Override
 	public int getPhase() {
 		return WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 1;
 	}
 
+	/**
+	 * Configurator that supplies an existing connection as the endpoint of a handshake.
+	 */
 	@RequiredArgsConstructor
 	private static final class Handshake extends ServerEndpointConfig.Configurator {
 
 		private final CallConnection connection;
 
-		/** Each browser names the origin of the page, and no page needs this. */
+		/**
+		 * Accepts only handshakes without an {@code Origin} header. Browsers always send
+		 * that header, and no web page needs this endpoint.
+		 */
 		@Override
 		public boolean checkOrigin(@Nullable String origin) {
 			return origin == null;

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Who waits for each other.
+ * Controller that lists the deadlocks between lock owners.
  */
 @Tag(name = "locks")
 @RestController

@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a declaration.
+ * The body of a request that declares the kind of a lock.
  */
 @Schema(name = "Declare", description = "The kind of a lock.")
 record DeclareBody(
@@ -20,6 +20,9 @@ record DeclareBody(
 				+ "Other kinds have 1.", types = "integer", minimum = "1", maximum = "10000",
 				example = "3") @Nullable Object permits){
 
+	/**
+	 * Returns the kind of the lock, rejecting a missing or unknown value.
+	 */
 	LockKind parseKind() {
 		if (this.kind == null) {
 			throw new InvalidRequestException("kind", "kind is missing: MUTEX, READ_WRITE or SEMAPHORE.");
@@ -27,6 +30,11 @@ record DeclareBody(
 		return RequestText.constant("kind", this.kind, LockKind.MUTEX, "MUTEX, READ_WRITE or SEMAPHORE");
 	}
 
+	/**
+	 * Returns the number of permits, which defaults to 1 unless the lock is a semaphore.
+	 * @throws InvalidRequestException if the value is not an integer, or is missing for a
+	 * semaphore
+	 */
 	int parsePermits() {
 		if (this.permits == null && parseKind() != LockKind.SEMAPHORE) {
 			return 1;

@@ -16,57 +16,73 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * Describes the calls of the {@link LeaseController} to their users. Each returns its
- * {@code ResponseEntity}, or a {@code DeferredResult} of one.
+ * The OpenAPI description of the operations of {@link LeaseController}. Each method
+ * returns a {@code ResponseEntity}, either directly or in a {@code DeferredResult}.
  */
 @Tag(name = "leases", description = "Acquire, renew and release locks. Every call can be repeated, at any replica.")
 @SharedResponses.LeaseRefused
 @SharedResponses.Unavailable
 interface LeaseApi {
 
-	/** A lease that is gone. */
+	/**
+	 * Example response for a lease that has ended.
+	 */
 	String GONE = """
 			{"type":"urn:roster:problem:lease-gone","title":"The lease is gone","status":410,\
 			"detail":"The lease has expired, or was given back or removed. Whatever the lock protects may be in other \
 			hands: stop, and acquire it anew with a new lease."}""";
 
-	/** A lease that an operator has revoked. */
+	/**
+	 * Example response for a lease that an operator has revoked.
+	 */
 	String REVOKED = """
 			{"type":"urn:roster:problem:lease-revoked","title":"The lease was revoked","status":410,\
 			"detail":"An operator has revoked the lease: the host of billing-1 is replaced. Stop what the lock protects; \
 			give the lease back when that is done, and acquire it anew with a new lease.",\
 			"reason":"the host of billing-1 is replaced"}""";
 
-	/** A lease of somebody else's. */
+	/**
+	 * Example response for a lease that belongs to another principal.
+	 */
 	String NOT_YOURS = """
 			{"type":"urn:roster:problem:not-your-lease","title":"The lease is another principal's","status":403,\
 			"detail":"The lease was made by another principal than yours. Use it with the credentials that made it, or \
 			make up a new lease; an operator may revoke or remove it. Nothing was changed."}""";
 
-	/** A queue with no room. */
+	/**
+	 * Example response for a lock whose queue is full.
+	 */
 	String FULL = """
 			{"type":"urn:roster:problem:queue-full","title":"Too many wait for the lock","status":429,\
 			"detail":"10000 places wait for the lock already. Ask again later; roster.locks.max-waiters is the limit, \
 			and nothing was changed.","limit":10000}""";
 
-	/** A replica without an ensemble. */
+	/**
+	 * Example response of a replica that cannot reach ZooKeeper.
+	 */
 	String UNAVAILABLE = """
 			{"type":"urn:roster:problem:ensemble-unreachable","title":"The ensemble cannot be reached","status":503,\
 			"detail":"the ensemble cannot be reached; ask again after 1s. Repeat the same call after the time in the \
 			header Retry-After, here or at another replica."}""";
 
-	/** An answer that is held. */
+	/**
+	 * Example response for a lease that holds its lock.
+	 */
 	String HELD = """
 			{"lock":"invoice-42","lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1",\
 			"mode":"EXCLUSIVE","state":"HELD","position":0,"fencingToken":"4294967311","ttl":"30s",\
 			"expiresInMs":29990}""";
 
-	/** An answer that waits. */
+	/**
+	 * Example response for a lease that is still waiting.
+	 */
 	String WAITING = """
 			{"lock":"invoice-42","lease":"0b5ff6b4-3f0a-4f0e-8d0b-2b8a6a7f9a20","owner":"billing-2",\
 			"mode":"EXCLUSIVE","state":"WAITING","position":1,"ttl":"30s","expiresInMs":30000}""";
 
-	/** A refusal because the lock is not free. */
+	/**
+	 * Example response for a lock that is not free.
+	 */
 	String CONFLICT = """
 			{"type":"urn:roster:problem:lock-held","title":"The lock is held by somebody else","status":409,\
 			"detail":"The lock was not free and the request did not want to wait; it left nothing behind. \
@@ -76,7 +92,9 @@ interface LeaseApi {
 			"node":"_c_5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11-lock-0000000007","client":"rest","sinceMs":9000}],\
 			"holderCount":1}""";
 
-	/** A refusal because the owner would wait for itself. */
+	/**
+	 * Example response for a wait that would cause a deadlock.
+	 */
 	String DEADLOCK = """
 			{"type":"urn:roster:problem:deadlock","title":"Waiting would be a deadlock","status":409,\
 			"detail":"It would wait for itself: billing-2 waits for lock invoice-42 behind billing-1, billing-1 waits for \
@@ -85,7 +103,9 @@ interface LeaseApi {
 			"waits":[{"owner":"billing-2","lock":"invoice-42","for":["billing-1"]},\
 			{"owner":"billing-1","lock":"invoice-43","for":["billing-2"]}]}}""";
 
-	/** A refusal because a field is wrong. */
+	/**
+	 * Example response for a request with an invalid field.
+	 */
 	String INVALID = """
 			{"type":"urn:roster:problem:invalid-request","title":"The request is not valid","status":400,\
 			"detail":"wait is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '10'. \

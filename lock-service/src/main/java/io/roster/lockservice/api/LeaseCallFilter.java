@@ -31,15 +31,17 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * Passes the calls that make up nearly all load to {@link LeaseCalls}: acquire, renew and
- * release. It stands before Spring Security's filters and Spring MVC, which take more
- * processor time than the locks, and asks {@link AccessCheck} who may call.
+ * Servlet filter that provides a fast path for acquire, renew and release requests, which
+ * make up nearly all of the load. The filter authorizes them with {@link AccessCheck} and
+ * passes them directly to {@link LeaseCalls}. This bypasses Spring Security's filters and
+ * Spring MVC, which use more CPU time than the locks themselves.
  * <p>
- * Every other request goes on to them: one that is not allowed, and one with parameters,
- * with a body that is large or no JSON, or for an answer that is no JSON.
+ * All other requests continue along the filter chain. So does a request that is not
+ * authorized, has query parameters, has a large or non-JSON body, or does not accept a
+ * JSON response.
  */
 @Component
-// Spring Boot's filter for the headers of a proxy has the same order, and comes first.
+// Spring Boot's filter for forwarded headers has the same order, and runs first.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 @RequiredArgsConstructor
 class LeaseCallFilter extends HttpFilter {
@@ -79,7 +81,7 @@ class LeaseCallFilter extends HttpFilter {
 			body = hasBody(request) ? request.getInputStream().readNBytes(request.getContentLength()) : new byte[0];
 		}
 		catch (IOException ex) {
-			// Tomcat answers a body that has not come whole.
+			// Tomcat itself responds to a request with an incomplete body.
 			report.accept(response.getStatus());
 			return;
 		}
@@ -89,8 +91,9 @@ class LeaseCallFilter extends HttpFilter {
 	}
 
 	/**
-	 * nginx decodes %3B if it serves Roster below a path. The access rules and the API
-	 * both get the name encoded again.
+	 * Returns the request with each semicolon in the lock name of its URI encoded as
+	 * {@code %3B}. nginx decodes that sequence when it serves Roster below a path, but
+	 * both the access rules and the API need the encoded name.
 	 */
 	private static HttpServletRequest withEncodedName(HttpServletRequest request) {
 		String path = request.getRequestURI();
@@ -107,6 +110,10 @@ class LeaseCallFilter extends HttpFilter {
 		};
 	}
 
+	/**
+	 * Returns whether the request qualifies for the fast path: it has no query string,
+	 * its body is absent or is JSON of a known length, and it accepts a JSON response.
+	 */
 	private static boolean isUsual(HttpServletRequest request) {
 		String accept = request.getHeader(HttpHeaders.ACCEPT);
 		String type = request.getContentType();
@@ -117,11 +124,17 @@ class LeaseCallFilter extends HttpFilter {
 				&& (request.getContentLength() >= 0 || request.getProtocol().startsWith("HTTP/1"));
 	}
 
+	/**
+	 * Returns whether there is a body to read. The body of a {@code DELETE} is ignored.
+	 */
 	private static boolean hasBody(HttpServletRequest request) {
 		return request.getContentLength() > 0 && !request.getMethod().equals("DELETE");
 	}
 
-	/** Keeps a request open until its answer is there, or its client has gone. */
+	/**
+	 * An asynchronous request that stays open until its response is available or its
+	 * client disconnects.
+	 */
 	private final class Exchange implements AsyncListener {
 
 		private final AsyncContext open;
@@ -132,9 +145,15 @@ class LeaseCallFilter extends HttpFilter {
 
 		private final IntConsumer report;
 
+		/**
+		 * The action that stops monitoring the connection for a disconnect.
+		 */
 		private final Runnable forget;
 
-		/** Tomcat gives the response to another request after the end. */
+		/**
+		 * Whether the request has ended. From then on, Tomcat may reuse the response
+		 * object for another request.
+		 */
 		private boolean ended;
 
 		Exchange(HttpServletRequest request, LeaseCalls.Pending pending, IntConsumer report) {
@@ -145,6 +164,10 @@ class LeaseCallFilter extends HttpFilter {
 			this.forget = LeaseCallFilter.this.connections.add(request, pending::interrupt);
 		}
 
+		/**
+		 * Disables the container's timeout, and arranges for the response to be sent once
+		 * it is available.
+		 */
 		void begin() {
 			this.open.setTimeout(0);
 			this.open.addListener(this);
@@ -152,8 +175,11 @@ class LeaseCallFilter extends HttpFilter {
 		}
 
 		/**
-		 * The thread may be ZooKeeper's event thread. A small answer stays in the buffer
-		 * of the response until Tomcat completes the request on a thread of its own.
+		 * Sends the response as JSON, unless the request has ended.
+		 * <p>
+		 * This method may run on ZooKeeper's event thread. A small body stays in the
+		 * response buffer until Tomcat completes the request on one of its own threads. A
+		 * larger body is written by a Tomcat thread.
 		 */
 		private synchronized void answer(ResponseEntity<Object> answer) {
 			if (this.ended) {
@@ -172,17 +198,25 @@ class LeaseCallFilter extends HttpFilter {
 			}
 		}
 
+		/**
+		 * Writes the body and completes the request. Ignores a failure caused by a
+		 * disconnected client.
+		 */
 		private void complete(byte[] text) {
 			try {
 				this.response.getOutputStream().write(text);
 				this.open.complete();
 			}
 			catch (IOException | IllegalStateException ex) {
-				// The client has gone, and Tomcat ends the request.
+				// The client has disconnected, and Tomcat ends the request.
 			}
 		}
 
-		/** Tomcat may call this twice if the client has reset its connection. */
+		/**
+		 * Stops monitoring the connection, interrupts the call if it is still waiting,
+		 * and reports its final status. Only the first invocation has an effect: Tomcat
+		 * may call this method twice if the client has reset its connection.
+		 */
 		@Override
 		public void onComplete(AsyncEvent event) {
 			synchronized (this) {
@@ -197,6 +231,9 @@ class LeaseCallFilter extends HttpFilter {
 				.thenAccept((answer) -> this.report.accept(answer.getStatusCode().value()));
 		}
 
+		/**
+		 * Cleans up as {@link #onComplete} does, and completes the request.
+		 */
 		@Override
 		public void onError(AsyncEvent event) {
 			onComplete(event);

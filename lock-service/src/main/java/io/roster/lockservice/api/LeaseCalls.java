@@ -38,18 +38,22 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * Passes each acquire, renewal and release to the locks, and answers it. No thread waits.
+ * Executes acquire, renew and release calls on the lock engine, and converts the results
+ * to HTTP responses without blocking a thread.
  * <p>
- * When the replica stops, all calls that wait for a lock are answered that they still
- * wait. Their nodes are kept, and the clients repeat the calls at another replica. If a
- * client closes its connection, its call ends in the same way. The nodes of a call that
- * does not want to wait are deleted in both cases.
+ * When this replica stops, each call that is waiting for a lock receives the response
+ * that its lease is still waiting. Its queue nodes are kept, and the client retries the
+ * call at another replica. A call ends in the same way if its client closes the
+ * connection. In both cases, the nodes of a call that did not ask to wait are deleted.
  */
 @Component
 @RequiredArgsConstructor
 class LeaseCalls extends GracefulLifecycle {
 
-	/** How much later than the locks this class ends a call that they do not answer. */
+	/**
+	 * The time beyond the lock engine's own timeout after which this class ends an
+	 * unanswered call.
+	 */
 	private static final Duration GRACE = Duration.ofSeconds(10);
 
 	private final ZooKeeperLocks locks;
@@ -62,18 +66,23 @@ class LeaseCalls extends GracefulLifecycle {
 
 	private final JsonMapper json;
 
-	/** The acquires that have no answer yet. */
+	/**
+	 * The acquire calls that have not been answered yet.
+	 */
 	private final Set<Pending> waiting = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * A new timeout wakes the timer's thread only if no other one is due earlier. This
-	 * one is due earlier than those of the calls.
+	 * A dummy timeout that is due before the timeouts of the calls. A new timeout only
+	 * wakes the timer thread if no other timeout is due earlier, so this saves a wake-up
+	 * per call.
 	 */
 	private volatile CompletableFuture<Boolean> tick = CompletableFuture.completedFuture(true);
 
 	/**
-	 * Begins the call of a request.
-	 * @param body reads the body, and returns {@code null} if there is none
+	 * Starts the acquire, renew or release call that the route selects. An exception,
+	 * such as for an invalid body, becomes an error response.
+	 * @param body a supplier that reads the body, and returns {@code null} if there is
+	 * none
 	 */
 	Pending begin(LeaseRoute route, Supplier<@Nullable JsonNode> body, Requester requester) {
 		try {
@@ -92,16 +101,26 @@ class LeaseCalls extends GracefulLifecycle {
 		}
 	}
 
+	/**
+	 * Converts the JSON body to the given type, or returns {@code null} if there is no
+	 * body.
+	 */
 	private <T> @Nullable T read(@Nullable JsonNode body, Class<T> type) {
 		return (body != null) ? this.json.treeToValue(body, type) : null;
 	}
 
-	/** Answers a call that never reaches the locks. */
+	/**
+	 * Returns a completed call with the error response for the exception, without
+	 * involving the lock engine.
+	 */
 	Pending refuse(RuntimeException cause) {
 		return new Pending(null, CompletableFuture.completedFuture(this.problems.toResponse(cause)), null);
 	}
 
-	/** The claim has no lock if the call has come to {@code /multi-locks}. */
+	/**
+	 * Starts to renew a lease. A claim without a lock name denotes a call to
+	 * {@code /multi-locks}, which is answered in the format of that endpoint.
+	 */
 	Pending renew(@Nullable RenewBody optional, Claim claim) {
 		RenewBody body = Objects.requireNonNullElse(optional, RenewBody.EMPTY);
 		return new Pending(claim.lease(), answer(this.locks.renew(claim, body.fencingToken(), body.parseEndAfter()),
@@ -113,6 +132,9 @@ class LeaseCalls extends GracefulLifecycle {
 		return new Pending(null, answer(this.locks.release(claim), LeaseResponses::released, Duration.ZERO), null);
 	}
 
+	/**
+	 * Starts to acquire several locks with one lease. Rejects a missing body.
+	 */
 	Pending acquireSeveral(@Nullable MultiAcquireBody body, Requester requester) {
 		if (body == null) {
 			throw new InvalidRequestException("body", "The body is missing.");
@@ -125,11 +147,19 @@ class LeaseCalls extends GracefulLifecycle {
 		}
 	}
 
+	/**
+	 * Starts to acquire a single lock, using the defaults if the body is missing.
+	 */
 	Pending acquire(@Nullable AcquireBody optional, String lock, UUID lease, Requester requester) {
 		AcquireBody body = Objects.requireNonNullElse(optional, AcquireBody.EMPTY);
 		return acquire(body.toRequest(List.of(lock), lease, requester, this.properties.defaultTtl()), false, requester);
 	}
 
+	/**
+	 * Starts an acquire call, and tracks it until it is answered, so that it can be
+	 * interrupted when this replica stops.
+	 * @param several whether to respond in the format of {@code /multi-locks}
+	 */
 	private Pending acquire(AcquireRequest request, boolean several, Requester requester) {
 		CompletableFuture<AcquireResult> outcome = acquireWithinLimit(request);
 		CompletableFuture<Answer> answered = outcome
@@ -143,7 +173,7 @@ class LeaseCalls extends GracefulLifecycle {
 		this.waiting.add(pending);
 		CompletableFuture<?> unused = pending.response().thenRun(() -> {
 			this.waiting.remove(pending);
-			// It has not ended if the answer is that there was none in time.
+			// If the response reports a timeout, the acquisition is still in progress.
 			pending.interrupt();
 		});
 		if (isStopping()) {
@@ -152,6 +182,10 @@ class LeaseCalls extends GracefulLifecycle {
 		return pending;
 	}
 
+	/**
+	 * Looks up the lease of an interrupted acquire call. The answer has status 202 if the
+	 * lease is still waiting, and otherwise asks the client to retry.
+	 */
 	private CompletableFuture<Answer> interrupted(AcquireRequest request) {
 		return this.locks.find(request.claim())
 			.exceptionally((failure) -> new FindResult.Gone())
@@ -159,8 +193,9 @@ class LeaseCalls extends GracefulLifecycle {
 	}
 
 	/**
-	 * A call that wants to wait counts for the limit of calls that wait. At the limit, it
-	 * still gets locks that are free.
+	 * Submits the request to the lock engine, counting it against the limit on waiting
+	 * calls if it asks to wait. Once that limit is reached, such a request can still
+	 * acquire locks that are free.
 	 */
 	private CompletableFuture<AcquireResult> acquireWithinLimit(AcquireRequest request) {
 		if (request.maxWait().isZero()) {
@@ -174,6 +209,10 @@ class LeaseCalls extends GracefulLifecycle {
 		}
 	}
 
+	/**
+	 * Acquires the locks only if they are free. Otherwise the returned future fails with
+	 * the given exception.
+	 */
 	private CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request, ProblemException tooMany) {
 		CompletableFuture<AcquireResult> tried = this.locks.acquireIfFree(request);
 		CompletableFuture<AcquireResult> outcome = tried.thenApply((result) -> {
@@ -182,14 +221,16 @@ class LeaseCalls extends GracefulLifecycle {
 			}
 			return result;
 		});
-		// If the client has gone, nobody needs the locks.
+		// Propagate a cancellation, because a disconnected client no longer needs the
+		// locks.
 		CompletableFuture<?> unused = outcome.whenComplete((result, failure) -> tried.cancel(false));
 		return outcome;
 	}
 
 	/**
-	 * Answers any call of the locks.
-	 * @param extraTime how much longer than other calls it may take
+	 * Converts the outcome of any operation of the lock engine to an HTTP response. A
+	 * failure or a timeout becomes an error response.
+	 * @param extraTime the time to add to the usual timeout
 	 * @return a future that never fails
 	 */
 	<T> CompletableFuture<ResponseEntity<Object>> answer(CompletableFuture<T> outcome,
@@ -202,11 +243,18 @@ class LeaseCalls extends GracefulLifecycle {
 			.exceptionally(this.problems::toResponse);
 	}
 
-	/** Whether a client should send its calls to this replica. */
+	/**
+	 * Returns whether clients should send their calls to this replica: it is not
+	 * stopping, and its lock engine is available.
+	 */
 	boolean available() {
 		return !isStopping() && this.locks.available();
 	}
 
+	/**
+	 * Interrupts all unanswered acquire calls, and returns the futures of their
+	 * responses.
+	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<Pending> interrupted = List.copyOf(this.waiting);
@@ -215,19 +263,23 @@ class LeaseCalls extends GracefulLifecycle {
 	}
 
 	/**
-	 * A call on its way.
+	 * A call in progress.
 	 *
-	 * @param lease the lease that the call acquires or renews; otherwise {@code null}
-	 * @param response never fails. Mostly completes on ZooKeeper's event thread: do not
-	 * block it
-	 * @param acquire the outcome of an acquire
+	 * @param lease the lease that the call acquires or renews, or {@code null} for other
+	 * calls
+	 * @param response the future response, which never fails. It usually completes on
+	 * ZooKeeper's event thread, so callbacks must not block
+	 * @param acquire the outcome of an acquire call, or {@code null} for other calls
 	 */
 	record Pending(@Nullable UUID lease, CompletableFuture<ResponseEntity<Object>> response,
 			@Nullable CompletableFuture<AcquireResult> acquire) {
 
-		/** Ends the wait of an acquire. A release or a renewal goes on. */
+		/**
+		 * Cancels the wait of an acquire call. Has no effect on a release or a renewal.
+		 */
 		void interrupt() {
-			// Each cancel makes an exception with a stack trace.
+			// Check first, because each cancellation creates an exception with a stack
+			// trace.
 			if (this.acquire != null && !this.acquire.isDone()) {
 				this.acquire.cancel(false);
 			}

@@ -22,9 +22,9 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The calls about leases. {@link LeaseApi} describes them to their users. Its annotations
- * also bind the parameters. {@link LeaseCallFilter} serves the usual requests for
- * acquire, renew and release.
+ * Controller for the leases of a single lock. The annotations of {@link LeaseApi}
+ * document the operations and bind their parameters. Most acquire, renew and release
+ * requests are served by {@link LeaseCallFilter} and do not reach this controller.
  */
 @RestController
 @RequestMapping("/api/v1/locks/{lock}/leases")
@@ -37,7 +37,9 @@ class LeaseController implements LeaseApi {
 
 	private final LeaseCalls calls;
 
-	/** The request that is served just now: a proxy of Spring's. */
+	/**
+	 * Spring's proxy for the current request.
+	 */
 	private final HttpServletRequest http;
 
 	@Override
@@ -47,6 +49,10 @@ class LeaseController implements LeaseApi {
 			.answer(this.calls.acquire(body, lock, LockNames.parseLease(lease), Requester.of(this.http)));
 	}
 
+	/**
+	 * Acquires the lock with a generated lease id, and returns the URL of the lease in
+	 * the {@code Location} header.
+	 */
 	@Override
 	@PostMapping
 	public Object acquireAnonymously(String lock, @Nullable AcquireBody body) {
@@ -58,6 +64,10 @@ class LeaseController implements LeaseApi {
 				(response) -> withLocation(location, response));
 	}
 
+	/**
+	 * Adds the {@code Location} header to a successful response, and changes status 200
+	 * to 201. Returns an error response unchanged.
+	 */
 	private static ResponseEntity<Object> withLocation(URI location, ResponseEntity<Object> response) {
 		if (!response.getStatusCode().is2xxSuccessful()) {
 			return response;
@@ -78,6 +88,10 @@ class LeaseController implements LeaseApi {
 		return this.answers.answer(this.locks.find(claim(lock, lease)), LeaseResponses::found);
 	}
 
+	/**
+	 * Releases the caller's lease. With {@code force=true}, removes the lease regardless
+	 * of its owner, which requires a reason.
+	 */
 	@Override
 	@DeleteMapping("/{lease}")
 	public Object release(String lock, String lease, @Nullable String force, @Nullable String reason) {
@@ -96,6 +110,10 @@ class LeaseController implements LeaseApi {
 				LeaseResponses::revoked);
 	}
 
+	/**
+	 * Creates a {@link Claim} that identifies the lease and the principal of the current
+	 * request.
+	 */
 	private Claim claim(String lock, String lease) {
 		return Requester.of(this.http).claim(lock, lease);
 	}

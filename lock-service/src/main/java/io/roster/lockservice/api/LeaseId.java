@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import io.swagger.v3.oas.annotations.Parameter;
 
 /**
- * Describes the path variable that names a lease.
+ * Annotation that documents the path variable with the lease id in the OpenAPI document.
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)

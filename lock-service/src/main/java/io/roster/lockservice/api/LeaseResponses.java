@@ -16,14 +16,18 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 
 /**
- * Turns the answers of the lock API into Spring's responses, and answers the calls of
- * operators.
+ * Factory methods that convert the answers of the lock API, and the results of operator
+ * calls, to Spring's {@link ResponseEntity}.
  */
 final class LeaseResponses {
 
 	private LeaseResponses() {
 	}
 
+	/**
+	 * Converts an answer to a response. A refusal becomes a problem detail, with a
+	 * {@code Retry-After} header if the refusal specifies a delay.
+	 */
 	static ResponseEntity<Object> of(Answer answer) {
 		if (answer instanceof Answer.Success success) {
 			return ResponseEntity.status(success.status()).body(success.body());
@@ -37,32 +41,50 @@ final class LeaseResponses {
 		return new ProblemException(problem).toResponse();
 	}
 
+	/**
+	 * Returns the response to a forced release, which has the same form as the response
+	 * to an ordinary release.
+	 */
 	static ResponseEntity<Object> forced(EndResult result) {
 		return released((result == EndResult.DONE) ? ReleaseResult.RELEASED : ReleaseResult.GONE);
 	}
 
+	/**
+	 * Returns the response to a revocation, with the state {@code REVOKED} or
+	 * {@code GONE}.
+	 */
 	static ResponseEntity<Object> revoked(EndResult result) {
 		return ResponseEntity.ok(new Revoked((result == EndResult.DONE) ? Revoked.State.REVOKED : Revoked.State.GONE));
 	}
 
+	/**
+	 * Returns the error response to a declaration that was rejected because the lock is
+	 * in use. The response includes the current kind and permits.
+	 */
 	static ResponseEntity<Object> inUse(DeclareResult.InUse inUse) {
 		String fact = (inUse.kind() == LockKind.SEMAPHORE) ? "The lock is a SEMAPHORE of %d.".formatted(inUse.permits())
 				: "The lock is a %s.".formatted(inUse.kind());
 		return of(LockProblem.LOCK_IN_USE.because(fact).with("kind", inUse.kind()).with("permits", inUse.permits()));
 	}
 
+	/**
+	 * Returns the response to the lookup of a lease.
+	 */
 	static ResponseEntity<Object> found(FindResult result) {
 		return of(LeaseAnswers.found(result));
 	}
 
+	/**
+	 * Returns the response to a release.
+	 */
 	static ResponseEntity<Object> released(ReleaseResult result) {
 		return of(LeaseAnswers.released(result));
 	}
 
 	/**
-	 * Describes the answer to a release in the OpenAPI document.
+	 * The schema of the response to a release in the OpenAPI document.
 	 *
-	 * @param state how it ended
+	 * @param state the result of the release
 	 */
 	@Schema(description = "RELEASED: this call released the lock. GONE: the lease had ended before.")
 	record Released(Released.State state) {
@@ -76,9 +98,9 @@ final class LeaseResponses {
 	}
 
 	/**
-	 * The answer to a revocation.
+	 * The body of the response to a revocation.
 	 *
-	 * @param state how it ended
+	 * @param state the result of the revocation
 	 */
 	@Schema(description = "REVOKED: the lease can no longer be renewed. GONE: the lease had ended before.")
 	record Revoked(Revoked.State state) {

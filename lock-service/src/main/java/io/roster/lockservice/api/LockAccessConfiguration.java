@@ -10,8 +10,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 
 /**
- * Which call needs which role, beyond what holds for all services: whoever looks is a
- * viewer, and whoever changes something an operator.
+ * Configures the role that each call of the lock service requires. These rules refine the
+ * defaults of all services, under which reading requires the viewer role and changing
+ * requires the operator role.
  */
 @Configuration(proxyBeanMethods = false)
 class LockAccessConfiguration {
@@ -32,7 +33,7 @@ class LockAccessConfiguration {
 			.require(Role.CLIENT, HttpMethod.POST, LEASES)
 			.require(Role.CLIENT, HttpMethod.POST, LEASE + "/renew")
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS)
-			// All that may be called on it needs this role.
+			// Every call that is possible on a WebSocket connection requires this role.
 			.require(Role.CLIENT, HttpMethod.GET, ConnectionController.PATH)
 			.require(Role.CLIENT, HttpMethod.DELETE, MULTI_LOCKS + "/{lease}")
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
@@ -41,7 +42,8 @@ class LockAccessConfiguration {
 			.open("/swagger-ui.html", "/swagger-ui/**");
 	}
 
-	// Whatever the controller might take for true.
+	// Treats every value of the force parameter other than "false" as a forced release,
+	// to cover anything that the controller might interpret as true.
 	private static boolean isForced(HttpServletRequest request) {
 		String force = request.getParameter("force");
 		return force != null && !force.equals("false");

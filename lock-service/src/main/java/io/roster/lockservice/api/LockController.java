@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The views of the queues.
+ * Controller that lists the locks, shows their queues, and declares their kinds.
  */
 @Tag(name = "locks",
 		description = "See who holds a lock and who waits for it: clients of this API, of Curator "
@@ -72,7 +72,9 @@ class LockController {
 
 	private final LockServiceProperties properties;
 
-	/** The request that is served just now: a proxy of Spring's. */
+	/**
+	 * Spring's proxy for the current request.
+	 */
 	private final HttpServletRequest http;
 
 	@Operation(summary = "List all locks with the number of holders and waiters",
@@ -102,7 +104,10 @@ class LockController {
 				ok::<Object>body);
 	}
 
-	/** A replica without ZooKeeper answers what it knew last. */
+	/**
+	 * Returns a builder for a 200 response. Adds the {@code Roster-Stale} header if this
+	 * replica cannot reach ZooKeeper, and therefore responds with its last known state.
+	 */
 	private ResponseEntity.BodyBuilder ok() {
 		return this.locks.available() ? ResponseEntity.ok() : ResponseEntity.ok().header("Roster-Stale", "true");
 	}
@@ -151,6 +156,10 @@ class LockController {
 		return this.answers.answer(answer, Function.identity(), this.properties.answerWithin());
 	}
 
+	/**
+	 * Returns the response to a declaration: an error if the lock is in use, and
+	 * otherwise the queue of the lock as the requester may see it.
+	 */
 	private CompletableFuture<ResponseEntity<Object>> declared(String lock, DeclareResult result, Requester requester) {
 		return (result instanceof DeclareResult.InUse inUse)
 				? CompletableFuture.completedFuture(LeaseResponses.inUse(inUse))

@@ -22,7 +22,9 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** What each failure of a call looks like over HTTP. */
+/**
+ * Maps the failures of lock calls to HTTP problem responses.
+ */
 @Slf4j
 @RestControllerAdvice(basePackageClasses = LockProblems.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -31,7 +33,11 @@ class LockProblems {
 
 	private final ProblemCatalog catalog;
 
-	/** Spring MVC gets here with what a controller throws. */
+	/**
+	 * Returns the problem response for a failure. An unexpected failure is logged and
+	 * results in status 500. Spring MVC also calls this method for exceptions that a
+	 * controller throws.
+	 */
 	@ExceptionHandler({ InvalidRequestException.class, InvalidLockRequestException.class,
 			LocksUnavailableException.class })
 	ResponseEntity<Object> toResponse(Throwable failure) {

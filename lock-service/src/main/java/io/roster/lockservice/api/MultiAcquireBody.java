@@ -11,7 +11,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link MultiAcquireFields}, with their descriptions for the OpenAPI document.
+ * The body of a request to acquire several locks. Mirrors {@link MultiAcquireFields}, and
+ * adds the descriptions for the OpenAPI document.
  */
 @Schema(name = "MultiAcquire", description = "Which locks to acquire, and how.")
 record MultiAcquireBody(
@@ -41,6 +42,10 @@ record MultiAcquireBody(
 		@Schema(description = "Strings that are shown in the queues. The service does not interpret them.",
 				example = "{\"transfer\":\"42\"}") @Nullable Map<String, String> metadata){
 
+	/**
+	 * Parses the fields into a request to the lock engine, using defaults for missing
+	 * optional fields.
+	 */
 	AcquireRequest toRequest(Requester requester, Duration defaultTtl) {
 		return new MultiAcquireFields(this.lease, this.owner, this.locks, this.ttl, this.maxWait, this.onDeadlock,
 				this.fencingToken, this.metadata)

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 
 /**
- * Describes the calls of the {@link MultiLockController} to their users.
+ * The OpenAPI description of the operations of {@link MultiLockController}.
  */
 @Tag(name = "multi-locks",
 		description = "Acquire several locks together: all of them or none. Every call can be repeated, at any "
@@ -23,12 +23,16 @@ import org.springframework.web.bind.annotation.RequestBody;
 @SharedResponses.Unavailable
 interface MultiLockApi {
 
-	/** An answer that holds. */
+	/**
+	 * Example response for a lease that holds all of its locks.
+	 */
 	String HELD = """
 			{"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","locks":["account-1","account-2"],\
 			"state":"HELD","fencingToken":"4294967311","ttl":"30s","expiresInMs":29990}""";
 
-	/** An answer that waits. */
+	/**
+	 * Example response for a lease that is still waiting.
+	 */
 	String WAITING = """
 			{"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","locks":["account-1","account-2"],\
 			"state":"WAITING","ttl":"30s","expiresInMs":30000}""";

@@ -15,8 +15,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The calls about leases of several locks. They are answered as those about leases of one
- * lock, but for what a lease looks like.
+ * Controller for leases that cover several locks. The responses differ from those for a
+ * single lock only in the representation of the lease.
  */
 @RestController
 @RequestMapping("/api/v1/multi-locks")
@@ -29,7 +29,9 @@ class MultiLockController implements MultiLockApi {
 
 	private final LeaseCalls calls;
 
-	/** The request that is served just now: a proxy of Spring's. */
+	/**
+	 * Spring's proxy for the current request.
+	 */
 	private final HttpServletRequest http;
 
 	@Override
@@ -57,6 +59,10 @@ class MultiLockController implements MultiLockApi {
 		return this.answers.answer(this.calls.release(claim(lease)));
 	}
 
+	/**
+	 * Creates a {@link Claim}, without a lock name, that identifies the lease and the
+	 * principal of the current request.
+	 */
 	private Claim claim(String lease) {
 		return Requester.of(this.http).claim(null, lease);
 	}

@@ -19,7 +19,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.ProblemDetail;
 
 /**
- * The head of the OpenAPI document, and its examples that many operations share.
+ * Configures the general information of the OpenAPI document, and the examples that many
+ * operations share.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(RequiredRoles.class)

@@ -24,7 +24,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The calls that only an operator makes.
+ * Controller with which operators remove nodes from the queue of a lock and read the
+ * audit trail.
  */
 @Tag(name = "operators", description = "Remove holders and waiters, and read the audit trail.")
 @SharedResponses.Unavailable
@@ -58,7 +59,9 @@ class OperatorController {
 
 	private final AsyncAnswers answers;
 
-	/** The request that is served just now: a proxy of Spring's. */
+	/**
+	 * Spring's proxy for the current request.
+	 */
 	private final HttpServletRequest http;
 
 	@Operation(summary = "Remove a holder or waiter that has no lease",

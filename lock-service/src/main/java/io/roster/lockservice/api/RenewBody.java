@@ -7,7 +7,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link RenewFields}, with their descriptions for the OpenAPI document.
+ * The body of a request to renew a lease. Mirrors {@link RenewFields}, and adds the
+ * descriptions for the OpenAPI document.
  */
 @Schema(name = "Renew", description = "The body is optional.")
 record RenewBody(

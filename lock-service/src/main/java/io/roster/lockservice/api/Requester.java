@@ -10,16 +10,21 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a call, as far as the locks care. Taken from the request before the call
- * waits: its answer is made on another thread.
+ * The identity of a caller, as far as it is relevant to locks. The identity is captured
+ * from the request before the call waits, because the response is built on another
+ * thread.
  *
- * @param principal to whom the leases belong that the call makes; {@code null} where
- * nobody is asked for credentials, so that they are anyone's
+ * @param principal the principal that owns the leases that the call creates, or
+ * {@code null} if no credentials are required, in which case anyone may use the leases
  * @param type the type of the principal's credentials
- * @param operator whether everything may be shown
+ * @param operator whether the caller is an operator, who may see all details
  */
 record Requester(@Nullable String principal, @Nullable String type, boolean operator) {
 
+	/**
+	 * Returns the identity of the request's caller, or an anonymous requester without
+	 * privileges if the request has no caller.
+	 */
 	static Requester of(HttpServletRequest request) {
 		return Caller.of(request).map(Requester::of).orElseGet(() -> new Requester(null, null, false));
 	}
@@ -28,18 +33,28 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 		return new Requester(caller.principal().orElse(null), caller.type(), caller.role() == Role.OPERATOR);
 	}
 
+	/**
+	 * Parses the lease id, and combines it with the lock name and this identity into a
+	 * {@link Claim}.
+	 * @param lock the name of the lock, or {@code null} for a call to
+	 * {@code /multi-locks}
+	 */
 	Claim claim(@Nullable String lock, String lease) {
 		return new Claim(lock, LockNames.parseLease(lease), this.principal, this.type);
 	}
 
-	/** A queue with nothing in it with which this requester could act but may not. */
+	/**
+	 * Returns the queue without the lease ids, node names and fencing tokens that this
+	 * requester is not allowed to use. Operators see everything.
+	 */
 	LockView see(LockView view) {
 		return view.seen(this::see);
 	}
 
 	/**
-	 * A place likewise. Whoever knows the id of a lease that is anyone's can act with it,
-	 * so it is not shown either.
+	 * Returns the queue entry without its lease id, node name and fencing token, unless
+	 * this requester owns the entry or is an operator. A lease without a principal is
+	 * also concealed, because anyone who knows its id could use it.
 	 */
 	Place see(Place place) {
 		boolean own = this.principal != null && this.principal.equals(place.principal())

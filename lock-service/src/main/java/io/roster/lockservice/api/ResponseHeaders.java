@@ -28,10 +28,10 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Sets the headers that all answers of the API have: nothing may be cached, and JSON says
- * how long it is. An answer whose length is not known is sent in chunks, which takes a
- * second write to the connection, and writes to connections are what an answer costs
- * most.
+ * Sets the headers that all API responses share: {@code Cache-Control: no-store}, and
+ * {@code Content-Length} for JSON. A response of unknown length is sent in chunks, which
+ * takes a second write to the connection, and such writes are the most expensive part of
+ * a response.
  */
 @Component
 @RequiredArgsConstructor
@@ -62,7 +62,11 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 		response.setHeader(HttpHeaders.CACHE_CONTROL, NO_STORE);
 	}
 
-	/** Spring MVC would answer 406 only after the call has changed a lock. */
+	/**
+	 * Interceptor that rejects a request other than {@code GET} or {@code HEAD} with
+	 * status 406 if it does not accept JSON. Spring MVC would only do so after the call
+	 * has already changed a lock.
+	 */
 	private static final class JsonAccepted implements HandlerInterceptor {
 
 		private static final List<MediaType> JSON = List.of(MediaType.APPLICATION_JSON,
@@ -82,6 +86,9 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 
 	}
 
+	/**
+	 * JSON converter that buffers the body in order to set {@code Content-Length}.
+	 */
 	private static final class SizedJsonConverter extends JacksonJsonHttpMessageConverter {
 
 		SizedJsonConverter(JsonMapper json) {
@@ -99,7 +106,10 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 
 	}
 
-	/** The accessors implement the interface. */
+	/**
+	 * An output message that writes to a buffer. The components are named so that their
+	 * accessors implement {@link HttpOutputMessage}.
+	 */
 	private record Buffered(OutputStream getBody, HttpHeaders getHeaders) implements HttpOutputMessage {
 
 	}

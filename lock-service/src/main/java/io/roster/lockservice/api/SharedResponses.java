@@ -9,10 +9,14 @@ import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 
-/** Annotations that describe the responses which several calls have. */
+/**
+ * OpenAPI annotations for the responses that several operations share.
+ */
 interface SharedResponses {
 
-	/** The refusals of every call about a lease. */
+	/**
+	 * Documents the 400 and 403 responses of every lease operation.
+	 */
 	@Retention(RetentionPolicy.RUNTIME)
 	@ApiResponse(responseCode = "400", description = "A field is invalid. Nothing was changed.",
 			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(LeaseApi.INVALID)))
@@ -22,7 +26,9 @@ interface SharedResponses {
 
 	}
 
-	/** For a call that needs ZooKeeper. */
+	/**
+	 * Documents the 503 response of an operation that needs ZooKeeper.
+	 */
 	@Retention(RetentionPolicy.RUNTIME)
 	@ApiResponse(responseCode = "503",
 			description = "The replica has no connection to a ZooKeeper quorum, or got no answer in time. Repeat the "
@@ -34,7 +40,9 @@ interface SharedResponses {
 
 	}
 
-	/** For a call that needs only the queues in memory. */
+	/**
+	 * Documents the 503 response of an operation that only needs the in-memory queues.
+	 */
 	@Retention(RetentionPolicy.RUNTIME)
 	@ApiResponse(responseCode = "503",
 			description = "The replica has not read the queues yet. Repeat the same call "
@@ -46,7 +54,9 @@ interface SharedResponses {
 
 	}
 
-	/** The success of a release. */
+	/**
+	 * Documents the response to a successful release.
+	 */
 	@Retention(RetentionPolicy.RUNTIME)
 	@ApiResponse(responseCode = "200", description = "The lease has ended, by this call (RELEASED) or before (GONE).",
 			content = @Content(mediaType = "application/json",

@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * The queues as they change.
+ * Controller that streams the changes of lock queues as server-sent events.
  */
 @Tag(name = "locks")
 @ApiResponse(responseCode = "429",
@@ -40,7 +40,9 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 @RequiredArgsConstructor
 class StreamController {
 
-	/** A reader with too many streams. */
+	/**
+	 * Example response for a principal that has too many open streams.
+	 */
 	static final String TOO_MANY = """
 			{"type":"urn:roster:problem:too-many-waits","title":"Too many of your calls wait","status":429,\
 			"detail":"1000 calls of dashboard wait at this replica already. Wait with fewer calls at once, or raise \
@@ -81,7 +83,9 @@ class StreamController {
 
 	private final EventStreams streams;
 
-	/** The request that is served just now: a proxy of Spring's. */
+	/**
+	 * Spring's proxy for the current request.
+	 */
 	private final HttpServletRequest http;
 
 	@Operation(operationId = "lockStream", summary = "Stream the changes of one lock",
@@ -107,26 +111,38 @@ class StreamController {
 		return open(null, lastEventId);
 	}
 
+	/**
+	 * Opens an event stream for the given lock, or for all locks if the name is
+	 * {@code null}.
+	 */
 	private @Nullable SseEmitter open(@Nullable String lock, @Nullable String lastEventId) {
 		return this.streams.open(new QueueStream(this.locks, lock, lastEventId, Requester.of(this.http)));
 	}
 
 	/**
-	 * Tells a requester what happens in one queue, or in all.
+	 * The source of the events of one lock queue, or of all queues.
 	 *
-	 * @param locks the locks
-	 * @param lock the lock, {@code null} for all
-	 * @param lastEventId the revision that the reader has, if it has one
-	 * @param requester what is told conceals what this one may not see
+	 * @param locks the lock engine
+	 * @param lock the name of the lock, or {@code null} for all locks
+	 * @param lastEventId the last revision that the client has received, if any
+	 * @param requester the caller, whose identity determines which details are concealed
 	 */
 	private record QueueStream(ZooKeeperLocks locks, @Nullable String lock, @Nullable String lastEventId,
 			Requester requester) implements StreamSource {
 
+		/**
+		 * Starts to forward queue events to the consumer, and returns an action that
+		 * unsubscribes.
+		 */
 		@Override
 		public Runnable subscribe(Consumer<StreamEvent> events) {
 			return this.locks.watch(this.lock, this.lastEventId, (event) -> events.accept(told(event)))::close;
 		}
 
+		/**
+		 * Converts a queue event to a stream event, concealing the details that the
+		 * requester may not see.
+		 */
 		private StreamEvent told(QueueEvent event) {
 			if (event instanceof QueueEvent.Snapshot snapshot) {
 				return told("snapshot", event, this.requester.see(snapshot.view()));
@@ -143,6 +159,9 @@ class StreamController {
 			return told("removed", event, this.requester.see(((QueueEvent.Removed) event).place()));
 		}
 
+		/**
+		 * Creates a stream event whose id is the revision of the queue event.
+		 */
 		private static StreamEvent told(String name, QueueEvent event, Object data) {
 			return new StreamEvent(name, event.revision(), () -> data);
 		}
@@ -154,10 +173,11 @@ class StreamController {
 		}
 
 		/**
-		 * That the stream is alive, and how old what it has told may be.
+		 * The payload of a heartbeat, which shows that the stream is alive and how old
+		 * its data may be.
 		 *
-		 * @param stale whether this replica may be behind
-		 * @param ageMs how long ago the ensemble was last heard of
+		 * @param stale whether the data of this replica may be out of date
+		 * @param ageMs the time since the last contact with the ensemble, in milliseconds
 		 */
 		record Heartbeat(boolean stale, long ageMs) {
 		}

@@ -1,42 +1,44 @@
 /**
- * The REST API below {@code /api/v1}: reads requests, asks the
- * {@link io.roster.locks.replica.ZooKeeperLocks} and answers. Whatever decides about a
- * lock does not live here.
+ * The REST API below {@code /api/v1}. This package parses requests, passes them to
+ * {@link io.roster.locks.replica.ZooKeeperLocks}, and sends the responses. It makes no
+ * decisions about locks.
  * <p>
- * <b>A client acquires a lock.</b> If the lock is free, this takes two steps: create a
- * node in the queue of the lock, and grant. A lease has a node in each of its locks. If a
- * lock has a znode that this replica has not read yet, {@code readLocks} comes first.
+ * <b>A client acquires a lock.</b> If the lock is free, this takes two steps: creating a
+ * node in the queue of the lock, and granting the lock. A lease has a node in each of its
+ * locks. If a lock has a znode that this replica has not read yet, {@code readLocks} runs
+ * first.
  * <ol>
- * <li>{@code LeaseCallFilter} takes the {@code PUT}, or {@code CallConnection} takes the
- * same call from a WebSocket. {@code LeaseRoute} reads its method and its path, and
- * {@code LeaseCalls} passes the call to {@code ZooKeeperLocks.acquire}. An unusual
- * request reaches {@code LeaseCalls} through {@code LeaseController}.</li>
- * <li>{@code ZooKeeperLocks} checks the request, and submits it to the
- * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} gives it to
- * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with its id, and
- * wakes this lease. From here on, everything is a task of the {@code SerialExecutor},
- * which runs one at a time. After each task, {@code Replica} calls {@code driveAllAwake},
- * which carries out the next steps of the leases that are awake.</li>
- * <li>{@code LeaseProtocol} chooses each step. It has a list of rules, and the first that
- * applies wins. The rules read the {@code PendingRequest} and the {@code TrackedLease}
- * through {@code RuleInput}. Here, the rules that apply are {@code create} and then
- * {@code grant}, in {@code AcquireRules}.</li>
- * <li>{@code LockStore} sends the create to ZooKeeper. If the lock has no znode yet,
- * {@code LockStore} creates it, and then repeats the create of the node. The new znode of
- * the lock declares nothing, so {@code readLocks} is not necessary. ZooKeeper first sends
- * the event of the new node, and then the reply.</li>
- * <li>{@code StateUpdates} gets the event from {@code Replica}, and the reply from
- * {@code LeaseDriver}. The event adds the node to the {@code ReplicaState}. There the
- * {@code LockQueue} says who holds the lock. Until the reply, no rule applies to the
- * lease. Then {@code grant} chooses the answer, and {@code LeaseDriver} completes the
- * future for which {@code LeaseCalls} waits.</li>
+ * <li>{@code LeaseCallFilter} receives the {@code PUT}, or {@code CallConnection}
+ * receives the same call over a WebSocket. {@code LeaseRoute} parses the method and the
+ * path, and {@code LeaseCalls} passes the call to {@code ZooKeeperLocks.acquire}. A
+ * request that the filter does not handle reaches {@code LeaseCalls} through
+ * {@code LeaseController}.</li>
+ * <li>{@code ZooKeeperLocks} validates the request, and submits it to the
+ * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} passes it to
+ * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with the same lease
+ * id, and wakes that lease, which marks it for processing. From here on, all work runs on
+ * the {@code SerialExecutor}, one task at a time. After each task, {@code Replica} calls
+ * {@code driveAllAwake}, which performs the next steps of the marked leases.</li>
+ * <li>{@code LeaseProtocol} chooses each step from a list of rules, in which the first
+ * matching rule wins. The rules read the {@code PendingRequest} and the
+ * {@code TrackedLease} through {@code RuleInput}. In this case, the matching rules are
+ * {@code create} and then {@code grant}, in {@code AcquireRules}.</li>
+ * <li>{@code LockStore} sends the create request to ZooKeeper. If the lock has no znode
+ * yet, {@code LockStore} creates that znode and retries the request. The new znode of the
+ * lock contains no declaration, so {@code readLocks} is not necessary. ZooKeeper first
+ * sends the watch event for the new node, and then the reply.</li>
+ * <li>{@code StateUpdates} receives the event from {@code Replica}, and the reply from
+ * {@code LeaseDriver}. The event adds the node to the {@code ReplicaState}, where the
+ * {@code LockQueue} determines the holder of the lock. No rule matches the lease until
+ * the reply arrives. Then {@code grant} chooses the answer, and {@code LeaseDriver}
+ * completes the future that was returned to {@code LeaseCalls}.</li>
  * <li>If the lock is not free, the steps depend on {@code wait} in the request. Without
  * {@code wait}, they are {@code refuseToWait}, {@code deleteRefused} and
- * {@code answerRefused}, and the client gets the status 409.</li>
- * <li>With {@code wait}, the request waits until the nodes before its own are gone. Then
- * {@code ReplicaState} wakes the lease, and {@code grant} applies. After a release at
- * this replica, this happens before ZooKeeper has committed the delete.
- * {@code LeaseDriver} says why that is safe.</li>
+ * {@code answerRefused}, and the client receives status 409.</li>
+ * <li>With {@code wait}, the request waits until the nodes ahead of its own are gone.
+ * Then {@code ReplicaState} wakes the lease, and {@code grant} matches. After a release
+ * at this replica, this happens before ZooKeeper has committed the deletion.
+ * {@code LeaseDriver} explains why that is safe.</li>
  * </ol>
  */
 @NullMarked

@@ -14,11 +14,16 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Component;
 
 /**
- * What Spring MVC and the web server refuse, in the words of this API.
+ * {@link ProblemCatalog} that describes the errors of Spring MVC and the web server with
+ * the problem types of the lock API.
  */
 @Component
 class LockServiceProblems implements ProblemCatalog {
 
+	/**
+	 * Returns the first problem type that has the given HTTP status, or a generic server
+	 * or client error if there is none.
+	 */
 	@Override
 	public ProblemType kindOf(int status) {
 		LockProblem kind = Arrays.stream(LockProblem.values())
@@ -30,6 +35,10 @@ class LockServiceProblems implements ProblemCatalog {
 		return new Problem(kind);
 	}
 
+	/**
+	 * Describes an unreadable body as too large if it exceeds a limit of the parser, and
+	 * as malformed JSON otherwise.
+	 */
 	@Override
 	public ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
 		return (cause instanceof StreamConstraintsException)
@@ -38,6 +47,10 @@ class LockServiceProblems implements ProblemCatalog {
 				: new Problem(LockProblem.MALFORMED_JSON).because(fact);
 	}
 
+	/**
+	 * Returns the suffix of an error message that names the expected JSON value: an
+	 * object for a map, and a string for any other type.
+	 */
 	@Override
 	public String expected(@Nullable Class<?> type) {
 		return (type != null && Map.class.isAssignableFrom(type)) ? ": expected an object with string values"

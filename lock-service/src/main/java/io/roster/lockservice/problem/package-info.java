@@ -1,6 +1,7 @@
 /**
  * Adapts the errors in {@link io.roster.locks.api.LockProblem} to
- * {@link io.roster.http.problem}, which answers with them. Begin with {@code Problem}.
+ * {@link io.roster.http.problem}, which renders them as HTTP responses. Begin with
+ * {@code Problem}.
  */
 @NullMarked
 package io.roster.lockservice.problem;

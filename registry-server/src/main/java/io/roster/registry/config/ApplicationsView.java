@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose configuration there is.
+ * The list of applications that have stored configuration.
  */
 @Schema(name = "ConfiguredApplications", description = "Whose configuration there is.")
 record ApplicationsView(
@@ -19,7 +19,7 @@ record ApplicationsView(
 		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected) {
 
 	/**
-	 * One of them.
+	 * An application and the number of its stored properties.
 	 */
 	@Schema(name = "ConfiguredApplication",
 			description = "An application, 'application' for all, or one with a profile.")

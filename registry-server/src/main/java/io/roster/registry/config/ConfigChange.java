@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A change of a property.
  *
- * @param application whose property
+ * @param application the application that the property belongs to
  * @param key the name of the property
- * @param before the value before, if it is known
- * @param value the value, {@code null} for a deletion
- * @param by who wrote it, {@code null} for another program than Roster
- * @param reason why, if a reason was given
- * @param at when
+ * @param before the previous value, if known
+ * @param value the new value, or {@code null} for a deletion
+ * @param by the author, or {@code null} if a program other than Roster made the change
+ * @param reason the reason for the change, if one was given
+ * @param at the time of the change
  */
 public record ConfigChange(String application, String key, @Nullable String before, @Nullable String value,
 		@Nullable String by, @Nullable String reason, Instant at) {

@@ -32,7 +32,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The configuration of applications.
+ * Controller that reads the configuration of applications, and writes or deletes single
+ * properties.
  */
 @Tag(name = "Configuration",
 		description = "Configuration that running applications receive immediately, in the layout of "
@@ -120,9 +121,12 @@ class ConfigController {
 	}
 
 	/**
-	 * During an outage the last known is answered, and says that it is stale. The mirrors
-	 * notice a silent ensemble only later, so the view learns whether the wait has
-	 * failed.
+	 * Waits briefly for this replica to catch up with ZooKeeper, and then responds with
+	 * the view that the function creates. During an outage, the response contains the
+	 * last known state and is marked as stale.
+	 * @param view a function that receives {@code true} if catching up has failed or
+	 * timed out. It needs this flag because the mirrors take longer to detect an
+	 * unresponsive ensemble
 	 */
 	private <T> CompletableFuture<ResponseEntity<T>> caughtUp(Function<Boolean, T> view) {
 		return this.tree.caughtUp()

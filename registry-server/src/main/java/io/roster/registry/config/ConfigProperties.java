@@ -15,7 +15,10 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("roster.config")
 record ConfigProperties(@DefaultValue("64KB") DataSize maxValueSize, @DefaultValue("20") int versions) {
 
-	/** Two of them, with names and the rest, fit into one transaction. */
+	/**
+	 * The upper bound for the size of a value. Two such values, with their names and
+	 * other overhead, fit into one transaction.
+	 */
 	private static final DataSize MOST = DataSize.ofKilobytes(256);
 
 	ConfigProperties {

@@ -9,22 +9,29 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What is kept of a version, in a znode that is created by the transaction that writes
- * the value: so the znode's czxid is the value's mzxid, and its ctime the time. An
- * application that starts reads these records to find its last good values.
+ * The history record of one version of a property. The transaction that writes the value
+ * also creates the znode of this record, so the record's czxid equals the value's mzxid,
+ * and its ctime is the time of the change. An application reads these records at startup
+ * to find its last good values.
+ * <p>
+ * An external value, which a program other than Roster has written, is recorded later.
+ * Its record therefore states the version and the time explicitly.
  *
- * @param by who wrote it, {@code null} for a value that was found, by another program
- * @param reason why, {@code null} if the caller gave no reason
- * @param value the value, {@code null} for a deletion
- * @param version of a value that was found: its mzxid, because the version of a znode
- * begins at 0 again after a delete and a create
- * @param at of a value that was found: its mtime, in milliseconds since 1970
+ * @param by the author, or {@code null} for an external change
+ * @param reason the reason for the change, or {@code null} if the caller gave none
+ * @param value the value, or {@code null} for a deletion
+ * @param version the mzxid of an external value. The znode's own version is unsuitable,
+ * because it restarts at 0 when the znode is deleted and created again
+ * @param at the mtime of an external value, in milliseconds since the epoch
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ConfigRecord(@Nullable String by, @Nullable String reason, @Nullable String value, @Nullable String version,
 		@Nullable Long at) {
 
-	/** The operation that creates this record as the latest one of a property. */
+	/**
+	 * Returns the ZooKeeper operation that appends this record to the history of the
+	 * property.
+	 */
 	Op creation(PropertyKey key, Znodes znodes) {
 		return znodes.creation(ConfigTree.recordsOf(key) + "/v", JsonMapper.shared().writeValueAsBytes(this),
 				ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL);

@@ -37,8 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.stereotype.Component;
 
 /**
- * The configuration as it stands in the ensemble: the values, and the records of their
- * versions.
+ * An in-memory mirror of the configuration that is stored in ZooKeeper: the current
+ * values, and the history records of their versions.
  */
 @Slf4j
 @Component
@@ -59,13 +59,15 @@ public class ConfigTree {
 	}
 
 	/**
-	 * Follows changes of the configuration, whoever makes them.
-	 * @param listener gets the name of an application whose properties have changed, once
-	 * for a transaction. It runs on ZooKeeper's event thread, which it must not block
-	 * @return ends it
+	 * Registers a listener for changes of the configuration, including those that other
+	 * programs make.
+	 * @param listener receives the name of each application whose properties have
+	 * changed, once per transaction. It runs on ZooKeeper's event thread and must not
+	 * block
+	 * @return a subscription that removes the listener when closed
 	 */
 	public Subscription onChange(Consumer<String> listener) {
-		// What stands when somebody begins to follow is told first, and has not changed.
+		// A loaded mirror first delivers its current content, which is not a change.
 		AtomicBoolean stands = new AtomicBoolean(this.values.snapshot().loaded());
 		AtomicLong revision = new AtomicLong();
 		Set<String> told = ConcurrentHashMap.newKeySet();
@@ -85,14 +87,18 @@ public class ConfigTree {
 		});
 	}
 
+	/**
+	 * Returns the path of the znode below which the values are stored.
+	 */
 	String root() {
 		return this.values.root();
 	}
 
 	/**
-	 * Waits until what is known here includes all that was written before, whichever
-	 * replica wrote it: the member catches up, and its events come before its next
-	 * answers on the same handle. Where the ensemble is away what is known here stays.
+	 * Returns a future that completes once the mirrors include all earlier writes of any
+	 * replica. A sync makes the connected ZooKeeper member catch up, and that member
+	 * delivers its watch events before any later reply on the same handle. If the
+	 * ensemble is unreachable, the mirrors keep their last known content.
 	 */
 	CompletableFuture<Void> caughtUp() {
 		return Znodes.inStepWith(this.values, this.records).sync().thenCompose((synced) -> {
@@ -101,11 +107,19 @@ public class ConfigTree {
 		});
 	}
 
-	/** The properties of an application, by name. */
+	/**
+	 * Returns the znodes of an application's properties, by property name.
+	 */
 	SortedMap<String, PropertyNodes> nodes(String application) {
 		return PropertyNodes.below(loaded(), pathOf(application));
 	}
 
+	/**
+	 * Returns the versions of a property, newest first. Throws a "no such property"
+	 * problem if there are none.
+	 * @param isBehind whether catching up has failed, so that the view must be marked as
+	 * stale
+	 */
 	VersionsView versions(PropertyKey key, boolean isBehind) {
 		List<PropertyVersion> versions = versions(key, nodes(key.application()).get(key.key()));
 		if (versions.isEmpty()) {
@@ -114,7 +128,11 @@ public class ConfigTree {
 		return new VersionsView(key.application(), key.key(), isBehind || this.values.stale(), versions);
 	}
 
-	/** The newest first. */
+	/**
+	 * Returns the recorded versions of a property together with its current version,
+	 * newest first.
+	 * @param nodes the znodes of the property, or {@code null} if it does not exist
+	 */
 	private List<PropertyVersion> versions(PropertyKey key, @Nullable PropertyNodes nodes) {
 		List<PropertyVersion> versions = new ArrayList<>(recorded(key));
 		if (nodes != null) {
@@ -128,10 +146,11 @@ public class ConfigTree {
 	}
 
 	/**
-	 * The changes of all properties since a time, as far as their versions are kept. Asks
-	 * nobody.
-	 * @param oldest the time
-	 * @return the changes, in no order
+	 * Returns the changes of all properties after the given time, as far as their
+	 * versions are retained. Makes no request to ZooKeeper.
+	 * @param oldest the start of the period, exclusive
+	 * @return the changes in no particular order, or an empty list if the mirrors are not
+	 * loaded yet
 	 */
 	public List<ConfigChange> changesSince(Instant oldest) {
 		Map<PropertyKey, PropertyNodes> all = new HashMap<>();
@@ -161,6 +180,10 @@ public class ConfigTree {
 		return changes;
 	}
 
+	/**
+	 * Adds a change to the list for each version that was written after the given time.
+	 * @param versions the versions of the property, newest first
+	 */
 	private static void addChanges(PropertyKey key, List<PropertyVersion> versions, Instant oldest,
 			List<ConfigChange> changes) {
 		for (int i = 0; i < versions.size() && versions.get(i).at().isAfter(oldest); i++) {
@@ -171,59 +194,96 @@ public class ConfigTree {
 		}
 	}
 
+	/**
+	 * Returns whether the znode was last modified after the given time.
+	 */
 	private static boolean isAfter(Instant oldest, Node node) {
 		return PropertyNodes.stat(node).getMtime() > oldest.toEpochMilli();
 	}
 
-	/** The znode of an application. */
+	/**
+	 * Returns the path of the znode that contains the properties of an application.
+	 */
 	String pathOf(String application) {
 		return root() + "/" + application;
 	}
 
-	/** Whether a version of a property has a record. */
+	/**
+	 * Returns whether the given version of a property has a history record.
+	 */
 	boolean isRecorded(PropertyKey key, String version) {
 		return recorded(key).stream().anyMatch((each) -> each.version().equals(version));
 	}
 
-	/** The properties of an application that have records, also the deleted ones. */
+	/**
+	 * Returns the keys of an application's properties that have a history, including
+	 * deleted properties.
+	 */
 	Stream<PropertyKey> recordedKeys(String application) {
 		return records().children(RECORDS + "/" + application)
 			.stream()
 			.map((node) -> new PropertyKey(application, ConfigZnodes.keyOf(node.name())));
 	}
 
+	/**
+	 * Returns the newest recorded version of a property, or {@code null} if there is
+	 * none.
+	 */
 	@Nullable PropertyVersion lastRecorded(PropertyKey key) {
 		List<PropertyVersion> versions = recorded(key);
 		return versions.isEmpty() ? null : versions.get(versions.size() - 1);
 	}
 
+	/**
+	 * Returns whether the mirrored values may be out of date.
+	 */
 	boolean stale() {
 		return this.values.stale();
 	}
 
+	/**
+	 * Returns the time since the last contact with the ensemble, in milliseconds.
+	 */
 	long age() {
 		return this.values.age().toMillis();
 	}
 
+	/**
+	 * Returns a snapshot of the values, which may not be loaded yet.
+	 */
 	Snapshot values() {
 		return this.values.snapshot();
 	}
 
+	/**
+	 * Returns a snapshot of the history records, which may not be loaded yet.
+	 */
 	Snapshot records() {
 		return this.records.snapshot();
 	}
 
-	/** The values. Fails if they have not been read yet. */
+	/**
+	 * Returns a snapshot of the values. Throws an exception if the values or the history
+	 * records have not been loaded yet.
+	 */
 	Snapshot loaded() {
 		Snapshot snapshot = values();
 		Problem.requireLoaded(snapshot.loaded() && records().loaded(), this.values::refusal);
 		return snapshot;
 	}
 
+	/**
+	 * Returns the current version of a property, with its author and reason if they are
+	 * recorded.
+	 */
 	PropertyVersion current(PropertyKey key, PropertyNodes nodes) {
 		return found(nodes, recorded(key));
 	}
 
+	/**
+	 * Returns the version that the znodes currently store. The author and reason are
+	 * taken from the matching recorded version, if there is one.
+	 */
 	private static PropertyVersion found(PropertyNodes nodes, List<PropertyVersion> recorded) {
 		PropertyVersion known = recorded.stream()
 			.filter((each) -> each.version().equals(nodes.version()) && each.by() != null)
@@ -233,7 +293,10 @@ public class ConfigTree {
 				(known != null) ? known.reason() : null, Instant.ofEpochMilli(nodes.written()), true);
 	}
 
-	/** What is recorded of a property, the oldest first. */
+	/**
+	 * Returns the recorded versions of a property, oldest first. If a version has several
+	 * records, a record with an author is preferred.
+	 */
 	private List<PropertyVersion> recorded(PropertyKey key) {
 		Map<String, PropertyVersion> versions = new TreeMap<>(Comparator.comparingLong(Long::parseLong));
 		for (Node node : this.records.snapshot().children(recordsOf(key))) {
@@ -245,10 +308,17 @@ public class ConfigTree {
 		return List.copyOf(versions.values());
 	}
 
+	/**
+	 * Returns the path of the znode that contains the history records of a property.
+	 */
 	static String recordsOf(PropertyKey key) {
 		return RECORDS + "/" + key.application() + "/" + key.znodeName();
 	}
 
+	/**
+	 * Parses a history record, or returns {@code null} if the znode does not contain a
+	 * valid record.
+	 */
 	private @Nullable PropertyVersion parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Puts the stored values together with what the instances report about them.
+ * Builds the views that combine the stored values with the usage that the instances
+ * report.
  */
 @Component
 @RequiredArgsConstructor
@@ -27,7 +28,10 @@ public class ConfigViews {
 
 	private static final int MOST_REFUSED = 20;
 
-	/** Of the deleted properties that only reports name. */
+	/**
+	 * The maximum number of deleted properties to list that are known only from the
+	 * reports of instances.
+	 */
 	private static final int MOST_KEPT = 100;
 
 	private final ConfigTree tree;
@@ -36,6 +40,13 @@ public class ConfigViews {
 
 	private final Reports reports;
 
+	/**
+	 * Returns the applications that have at least one property, and the values that
+	 * instances refuse.
+	 * @param selected an application whose properties to include, or {@code null}
+	 * @param isBehind whether catching up has failed, so that the view must be marked as
+	 * stale
+	 */
 	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
 		Snapshot snapshot = this.tree.loaded();
 		List<ApplicationsView.Application> applications = snapshot.children(this.tree.root())
@@ -48,6 +59,12 @@ public class ConfigViews {
 				applications, refusals(), (selected != null) ? application(selected, isBehind) : null);
 	}
 
+	/**
+	 * Returns the stored and the deleted properties of an application, with their usage.
+	 * Suggests a similar name if the application has no instances.
+	 * @param isBehind whether catching up has failed, so that the view must be marked as
+	 * stale
+	 */
 	ApplicationView application(String application, boolean isBehind) {
 		String revision = Long.toString(this.tree.loaded().revision());
 		ContextUsage used = this.usage.of(application);
@@ -63,6 +80,10 @@ public class ConfigViews {
 				(used.instances() == 0) ? this.usage.nearest(application) : null);
 	}
 
+	/**
+	 * Returns the usage of deleted properties, by name. Includes the properties whose old
+	 * value an instance still keeps, and those that were deleted through Roster.
+	 */
 	private SortedMap<String, UsageView> deleted(String application, Set<String> stored, ContextUsage used) {
 		SortedMap<String, UsageView> deleted = new TreeMap<>();
 		used.keptKeys()
@@ -71,7 +92,7 @@ public class ConfigViews {
 			.forEach((key) -> deleted.put(key, used.of(key, 0)));
 		this.tree.recordedKeys(application).filter((key) -> !stored.contains(key.key())).forEach((key) -> {
 			PropertyVersion last = this.tree.lastRecorded(key);
-			// The version of a deletion is known only if Roster has made it.
+			// The version of a deletion is only known if Roster deleted the property.
 			if (last != null && last.value() == null && last.by() != null) {
 				deleted.put(key.key(), used.of(key.key(), Long.parseLong(last.version())));
 			}
@@ -80,8 +101,10 @@ public class ConfigViews {
 	}
 
 	/**
-	 * What running instances refuse. Do not call it on ZooKeeper's event thread.
-	 * @return the first ones by application and name, and the number of all
+	 * Returns the values and deletions that running instances refuse. Must not be called
+	 * on ZooKeeper's event thread.
+	 * @return the total number of refusals, and the first few in the order of application
+	 * and property name
 	 */
 	public RefusalsView refusals() {
 		Snapshot snapshot = this.tree.values();

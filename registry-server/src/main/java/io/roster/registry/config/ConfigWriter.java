@@ -21,14 +21,17 @@ import org.apache.zookeeper.data.Stat;
 import org.springframework.stereotype.Component;
 
 /**
- * Changes values in one {@link Transaction}, and repeats it if somebody else was first.
+ * Applies edits to the configuration in a single {@link Transaction}, and retries after a
+ * concurrent modification.
  */
 @Slf4j
 @Component
 @RequiredArgsConstructor
 class ConfigWriter {
 
-	/** How often a change is tried anew because others change the same value. */
+	/**
+	 * The maximum number of attempts when other writers modify the same values.
+	 */
 	private static final int TRIES = 5;
 
 	private static final Set<Outcome> CHANGED_IN_BETWEEN = Set.of(Outcome.BAD_VERSION, Outcome.EXISTS, Outcome.NO_NODE,
@@ -45,10 +48,11 @@ class ConfigWriter {
 	private final WriterThreads threads;
 
 	/**
-	 * Makes edits, all or none.
-	 * @param edits at least one, and each property once
-	 * @return fails with a {@link ProblemException} if a condition does not hold, if
-	 * there is no property to delete, or if the edits are too large
+	 * Applies the edits atomically.
+	 * @param edits at least one edit, and at most one per property
+	 * @return a future with the version and time of the change. It fails with a
+	 * {@link ProblemException} if a precondition is not met, a property to delete does
+	 * not exist, or the edits are too large
 	 */
 	CompletableFuture<StepView> write(List<Edit> edits, Author author) {
 		Znodes znodes = Znodes.of(this.coordination);
@@ -58,8 +62,10 @@ class ConfigWriter {
 	}
 
 	/**
-	 * Whoever has the answer finds the change here. The change is made, so a failure does
-	 * not count: the next change deletes the versions that are left.
+	 * Deletes surplus versions of the edited properties, and then lets the mirrors catch
+	 * up, so that a client can read its own write from this replica. A failure can be
+	 * ignored, because the change is already committed, and the next change deletes any
+	 * leftover versions.
 	 */
 	private CompletableFuture<Void> finish(Znodes znodes, List<Edit> edits) {
 		CompletableFuture<Void> trimmed = CompletableFuture.allOf(edits.stream()
@@ -68,11 +74,18 @@ class ConfigWriter {
 		return Tasks.bounded(trimmed.exceptionally((failure) -> null).thenCompose((done) -> this.tree.caughtUp()));
 	}
 
-	/** Fails as {@link #write} would, and changes no value. */
+	/**
+	 * Validates the edits without changing any value. Throws the exception with which
+	 * {@link #write} would reject them.
+	 */
 	void check(List<Edit> edits, Author author) {
 		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, edits).operations();
 	}
 
+	/**
+	 * Catches up with ZooKeeper, and commits the edits in one transaction. Starts over
+	 * after a concurrent modification, up to the given number of attempts.
+	 */
 	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int tries) {
 		return this.tree.caughtUp()
 			.thenComposeAsync((done) -> new Transaction(this.tree, this.changes, znodes, author, edits).commit(),
@@ -86,6 +99,10 @@ class ConfigWriter {
 			});
 	}
 
+	/**
+	 * Reads the last history record that the transaction created, to obtain the version
+	 * and time of the change.
+	 */
 	private static CompletableFuture<StepView> written(Znodes znodes, Reply reply) {
 		return znodes.read(reply.nodes().get(reply.nodes().size() - 1).path()).thenApply((read) -> {
 			Stat stat = PropertyNodes.stat(read.node());

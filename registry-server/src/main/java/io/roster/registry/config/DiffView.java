@@ -13,7 +13,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a file would change.
+ * The differences between a configuration file and the stored values.
  */
 @Schema(name = "ConfigurationDiff", description = "What a file would change.")
 record DiffView(@Schema(description = "What differs") List<Line> changes,
@@ -22,7 +22,9 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings) {
 
 	/**
-	 * A stored property that the file does not name stays, unless the file replaces it.
+	 * Compares a file with the stored values. A stored property that the file lacks is
+	 * only listed as a deletion if the file replaces it, for example with another
+	 * spelling or a shorter list.
 	 */
 	static DiffView of(String application, ConfigFile file, ConfigTree tree) {
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
@@ -36,7 +38,10 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 		return diff;
 	}
 
-	/** Deletes each stored property that the file does not name, in all profiles. */
+	/**
+	 * Compares a file with the stored values of all profiles, and lists every stored
+	 * property that the file lacks as a deletion.
+	 */
 	static DiffView pruning(String application, ConfigFile file, ConfigTree tree) {
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
@@ -53,6 +58,9 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 		return diff;
 	}
 
+	/**
+	 * Returns the profiles for which a znode named {@code application,profile} exists.
+	 */
 	private static List<String> storedProfiles(String application, ConfigTree tree) {
 		return tree.loaded()
 			.children(tree.root())
@@ -67,13 +75,20 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 		return new DiffView(this.changes, this.unchanged, messages);
 	}
 
+	/**
+	 * Adds a line for a property, either to the changes or to the unchanged lines.
+	 * @param stored the znodes of the property, or {@code null} if it is new
+	 * @param value the value in the file, or {@code null} for a deletion
+	 */
 	private void add(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
 		Line line = (stored != null) ? new Line(profile, key, stored.value(), value, stored.version())
 				: new Line(profile, key, null, value, Precondition.NO_VERSION);
 		(Objects.equals(line.before(), value) ? this.unchanged : this.changes).add(line);
 	}
 
-	/** The edits, without conditions. */
+	/**
+	 * Converts the changes to edits without preconditions.
+	 */
 	List<Edit> edits(String application) {
 		return this.changes.stream()
 			.map((line) -> new Edit(PropertyKey.valid(PropertyKey.withProfile(application, line.profile()), line.key()),
@@ -82,7 +97,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	/**
-	 * One property.
+	 * The stored value of a property, and its value in the file.
 	 */
 	@Schema(name = "ConfigurationDiffLine", description = "A property, as it is stored and as the file has it.")
 	@JsonInclude(JsonInclude.Include.NON_NULL)

@@ -3,11 +3,11 @@ package io.roster.registry.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to happen to one property.
+ * A request to write or delete one property.
  *
  * @param key the property
- * @param value its new value, {@code null} to delete the property
- * @param condition the version on which this was decided
+ * @param value the new value, or {@code null} to delete the property
+ * @param condition the precondition that the current version must meet
  */
 record Edit(PropertyKey key, @Nullable String value, Precondition condition) {
 }

@@ -7,12 +7,15 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file to be compared with the stored values.
+ * The body of a request to compare a file with the stored values.
  */
 @Schema(name = "ConfigurationFile", description = "A YAML or properties file.")
 record FileBody(@Schema(description = "The file.", example = "ride.price: 2.75") @Nullable String text,
 		@Schema(description = "YAML or PROPERTIES. By default detected.") @Nullable FileFormat format) {
 
+	/**
+	 * Parses the text as a configuration file, rejecting a missing or invalid text.
+	 */
 	ConfigFile read() {
 		if (this.text == null) {
 			throw new InvalidRequestException("text", "text is missing: the content of a YAML or properties file.");

@@ -8,7 +8,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of a repository, to be compared with the stored values of one application.
+ * The body of a request to compare the files of a repository with the stored values of
+ * one application.
  */
 @Schema(name = "ConfigurationFiles", description = "The files of one application.")
 record FilesBody(
@@ -16,6 +17,10 @@ record FilesBody(
 				example = "{\"bikesvc.yml\": \"ride.price: 2.75\"}") @Nullable Map<String, String> files,
 		@Schema(description = "Whether stored values that the files lack are listed as deletions, in all profiles.") @Nullable Boolean prune) {
 
+	/**
+	 * Returns the files as the {@link RepositoryFiles} of the application. Rejects the
+	 * request if the files or any of their texts are missing.
+	 */
 	RepositoryFiles read(String application) {
 		if (this.files == null || this.files.containsValue(null)) {
 			throw new InvalidRequestException("files", "files needs the text of each file, by the file's name.");

@@ -23,9 +23,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Deletes the records of versions: those beyond {@code roster.config.versions}, and all
- * of a property that was deleted 30 days ago. All replicas do so. If two meet, the
- * transaction of one fails.
+ * Deletes old history records: those that exceed {@code roster.config.versions}, and all
+ * records of a property that was deleted at least 30 days ago. Every replica runs this
+ * cleanup. If two replicas conflict, one of their transactions fails.
  */
 @Component
 @RequiredArgsConstructor
@@ -33,7 +33,10 @@ public class OldVersions {
 
 	private static final Duration KEPT_AFTER_DELETION = Duration.ofDays(30);
 
-	/** A record can be here a moment before its value. */
+	/**
+	 * The minimum age of a record before a missing value counts as deleted. A record can
+	 * reach this replica shortly before its value does.
+	 */
 	private static final Duration SETTLED = Duration.ofMinutes(1);
 
 	private final Coordination coordination;
@@ -44,8 +47,12 @@ public class OldVersions {
 
 	private final WriterThreads threads;
 
+	/**
+	 * Deletes the oldest history records of a property, so that at most the configured
+	 * number remains.
+	 */
 	CompletableFuture<Void> trim(PropertyKey key, Znodes znodes) {
-		// A write adds up to two records, which may not be here yet.
+		// A write adds up to two records, which the mirror may not contain yet.
 		if (this.tree.records().children(ConfigTree.recordsOf(key)).size() + 2 <= this.properties.versions()) {
 			return CompletableFuture.completedFuture(null);
 		}
@@ -59,14 +66,16 @@ public class OldVersions {
 
 	@Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
 	void sweepNow() {
-		// Without ZooKeeper, the next round does it.
+		// If ZooKeeper is unreachable, the next run does the cleanup.
 		CompletableFuture<Void> unused = sweep(Instant.now());
 	}
 
 	/**
-	 * Deletes the versions of the properties that were deleted long ago.
-	 * @param now the present time
-	 * @return completes when all requests are sent
+	 * Deletes the history of properties that were deleted at least 30 days ago, and the
+	 * empty history znodes of applications. Also records deletions that other programs
+	 * have made.
+	 * @param now the current time
+	 * @return a future that completes when all requests have been sent
 	 */
 	public CompletableFuture<Void> sweep(Instant now) {
 		Znodes znodes = Znodes.of(this.coordination);
@@ -86,6 +95,12 @@ public class OldVersions {
 		}, this.threads::execute);
 	}
 
+	/**
+	 * Deletes the history of a property that no longer exists, once the retention period
+	 * has passed. If the deletion has not been recorded, records it instead, which starts
+	 * that period.
+	 * @param folder the znode that contains the history records of the property
+	 */
 	private void sweep(PropertyKey key, Node folder, Snapshot records, Instant now, Znodes znodes) {
 		PropertyVersion last = this.tree.lastRecorded(key);
 		boolean isDeletion = last == null || last.value() == null;

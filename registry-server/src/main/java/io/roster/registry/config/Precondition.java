@@ -4,22 +4,35 @@ import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On which version a change was decided (RFC 9110, sections 13.1.1 and 13.1.2).
+ * A condition that the current version of a property must meet for a change to be applied
+ * (RFC 9110, sections 13.1.1 and 13.1.2).
  *
- * @param version the version, {@link #ANY} or {@link #NONE}; {@code null} without
- * condition
+ * @param version the expected version, {@link #ANY}, {@link #NONE}, or {@code null} for
+ * an unconditional change
  */
 record Precondition(@Nullable String version) {
 
-	/** Whatever stands there, but something. */
+	/**
+	 * The marker for a property that must exist, in any version.
+	 */
 	static final String ANY = "*";
 
-	/** Nothing stands there. */
+	/**
+	 * The marker for a property that must not exist.
+	 */
 	static final String NONE = "";
 
-	/** How a body says {@link #NONE}. No transaction has this zxid. */
+	/**
+	 * The representation of {@link #NONE} in a JSON body. No transaction has this zxid.
+	 */
 	static final String NO_VERSION = "0";
 
+	/**
+	 * Parses the expected version in a request body, rejecting a value that is not a
+	 * number.
+	 * @param field the name of the field, for the error message
+	 * @param version the version, {@link #NO_VERSION}, or {@code null} for no condition
+	 */
 	static Precondition ofVersion(String field, @Nullable String version) {
 		if (version != null && !version.matches("\\d{1,19}")) {
 			throw new InvalidRequestException(field,
@@ -28,6 +41,10 @@ record Precondition(@Nullable String version) {
 		return new Precondition(NO_VERSION.equals(version) ? NONE : version);
 	}
 
+	/**
+	 * Parses the {@code If-Match} and {@code If-None-Match} headers. At most one of them
+	 * may be present, and {@code If-None-Match} must be {@code *}.
+	 */
 	static Precondition of(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
 		if (ifNoneMatch != null) {
 			if (ifMatch != null || !ifNoneMatch.strip().equals(ANY)) {
@@ -49,8 +66,8 @@ record Precondition(@Nullable String version) {
 	}
 
 	/**
-	 * Checks it.
-	 * @param current the version that stands there, {@code null} for none
+	 * Returns whether the given version meets this precondition.
+	 * @param current the stored version, or {@code null} if the property does not exist
 	 */
 	boolean holds(@Nullable String current) {
 		if (this.version == null) {

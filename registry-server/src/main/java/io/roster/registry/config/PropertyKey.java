@@ -7,29 +7,42 @@ import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One property of one application.
+ * The identifier of a property of an application.
  *
- * @param application the name of a context of spring-cloud-zookeeper-config: an
- * application's name, {@code application} for all of them, or either with a comma and a
- * profile
- * @param key the property, as Spring names it
+ * @param application the name of a spring-cloud-zookeeper-config context: the name of an
+ * application, or {@code application} for all applications, optionally followed by a
+ * comma and a profile
+ * @param key the name of the property, in Spring's notation
  */
 record PropertyKey(String application, String key) {
 
 	private static final int LONGEST = 200;
 
-	/** Letters of every script: so applications are called. */
+	/**
+	 * The syntax of an application name, which may contain letters of any script.
+	 */
 	private static final Pattern APPLICATION = Pattern
 		.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{M}\\p{N}._,-]*[\\p{L}\\p{M}\\p{N}])?");
 
-	/** A word, and then keys of maps: after single dots, or in brackets. */
+	/**
+	 * The syntax of a property name: a word followed by map keys, each either after a
+	 * single dot or in brackets.
+	 */
 	private static final Pattern KEY = Pattern
 		.compile("(?:[\\p{L}\\p{M}\\p{N}_-]++|(?=\\[))(?:\\.?\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])++]|\\.[^.\\[\\]]++)*+");
 
-	/** What the name of a znode cannot have, or has in place of a slash. */
+	/**
+	 * The characters that a znode name cannot contain, and the escape that represents a
+	 * slash in a znode name.
+	 */
 	private static final Pattern UNSTORABLE = Pattern
 		.compile("[\\p{C}\\x{fff0}-\\x{10ffff}]|" + ConfigZnodes.ESCAPED_SLASH);
 
+	/**
+	 * Creates a key after validating both names.
+	 * @throws InvalidRequestException if a name is too long, is malformed, or cannot be
+	 * stored
+	 */
 	static PropertyKey valid(String application, String key) {
 		if (key.length() > LONGEST || !KEY.matcher(key).matches() || UNSTORABLE.matcher(key).find()) {
 			throw new InvalidRequestException("key",
@@ -40,10 +53,16 @@ record PropertyKey(String application, String key) {
 		return new PropertyKey(validApplication(application), key);
 	}
 
+	/**
+	 * Returns the name of the property's znode, in which slashes are escaped.
+	 */
 	String znodeName() {
 		return ConfigZnodes.nameOf(this.key);
 	}
 
+	/**
+	 * Returns the application name, rejecting a name that is too long or malformed.
+	 */
 	static String validApplication(String application) {
 		if (application.length() > LONGEST || !APPLICATION.matcher(application).matches()) {
 			throw new InvalidRequestException("application",
@@ -53,6 +72,12 @@ record PropertyKey(String application, String key) {
 		return application;
 	}
 
+	/**
+	 * Returns the context name {@code application,profile}, or just the application if
+	 * the profile is {@code null}.
+	 * @throws InvalidRequestException if the combined name is invalid, or has more than
+	 * one profile
+	 */
 	static String withProfile(String application, @Nullable String profile) {
 		if (profile == null) {
 			return application;
@@ -65,6 +90,10 @@ record PropertyKey(String application, String key) {
 		return validApplication(application + "," + profile);
 	}
 
+	/**
+	 * Quotes a name for an error message, or describes it by its length if it is too
+	 * long.
+	 */
 	private static String quoted(String text) {
 		return (text.length() > LONGEST) ? "one of " + text.length() + " characters" : "'" + text + "'";
 	}

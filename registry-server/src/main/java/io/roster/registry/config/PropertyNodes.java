@@ -14,23 +14,32 @@ import io.roster.coordination.Snapshot;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * The znodes of one property. In the layout of spring-cloud-zookeeper-config, the path of
- * a property below its application is its name, with slashes for dots or without. A znode
- * that has children and no data is no property (see its {@code ZookeeperPropertySource}).
+ * The znodes that store one property. In the layout of spring-cloud-zookeeper-config, the
+ * name of a property is its path below the application, where a slash is equivalent to a
+ * dot. Several znodes can therefore map to the same property. A znode that has children
+ * but no data is not a property (see {@code ZookeeperPropertySource}).
  *
- * @param node the znode that has the value: {@code pay.limit} goes before
- * {@code pay/limit}
- * @param twins the other znodes with the same name
+ * @param node the znode with the effective value, where {@code pay.limit} takes
+ * precedence over {@code pay/limit}
+ * @param twins the other znodes that map to the same property
  */
 record PropertyNodes(Node node, List<Node> twins) {
 
-	/** The properties below the znode of an application, by name. */
+	/**
+	 * Returns the properties below the znode of an application, by name.
+	 * @param context the path of the application's znode
+	 */
 	static SortedMap<String, PropertyNodes> below(Snapshot snapshot, String context) {
 		SortedMap<String, PropertyNodes> properties = new TreeMap<>();
 		collect(snapshot, context, context.length() + 1, properties);
 		return properties;
 	}
 
+	/**
+	 * Recursively adds the properties below the path to the map.
+	 * @param prefix the number of characters in a znode's path that precede the property
+	 * name
+	 */
 	private static void collect(Snapshot snapshot, String path, int prefix, Map<String, PropertyNodes> properties) {
 		for (Node node : snapshot.children(path)) {
 			if (hasData(node) || snapshot.children(node.path()).isEmpty()) {
@@ -41,6 +50,11 @@ record PropertyNodes(Node node, List<Node> twins) {
 		}
 	}
 
+	/**
+	 * Returns a copy that includes another znode of the same property.
+	 * @param staysFirst {@code true} if the current znode keeps providing the value,
+	 * {@code false} if the other znode takes over
+	 */
 	private PropertyNodes with(Node other, boolean staysFirst) {
 		List<Node> more = new ArrayList<>(this.twins);
 		more.add(staysFirst ? other : this.node);
@@ -52,20 +66,31 @@ record PropertyNodes(Node node, List<Node> twins) {
 		return data != null && data.length > 0;
 	}
 
+	/**
+	 * Returns the {@link Stat} of the znode, or an empty one if it is unknown.
+	 */
 	static Stat stat(Node node) {
 		return Objects.requireNonNullElseGet(node.stat(), Stat::new);
 	}
 
+	/**
+	 * Returns the value decoded as UTF-8, or an empty string if the znode has no data.
+	 */
 	String value() {
 		byte[] data = this.node.data();
 		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";
 	}
 
+	/**
+	 * Returns the version of the value, which is the mzxid of its znode.
+	 */
 	String version() {
 		return Long.toString(stat(this.node).getMzxid());
 	}
 
-	/** When the value was written, in milliseconds since 1970. */
+	/**
+	 * Returns the time when the value was written, in milliseconds since the epoch.
+	 */
 	long written() {
 		return stat(this.node).getMtime();
 	}

@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value at one time.
+ * One version in the history of a property: either a value or a deletion.
  */
 @Schema(name = "PropertyVersion", description = "A value, or its deletion, with who and when.")
 @JsonInclude(JsonInclude.Include.ALWAYS)

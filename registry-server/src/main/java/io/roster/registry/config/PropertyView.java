@@ -9,7 +9,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that stands there.
+ * The current value of a property, with its author and its usage by running instances.
  */
 @Schema(name = "Property", description = "A value, and who has written it when.")
 @JsonInclude(JsonInclude.Include.ALWAYS)

@@ -7,14 +7,14 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What running instances refuse, of all applications.
+ * The values and deletions that running instances refuse, across all applications.
  */
 @Schema(name = "ConfigurationRefusals", description = "The values and deletions that running instances refuse.")
 public record RefusalsView(@Schema(description = "How many there are", example = "1") int count,
 		@Schema(description = "Up to 20 of them") List<Refused> properties) {
 
 	/**
-	 * One of them.
+	 * A property whose value or deletion is refused.
 	 */
 	@Schema(name = "RefusedProperty", description = "A value or a deletion that running instances refuse.")
 	@JsonInclude(JsonInclude.Include.NON_NULL)

@@ -10,12 +10,17 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several changes, to be made together.
+ * The body of a request to change several properties atomically.
  */
 @Schema(name = "ConfigurationStep", description = "Changes that are made together.")
 record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nullable Item> changes,
 		@Schema(description = "Why.", example = "new tariff") @Nullable String reason) {
 
+	/**
+	 * Converts the changes to edits.
+	 * @throws InvalidRequestException if there are no changes, a change is invalid, or a
+	 * property occurs twice
+	 */
 	List<Edit> edits(String application) {
 		if (this.changes == null || this.changes.isEmpty()) {
 			throw new InvalidRequestException("changes", "changes is a list of at least one change.");
@@ -37,7 +42,7 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 	}
 
 	/**
-	 * One of the changes.
+	 * A new value for one property, or its deletion.
 	 */
 	@Schema(name = "ConfigurationStepChange", description = "A new value, or a deletion.")
 	record Item(@Schema(description = "The property.", example = "ride.price") @Nullable String key,

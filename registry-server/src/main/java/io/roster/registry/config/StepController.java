@@ -21,7 +21,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Changes several properties in one step.
+ * Controller that changes several properties in one atomic step, and compares
+ * configuration files with the stored values.
  */
 @Tag(name = "Configuration")
 @RestController
@@ -72,7 +73,10 @@ class StepController {
 		return checked(valid, () -> DiffView.of(valid, values, this.tree).withWarnings(warnings), request);
 	}
 
-	/** Compares with the current values, and fails if the changes cannot be written. */
+	/**
+	 * Catches up with ZooKeeper, and then runs the comparison. The returned future fails
+	 * if the resulting changes would be rejected. No value is written.
+	 */
 	private CompletableFuture<DiffView> checked(String application, Supplier<DiffView> comparison,
 			HttpServletRequest request) {
 		Author author = Author.of(request, null);

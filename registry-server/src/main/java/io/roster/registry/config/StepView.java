@@ -5,7 +5,7 @@ import java.time.Instant;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * A step that was written.
+ * The version and time of a committed change of one or more properties.
  */
 @Schema(name = "ConfigurationStepResult", description = "The transaction that has changed the properties.")
 record StepView(@Schema(description = "The version of all changed properties", example = "4294967320") String version,

@@ -25,16 +25,21 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to make edits, all or none. For each edit it has the value, the records of
- * the version and of the change log, and a record of the value before, if another program
- * has written that.
+ * A single attempt to apply edits atomically. For each edit, the transaction changes the
+ * value, and creates a history record and a change log entry. If another program wrote
+ * the previous value, the transaction also creates a history record for that value.
  */
 final class Transaction {
 
-	/** ZooKeeper's default for jute.maxbuffer, less what a request has besides. */
+	/**
+	 * ZooKeeper's default for {@code jute.maxbuffer} in bytes, less the overhead of a
+	 * request.
+	 */
 	private static final int MAX_REQUEST = 0xfffff - 1024;
 
-	/** What a chroot may add to each path. */
+	/**
+	 * The number of bytes that a chroot is assumed to add to each path.
+	 */
 	private static final int CHROOT = 64;
 
 	private final ConfigTree tree;
@@ -49,13 +54,22 @@ final class Transaction {
 
 	private final ValueOperations values;
 
+	/**
+	 * A cache of the stored properties, by application path and property name.
+	 */
 	private final Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
 
+	/**
+	 * The parent znodes to create if they are missing, by path.
+	 */
 	private final Map<String, ZnodeGrant> parents = new HashMap<>();
 
 	private final List<Op> records = new ArrayList<>();
 
-	/** Fails if a condition does not hold, or if there is no property to delete. */
+	/**
+	 * Prepares the edits against the current snapshot, without writing them. Throws an
+	 * exception if a precondition is not met, or if a property to delete does not exist.
+	 */
 	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author, List<Edit> edits) {
 		this.tree = tree;
 		this.changes = changes;
@@ -66,6 +80,10 @@ final class Transaction {
 		edits.forEach(this::add);
 	}
 
+	/**
+	 * Checks an edit, and adds the operations that write or delete the value, clear
+	 * duplicate znodes of the property, and record the change.
+	 */
 	private void add(Edit edit) {
 		PropertyKey key = edit.key();
 		String context = this.tree.pathOf(key.application());
@@ -86,6 +104,11 @@ final class Transaction {
 		addRecords(edit, path, before);
 	}
 
+	/**
+	 * Throws an exception if the precondition of the edit is not met, or if the edit
+	 * deletes a property that does not exist.
+	 * @param version the stored version, or {@code null} if the property does not exist
+	 */
 	private static void require(Edit edit, @Nullable String version) {
 		if (!edit.condition().holds(version)) {
 			throw Problem.CONFIG_CHANGED.exception(
@@ -96,6 +119,10 @@ final class Transaction {
 		}
 	}
 
+	/**
+	 * Adds the operations that create the change log entry and the history record of an
+	 * edit, preceded by a record of the previous value if that value has none.
+	 */
 	private void addRecords(Edit edit, String path, @Nullable PropertyNodes before) {
 		PropertyKey key = edit.key();
 		String folder = ConfigTree.recordsOf(key);
@@ -113,12 +140,18 @@ final class Transaction {
 			.creation(key, this.znodes));
 	}
 
-	/** The last znode of the reply is a record of the new version. */
+	/**
+	 * Sends the transaction to ZooKeeper. The last znode in the reply is a history record
+	 * of the new version.
+	 */
 	CompletableFuture<Reply> commit() {
 		return this.znodes.commit(operations(), this.parents);
 	}
 
-	/** Fails if they are too large: ZooKeeper would close the connection. */
+	/**
+	 * Returns all operations of this transaction. Throws an exception if they are too
+	 * large for one request, because ZooKeeper would close the connection.
+	 */
 	List<Op> operations() {
 		List<Op> operations = new ArrayList<>(this.values.operations());
 		operations.addAll(this.records);
@@ -131,6 +164,10 @@ final class Transaction {
 		return operations;
 	}
 
+	/**
+	 * Returns the serialized size of the operations in bytes, including an allowance for
+	 * a chroot.
+	 */
 	private static int size(List<Op> operations) {
 		try (DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream())) {
 			new MultiOperationRecord(operations).serialize(new BinaryOutputArchive(counter), "request");

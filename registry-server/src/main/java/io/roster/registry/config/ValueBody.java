@@ -5,7 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value to be written.
+ * The body of a request to write a property.
  */
 @Schema(name = "PropertyValue", description = "The value to write.")
 record ValueBody(
@@ -14,6 +14,9 @@ record ValueBody(
 		@Schema(description = "Why, for the versions and the change log.",
 				example = "new tariff") @Nullable String reason) {
 
+	/**
+	 * Returns the value, rejecting the request if the value is missing.
+	 */
 	String required() {
 		if (this.value == null) {
 			throw new InvalidRequestException("value", "value is missing; DELETE takes a property away.");

@@ -21,9 +21,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
- * The operations that change the znodes of values. A folder goes with its last child,
- * because an empty znode would be a property. Each operation fails if its znode is no
- * longer as in the snapshot.
+ * Builds the ZooKeeper operations that write and remove property values. A parent znode
+ * without a value is deleted together with its last child, because an empty leaf would
+ * count as a property. Each operation fails if its znode has changed since the snapshot.
  */
 @RequiredArgsConstructor
 final class ValueOperations {
@@ -32,20 +32,33 @@ final class ValueOperations {
 
 	private final Znodes znodes;
 
+	/**
+	 * The values to write, by path.
+	 */
 	private final Map<String, String> written = new LinkedHashMap<>();
 
+	/**
+	 * The paths of the znodes whose values are to be removed.
+	 */
 	private final Set<String> cleared = new HashSet<>();
 
-	/** The cleared znodes and their folders, children before their parents. */
+	/**
+	 * The cleared znodes and their ancestors by path, with children ordered before their
+	 * parents.
+	 */
 	private final Map<String, Node> removable = new TreeMap<>(Comparator.reverseOrder());
 
+	/**
+	 * Registers a value to be written to the given path.
+	 */
 	void write(String path, String value) {
 		this.written.put(path, value);
 	}
 
 	/**
-	 * Takes the value of a znode away.
-	 * @param context the path of the application, which stays
+	 * Registers the value of a znode for removal, and makes the znode and its ancestors
+	 * candidates for deletion.
+	 * @param context the path of the application's znode, which is never deleted
 	 */
 	void clear(Node node, String context) {
 		this.cleared.add(node.path());
@@ -54,6 +67,9 @@ final class ValueOperations {
 		}
 	}
 
+	/**
+	 * Returns the operations for all registered changes, with removals before writes.
+	 */
 	List<Op> operations() {
 		List<Op> operations = new ArrayList<>();
 		Set<String> deleted = new HashSet<>();
@@ -67,6 +83,11 @@ final class ValueOperations {
 		return operations;
 	}
 
+	/**
+	 * Adds an operation that deletes the znode, and adds its path to the deleted paths.
+	 * If the znode still has children, only empties its data, and makes the transaction
+	 * check that a child still exists.
+	 */
 	private void remove(Node node, Set<String> deleted, List<Op> operations) {
 		List<Node> children = without(deleted, this.snapshot.children(node.path()));
 		int version = PropertyNodes.stat(node).getVersion();
@@ -75,13 +96,19 @@ final class ValueOperations {
 			deleted.add(node.path());
 			return;
 		}
-		// Two deletions at the same time must not both leave the folder to the other one.
+		// Without this check, two concurrent deletions could each keep the parent for the
+		// other's child, and leave it empty.
 		operations.add(Op.check(children.get(0).path(), Znodes.ANY));
 		if (PropertyNodes.hasData(node)) {
 			operations.add(Op.setData(node.path(), new byte[0], version));
 		}
 	}
 
+	/**
+	 * Returns the operation that updates or creates the znode with the value.
+	 * @throws InvalidRequestException if the value is empty and the znode keeps children,
+	 * because applications would not see such a value
+	 */
 	private Op put(String path, String value, Set<String> deleted) {
 		if (value.isEmpty() && !without(deleted, this.snapshot.children(path)).isEmpty()) {
 			throw new InvalidRequestException("value",

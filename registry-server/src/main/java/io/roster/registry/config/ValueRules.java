@@ -19,8 +19,8 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
 import org.springframework.stereotype.Component;
 
 /**
- * Refuses the values of which no application can make use, and those that stop an
- * application from binding any other change.
+ * Validates property values. Rejects values that no application can use, and values that
+ * would prevent an application from binding any other change.
  */
 @Component
 @RequiredArgsConstructor
@@ -28,25 +28,35 @@ class ValueRules {
 
 	private static final String CIPHER = "{cipher}";
 
-	/** The name in a placeholder, without its default. */
+	/**
+	 * The pattern that captures the name in a placeholder, without the default value.
+	 */
 	private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\\\)\\$\\{([^{}:]+)");
 
-	/** A line of YAML or of a properties file that is not part of the value before. */
+	/**
+	 * The pattern of a line that starts a new entry in a YAML or properties file.
+	 */
 	private static final Pattern ENTRY = Pattern.compile("[\\w.\\[\\]'\"-]+\\s*(?::(?:\\s.*)?|=.*)");
 
-	/** Lines that stand in such a file without being entries. */
+	/**
+	 * The pattern of the other lines in such a file: indented or empty lines, comments,
+	 * list items and document separators.
+	 */
 	private static final Pattern BETWEEN = Pattern.compile("\\s.*|#.*|-(?:\\s.*|--)?|");
 
 	private final ConfigTree tree;
 
-	/** Spring Cloud's, which has the key of {@code encrypt.key} or fails. */
+	/**
+	 * Spring Cloud's encryptor, which uses {@code encrypt.key}, and fails if no key is
+	 * set.
+	 */
 	private final ObjectProvider<TextEncryptor> encryptor;
 
 	private final ConfigProperties properties;
 
 	/**
-	 * Checks values that are to be written together.
-	 * @param edits the values, and the deletions beside them
+	 * Validates values that are to be written together.
+	 * @param edits all writes and deletions of the transaction
 	 * @throws InvalidRequestException if applications could not bind a value
 	 */
 	void require(List<Edit> edits) {
@@ -60,8 +70,9 @@ class ValueRules {
 	}
 
 	/**
-	 * Finds the mistake of sending a file as one value. Whoever sends a step has split
-	 * the file already, so there such a text is meant.
+	 * Rejects a value that looks like a whole YAML or properties file, which is usually a
+	 * mistake. A request that changes several properties does not need this check: its
+	 * client has already split the file, so such a value is intentional.
 	 */
 	void requireNoFile(PropertyKey key, String value) {
 		if (isFile(value)) {
@@ -72,6 +83,11 @@ class ValueRules {
 		}
 	}
 
+	/**
+	 * Rejects a value that is too large, is encrypted but cannot be decrypted, or has
+	 * placeholders that lead back to its own property.
+	 * @param known the values against which placeholders are resolved
+	 */
 	private void require(PropertyKey key, String value, Map<String, String> known) {
 		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
 		long most = this.properties.maxValueSize().toBytes();
@@ -91,6 +107,9 @@ class ValueRules {
 		}
 	}
 
+	/**
+	 * Returns whether this server can decrypt the text.
+	 */
 	private boolean isReadable(String encrypted) {
 		TextEncryptor decryptor = this.encryptor.getIfAvailable();
 		try {
@@ -101,14 +120,20 @@ class ValueRules {
 		}
 	}
 
-	/** A text of one line is a value, whatever it looks like; so is JSON. */
+	/**
+	 * Returns whether the value looks like a YAML or properties file. JSON, and text
+	 * without a line break, never count as a file.
+	 */
 	private static boolean isFile(String value) {
 		List<String> lines = value.lines().toList();
 		return value.indexOf('\n') >= 0 && lines.stream().anyMatch((line) -> ENTRY.matcher(line).matches())
 				&& lines.stream().allMatch((line) -> ENTRY.matcher(line).matches() || BETWEEN.matcher(line).matches());
 	}
 
-	/** What an application finds after the edits, its own values before those for all. */
+	/**
+	 * Returns the values that an application will see after the edits, by property name.
+	 * Its own values override those that all applications share.
+	 */
 	private Map<String, String> known(String application, List<Edit> edits) {
 		Map<String, String> known = new HashMap<>();
 		for (String context : List.of("application", application.split(",", 2)[0], application)) {
@@ -122,6 +147,10 @@ class ValueRules {
 		return known;
 	}
 
+	/**
+	 * Returns whether the placeholders in the value refer to the given key, directly or
+	 * through other values.
+	 */
 	private static boolean reaches(String key, String value, Map<String, String> known) {
 		Set<String> seen = new HashSet<>();
 		Deque<String> texts = new ArrayDeque<>(List.of(value));

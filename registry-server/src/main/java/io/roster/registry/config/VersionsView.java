@@ -5,7 +5,7 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * The versions of a value.
+ * The retained versions of a property, newest first.
  */
 @Schema(name = "PropertyVersions", description = "The versions of a value that are kept, the latest first.")
 record VersionsView(@Schema(example = "bikesvc") String application, @Schema(example = "ride.price") String key,

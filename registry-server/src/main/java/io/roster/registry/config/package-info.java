@@ -1,18 +1,19 @@
 /**
- * The configuration of applications over HTTP: values where spring-cloud-zookeeper-config
- * reads them, and below Roster's own records who has written each one and what stood
- * there before.
+ * The HTTP API for the configuration of applications. Values are stored where
+ * spring-cloud-zookeeper-config reads them. Their authors and earlier versions are stored
+ * in Roster's own znodes.
  * <p>
  * <b>A {@code PUT} changes a property of an application.</b>
  * <ol>
- * <li>{@code ConfigController} checks the name with {@code PropertyKey}, the condition
+ * <li>{@code ConfigController} validates the name with {@code PropertyKey}, the condition
  * with {@code Precondition}, and the value with {@code ValueRules}.</li>
- * <li>{@code ConfigWriter} waits until {@code ConfigTree} has all earlier changes.</li>
- * <li>One {@code Transaction} writes the value, a {@code ConfigRecord} with the new
- * version, and a record of the {@code ChangeLog}. If somebody else has changed the
- * property since the second step, {@code ConfigWriter} begins again.</li>
- * <li>Each instance reads the value, and reports what it does with it.
- * {@code ConfigViews} shows these {@code Reports} beside the value.</li>
+ * <li>{@code ConfigWriter} waits until {@code ConfigTree} includes all earlier
+ * changes.</li>
+ * <li>A single {@code Transaction} writes the value, a {@code ConfigRecord} with the new
+ * version, and an entry of the {@code ChangeLog}. If another writer has changed the
+ * property since the second step, {@code ConfigWriter} retries.</li>
+ * <li>Each instance reads the value, and reports whether it uses it. {@code ConfigViews}
+ * shows these {@code Reports} together with the value.</li>
  * </ol>
  */
 @NullMarked

@@ -26,15 +26,19 @@ import org.springframework.core.env.PropertySource;
 /**
  * The values of a configuration file, as Spring Boot reads them.
  *
- * @param profiles the values by profile. Those without a profile have the name
- * {@link #NO_PROFILE}
- * @param maps the settings that YAML writes as maps. Spring Boot names an entry with a
- * number as it names an element of a list
- * @param respelled the names that a later document replaced, each with its new spelling
+ * @param profiles the values by profile, with {@link #NO_PROFILE} as the key for values
+ * without a profile
+ * @param maps the normalized names of the properties that are written as YAML maps. They
+ * are needed because Spring Boot names a map entry with a numeric key just like a list
+ * element
+ * @param respelled a map from each name that a later document replaced with another
+ * spelling to that spelling
  */
 public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps, Map<String, String> respelled) {
 
-	/** Stands for the documents that are always active. */
+	/**
+	 * The profile name that represents the documents that are always active.
+	 */
 	public static final String NO_PROFILE = "";
 
 	private static final String ACTIVATE = "spring.config.activate.";
@@ -46,12 +50,12 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
 	/**
-	 * Reads a file.
-	 * @param text its text
-	 * @param format its format; {@code null} to recognize it by the text
-	 * @return its values
-	 * @throws InvalidRequestException if the text cannot be read, or Roster cannot store
-	 * what it means
+	 * Parses a configuration file.
+	 * @param text the content of the file
+	 * @param format the format, or {@code null} to detect it from the content
+	 * @return the values of the file
+	 * @throws InvalidRequestException if the text cannot be parsed, or uses a feature
+	 * that Roster cannot store
 	 */
 	public static ConfigFile read(String text, @Nullable FileFormat format) {
 		ConfigFile file = empty();
@@ -71,15 +75,15 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		if (text.indexOf('\0') >= 0) {
 			throw invalid("The file is no text, or has an unknown encoding. Save it as UTF-8.");
 		}
-		// Files that were joined have a byte order mark in the middle.
+		// Concatenated files can have a byte order mark in the middle.
 		String plain = text.replaceAll("(?m)^\ufeff", "");
 		load(plain, (format != null) ? format : FileFormat.of(plain))
 			.forEach((document) -> add(values(document), fileProfile));
 	}
 
 	/**
-	 * Finds the maps that an application may get differently from Roster than from the
-	 * file.
+	 * Returns warnings about maps that an application may bind differently from Roster
+	 * than from the file, because keys are reordered or are replaced by another spelling.
 	 * @param application the name of the application, for the messages
 	 * @return a message for each difference
 	 */
@@ -104,10 +108,11 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	/**
-	 * Which properties are replaced by others from a source with priority. Spring Boot
-	 * takes a list from one source, and {@code maxWait} is the same as {@code max-wait}.
-	 * @param keys the names in the source with priority
-	 * @return tests the name of a property
+	 * Returns a predicate that tests whether a property is overridden by a source with
+	 * higher priority. Spring Boot takes a whole list from a single source, and treats
+	 * {@code maxWait} and {@code max-wait} as the same name.
+	 * @param keys the property names in the source with higher priority
+	 * @return a predicate on property names
 	 */
 	public Predicate<String> replacedBy(Collection<String> keys) {
 		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toCollection(HashSet::new));
@@ -130,25 +135,38 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		};
 	}
 
-	/** The name without its spelling. */
+	/**
+	 * Normalizes a property name, so that different spellings are equal. The part before
+	 * the first bracket is converted to lower case, and loses its dashes and underscores.
+	 */
 	private static String setting(String name) {
-		// The key of a map in brackets is taken literally.
+		// A map key in brackets is taken literally.
 		int literal = name.contains("[") ? name.indexOf('[') : name.length();
 		return name.substring(0, literal).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "")
 				+ name.substring(literal);
 	}
 
+	/**
+	 * Parses the text into one property source per document, and records the names of its
+	 * YAML maps.
+	 * @throws InvalidRequestException if the text cannot be parsed
+	 */
 	private List<PropertySource<?>> load(String text, FileFormat format) {
 		try {
 			return format.load(text, (map) -> this.maps.add(setting(map)));
 		}
 		catch (IOException | RuntimeException ex) {
-			// The loaders throw many kinds, and a message of SnakeYAML has several lines.
+			// The loaders throw many exception types, and SnakeYAML's messages span
+			// several lines.
 			String why = String.valueOf(ex.getMessage()).replaceAll("in '\\w+', |\\^", "").replaceAll("\\s+", " ");
 			throw invalid("The file cannot be read as %s: %s.".formatted(format, why.strip()));
 		}
 	}
 
+	/**
+	 * Returns the properties of a document as strings, in their original order. Rejects a
+	 * value that is not a string, a number or a boolean.
+	 */
 	private static Map<String, String> values(PropertySource<?> document) {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
@@ -161,7 +179,11 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return values;
 	}
 
-	/** A later document has priority, also over an earlier one for a profile. */
+	/**
+	 * Merges a document into the profiles that it applies to, and removes the earlier
+	 * values that it overrides. A document without a profile also overrides earlier
+	 * documents that have one.
+	 */
 	private void add(Map<String, String> document, String fileProfile) {
 		List<String> active = within(fileProfile, takeProfiles(document));
 		Predicate<String> replaced = replacedBy(document.keySet());
@@ -176,6 +198,10 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		}
 	}
 
+	/**
+	 * Records each earlier name that the later names contain only in a different
+	 * spelling.
+	 */
 	private void noteRespelled(Set<String> earlier, Set<String> later) {
 		Map<String, String> spellings = new HashMap<>();
 		later.forEach((key) -> spellings.put(setting(key), key));
@@ -187,6 +213,12 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		}
 	}
 
+	/**
+	 * Returns the profiles that a document applies to: the profile in the file name if
+	 * there is one, and otherwise the document's own profiles.
+	 * @throws InvalidRequestException if the document's profiles exclude the profile of
+	 * the file
+	 */
 	private static List<String> within(String fileProfile, List<String> documentProfiles) {
 		if (fileProfile.equals(NO_PROFILE)) {
 			return documentProfiles;
@@ -199,6 +231,11 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return List.of(requireName(fileProfile));
 	}
 
+	/**
+	 * Removes {@code spring.config.activate.on-profile} from the document, and returns
+	 * the profiles that it lists.
+	 * @throws InvalidRequestException if the document has any other activation condition
+	 */
 	private static List<String> takeProfiles(Map<String, String> document) {
 		List<String> profiles = new ArrayList<>();
 		for (String key : List.copyOf(document.keySet())) {
@@ -217,6 +254,10 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return profiles;
 	}
 
+	/**
+	 * Returns the profile if it is a plain name, and rejects anything else, such as
+	 * {@code !dev}.
+	 */
 	private static String requireName(String profile) {
 		if (!PROFILE.matcher(profile).matches()) {
 			throw invalid("Roster stores values for the name of a profile, such as dev, and not for '%s'."

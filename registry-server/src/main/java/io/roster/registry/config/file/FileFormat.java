@@ -27,10 +27,14 @@ import org.springframework.util.Assert;
  */
 public enum FileFormat {
 
-	/** As {@code application.yaml}. */
+	/**
+	 * The format of {@code application.yaml}.
+	 */
 	YAML,
 
-	/** As {@code application.properties}. */
+	/**
+	 * The format of {@code application.properties}.
+	 */
 	PROPERTIES;
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("[^\\s:=]++\\s*+=|!");
@@ -39,10 +43,15 @@ public enum FileFormat {
 
 	private static final int DEEPEST = 50;
 
-	/** No longer name is stored. */
+	/**
+	 * The maximum length of a property name that can be stored.
+	 */
 	private static final int LONGEST_NAME = 200;
 
-	/** The first line that is no comment decides. */
+	/**
+	 * Detects the format from the first line that is neither blank nor a {@code #}
+	 * comment. Defaults to YAML.
+	 */
 	static FileFormat of(String text) {
 		return text.lines()
 			.map(String::strip)
@@ -51,7 +60,10 @@ public enum FileFormat {
 			.anyMatch((line) -> ASSIGNMENT.matcher(line).lookingAt()) ? PROPERTIES : YAML;
 	}
 
-	/** Returns a source for each document, and tells the name of each map of YAML. */
+	/**
+	 * Parses the text into one property source per document.
+	 * @param maps a callback that receives the property name of each YAML map
+	 */
 	List<PropertySource<?>> load(String text, Consumer<String> maps) throws IOException {
 		ByteArrayResource bytes = new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8));
 		if (this == PROPERTIES) {
@@ -62,8 +74,11 @@ public enum FileFormat {
 	}
 
 	/**
-	 * Spring Boot reads any other text as the property {@code document}, and follows
-	 * aliases without a limit.
+	 * Checks that each YAML document is a map or is empty, and that the documents are
+	 * neither too large nor too deep once aliases are expanded. Spring Boot would read
+	 * any other text as a property named {@code document}, and follows aliases without a
+	 * limit.
+	 * @param maps a callback that receives the property name of each map
 	 */
 	private static void requireMappings(String text, Consumer<String> maps) {
 		LoaderOptions options = new LoaderOptions();
@@ -77,6 +92,14 @@ public enum FileFormat {
 		}
 	}
 
+	/**
+	 * Visits a YAML node and its descendants, and passes the property name of each map to
+	 * the callback.
+	 * @param room the number of nodes that may still be visited
+	 * @return the number of nodes that may be visited afterwards
+	 * @throws IllegalArgumentException if there are too many nodes, or they are nested
+	 * too deeply
+	 */
 	private static int roomAfter(Node node, int room, int depth, String name, Consumer<String> maps) {
 		Assert.isTrue(room > 0 && depth <= DEEPEST, "it has too many values, or an alias that refers to itself");
 		int left = room - 1;
@@ -95,6 +118,11 @@ public enum FileFormat {
 		return left;
 	}
 
+	/**
+	 * Returns the property name of a map entry, by appending its key to the name of the
+	 * map. Returns the name of the map unchanged for a merge key, a key that is not a
+	 * scalar, or a name that would be too long.
+	 */
 	private static String below(String name, Node key) {
 		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)
 				|| name.length() + scalar.getValue().length() > LONGEST_NAME) {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds maps of patterns, such as {@code rules[/admin/**]}, whose order changes when they
- * are stored. An application gets stored values in the order of their names.
+ * Detects maps with patterns as keys, such as {@code rules[/admin/**]}, whose order
+ * changes when they are stored. An application receives stored values sorted by name.
  */
 final class PatternOrder {
 
@@ -31,12 +31,20 @@ final class PatternOrder {
 			.toList();
 	}
 
+	/**
+	 * Returns the name of the map that has the pattern as a key: the part of the property
+	 * name before the first element with a {@code *}.
+	 */
 	private static String mapOf(String key) {
 		String head = key.substring(0, key.indexOf('*'));
 		boolean isInBrackets = head.lastIndexOf('[') > head.lastIndexOf(']');
 		return head.substring(0, Math.max(0, head.lastIndexOf(isInBrackets ? '[' : '.')));
 	}
 
+	/**
+	 * Returns whether sorting by name changes the order of the map's keys.
+	 * @param positions the position of each property in the file, by name
+	 */
 	private static boolean isReordered(String map, NavigableMap<String, Integer> positions) {
 		List<Map.Entry<String, Integer>> byName = Stream.of(map + ".", map + "[")
 			.flatMap((prefix) -> positions.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream())
@@ -45,6 +53,9 @@ final class PatternOrder {
 		return !entryNames(map, byName).equals(entryNames(map, byPosition));
 	}
 
+	/**
+	 * Returns the distinct keys of the map, in the order of the given properties.
+	 */
 	private static List<String> entryNames(String map, List<Map.Entry<String, Integer>> properties) {
 		return properties.stream()
 			.map((property) -> firstElement(property.getKey().substring(map.length())))

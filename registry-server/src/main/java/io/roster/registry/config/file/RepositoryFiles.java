@@ -17,10 +17,14 @@ public final class RepositoryFiles {
 
 	private static final String SHARED = "application";
 
-	/** In Spring Boot's order, from the lowest priority to the highest. */
+	/**
+	 * The file extensions in Spring Boot's order of priority, lowest first.
+	 */
 	private static final List<String> EXTENSIONS = List.of("yaml", "yml", "properties");
 
-	/** The properties that tell Spring Boot which other files to read. */
+	/**
+	 * The pattern of the properties that control which other files Spring Boot reads.
+	 */
 	private static final Pattern SELECTS_FILES = Pattern
 		.compile("spring\\.(config\\.import|profiles\\.(active|include|default|group\\..+))(\\[\\d+])?");
 
@@ -31,9 +35,9 @@ public final class RepositoryFiles {
 	private final List<Source> shared = new ArrayList<>();
 
 	/**
-	 * Sorts files by their names.
+	 * Classifies the files by name as the application's own files or as shared files.
 	 * @param application the name of the application, without a profile
-	 * @param texts the text of each file, by the file's name
+	 * @param texts the content of each file, by file name
 	 * @throws InvalidRequestException if a file belongs to another application, or if the
 	 * application has no file
 	 */
@@ -45,6 +49,10 @@ public final class RepositoryFiles {
 		}
 	}
 
+	/**
+	 * Adds a file to the own or the shared files. Rejects an unknown extension, and a
+	 * file of another application.
+	 */
 	private void add(String name, String text) {
 		int dot = name.lastIndexOf('.');
 		String extension = name.substring(dot + 1);
@@ -63,10 +71,18 @@ public final class RepositoryFiles {
 		}
 	}
 
+	/**
+	 * Returns whether a file name without its extension is the name of the application,
+	 * optionally followed by a dash and a profile.
+	 */
 	private static boolean belongsTo(String application, String stem) {
 		return stem.equals(application) || (stem.startsWith(application + "-") && !stem.endsWith("-"));
 	}
 
+	/**
+	 * Returns the profile in a file name without its extension, or
+	 * {@link ConfigFile#NO_PROFILE} if there is none.
+	 */
 	private static String profile(String application, String stem) {
 		return stem.equals(application) ? ConfigFile.NO_PROFILE : stem.substring(application.length() + 1);
 	}
@@ -81,7 +97,8 @@ public final class RepositoryFiles {
 	}
 
 	/**
-	 * Finds the values that act differently in Roster, while one profile is active.
+	 * Returns warnings about values that behave differently in Roster than in Config
+	 * Server, assuming that a single profile is active.
 	 * @return a message for each of these values
 	 */
 	public List<String> warnings() {
@@ -100,8 +117,10 @@ public final class RepositoryFiles {
 	}
 
 	/**
-	 * Config Server ranks a profile's document with the file that contains it. Roster
-	 * ranks it with the profile's file.
+	 * Returns a warning for each property for which Roster and Config Server choose
+	 * differently between the shared value and the application's own value. Config Server
+	 * gives a profile-specific document the priority of the file that contains it,
+	 * whereas Roster gives it the priority of the profile's file.
 	 */
 	private List<String> priorityWarnings(ConfigFile values) {
 		ConfigFile ownProfileFiles = merge(this.own.stream().filter(Source::hasProfile).toList());
@@ -125,10 +144,19 @@ public final class RepositoryFiles {
 		return warnings;
 	}
 
+	/**
+	 * Returns a predicate that tests whether the file sets or overrides a property in the
+	 * given profile.
+	 */
 	private static Predicate<String> setBy(ConfigFile file, String profile) {
 		return file.replacedBy(file.valuesOf(profile).keySet());
 	}
 
+	/**
+	 * Formats the warning that Roster and Config Server prefer different values of a
+	 * property.
+	 * @param ownWins whether Roster prefers the application's own value
+	 */
 	private String priorityWarning(String key, String profile, boolean ownWins) {
 		String winner = ownWins ? this.application : SHARED;
 		String loser = ownWins ? SHARED : this.application;
@@ -136,6 +164,10 @@ public final class RepositoryFiles {
 			.formatted(key, this.application, profile, loser, winner, this.application, profile);
 	}
 
+	/**
+	 * Parses and merges the files in ascending order of priority. An error message names
+	 * the file that caused it.
+	 */
 	private static ConfigFile merge(List<Source> sources) {
 		Comparator<Source> priority = Comparator.comparing(Source::profile)
 			.thenComparingInt((source) -> EXTENSIONS.indexOf(source.extension()));

@@ -8,14 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The reports about one context: {@code bikesvc}, {@code bikesvc,dev} or
- * {@code application}. Does not change once {@link ReportIndex} has made it.
+ * The reports about one configuration context, such as {@code bikesvc},
+ * {@code bikesvc,dev} or {@code application}. Not modified after {@link ReportIndex} has
+ * built it.
  *
- * @param complete the instances that import the context and list all that they do not
- * use, by revision
- * @param incomplete the other instances that import the context, by revision
- * @param mentions by property, the instances that list it
- * @param hiddenElements by stored list, the most elements that it hides in one instance
+ * @param complete the reports of the instances that import the context and list every
+ * value that they do not use, sorted by revision
+ * @param incomplete the reports of the other instances that import the context, sorted by
+ * revision
+ * @param mentions the report entries, by property name
+ * @param hiddenElements the largest number of elements that a stored list hides in any
+ * instance, by the name of the list
  */
 record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<String, List<Mention>> mentions,
 		Map<String, Integer> hiddenElements) {
@@ -24,6 +27,9 @@ record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<
 		this(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new HashMap<>());
 	}
 
+	/**
+	 * Returns the number of instances that report that they import the context.
+	 */
 	int importers() {
 		return this.complete.size() + this.incomplete.size();
 	}
@@ -36,7 +42,10 @@ record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<
 	 */
 	record Mention(Report report, Report.Entry entry) {
 
-		/** Earlier versions do not say what they import. */
+		/**
+		 * Returns whether the instance reports that it imports the context of the entry.
+		 * Earlier versions of the starter do not report their imports.
+		 */
 		boolean isOfImporter() {
 			return this.report.contexts().contains(this.entry.context());
 		}

@@ -19,31 +19,40 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the running instances do with the values of one context. The cost for a value
- * grows with the instances that list the value, and not with all instances.
+ * Evaluates how the running instances use the values of one configuration context. The
+ * cost per value grows with the number of instances whose reports mention the value,
+ * rather than with the number of all instances.
  */
 @RequiredArgsConstructor(access = AccessLevel.PACKAGE)
 public final class ContextUsage {
 
+	/**
+	 * The maximum number of instances or reasons that are listed as examples.
+	 */
 	static final int EXAMPLES = 10;
 
 	private final ContextReports reports;
 
 	private final SilentInstances silent;
 
+	/**
+	 * Whether the context is shared by all applications.
+	 */
 	private final boolean isForAll;
 
 	/**
-	 * Counts the running instances that import the context, or may do so.
-	 * @return their number
+	 * Counts the running instances that import the context, or that may do so without
+	 * reporting it.
+	 * @return the number of instances
 	 */
 	public int instances() {
 		return this.reports.importers() + this.silent.count();
 	}
 
 	/**
-	 * The properties of which an instance keeps an old value.
-	 * @return their names, in alphabetical order
+	 * Returns the properties for which an instance keeps an old value, because it refuses
+	 * the change or needs a restart.
+	 * @return the property names, in alphabetical order
 	 */
 	public Stream<String> keptKeys() {
 		Predicate<Mention> isKept = (each) -> each.isRefusal() || each.entry().state() == UseState.RESTART;
@@ -51,10 +60,10 @@ public final class ContextUsage {
 	}
 
 	/**
-	 * Who refuses a value.
+	 * Returns how many instances refuse a value, and their reasons.
 	 * @param key the name of the property
 	 * @param version the zxid of the value
-	 * @return {@code null} if no instance refuses it
+	 * @return the summary, or {@code null} if no instance refuses the value
 	 */
 	public @Nullable RefusalView refusal(String key, long version) {
 		List<Mention> refusals = mentions(key).stream()
@@ -71,10 +80,10 @@ public final class ContextUsage {
 	}
 
 	/**
-	 * What each instance does with a value, or with its deletion.
+	 * Returns the state of a value, or of its deletion, in the running instances.
 	 * @param key the name of the property
 	 * @param version the zxid of the value or the deletion
-	 * @return the instances by their states
+	 * @return the instances, grouped by state
 	 */
 	public UsageView of(String key, long version) {
 		Tally tally = new Tally();
@@ -95,7 +104,8 @@ public final class ContextUsage {
 		int complete = (int) counted.stream().filter(Report::complete).count();
 		addOthers(tally, this.reports.complete(), version, counted, complete, UseState.IN_USE);
 		addOthers(tally, this.reports.incomplete(), version, counted, counted.size() - complete, UseState.UNKNOWN);
-		// An instance of an earlier version is one of the silent ones, but which one?
+		// An instance with an earlier starter is also among the silent instances. It
+		// cannot be identified there, so no examples are given in that case.
 		tally.add(UseState.UNKNOWN, this.silent.count() - earlierVersions, (earlierVersions > 0) ? Stream.empty()
 				: this.silent.names().stream().map((name) -> new Example(name, null)));
 		if (this.isForAll) {
@@ -104,6 +114,10 @@ public final class ContextUsage {
 		return tally.view(warnings(key));
 	}
 
+	/**
+	 * Returns a warning if the property belongs to a stored list that hides elements of
+	 * the application's own list.
+	 */
 	private List<String> warnings(String key) {
 		String list = HiddenList.listOf(key);
 		Integer elements = (list != null) ? this.reports.hiddenElements().get(list) : null;
@@ -118,6 +132,14 @@ public final class ContextUsage {
 		return this.reports.mentions().getOrDefault(key, List.of());
 	}
 
+	/**
+	 * Adds the reports that have not been counted yet to the tally. Reports that are
+	 * older than the version count as pending, and the rest count towards the given
+	 * state.
+	 * @param byRevision the reports, sorted by revision
+	 * @param counted all reports that the tally already includes
+	 * @param countedHere the number of those reports that are in the given list
+	 */
 	private static void addOthers(Tally tally, List<Report> byRevision, long version, Set<Report> counted,
 			int countedHere, UseState state) {
 		int behind = behind(byRevision, version);
@@ -127,7 +149,10 @@ public final class ContextUsage {
 				current.stream().filter((report) -> !counted.contains(report)).map(ContextUsage::example));
 	}
 
-	/** How many reports are older than a version. */
+	/**
+	 * Returns the number of reports that are older than the version, using a binary
+	 * search.
+	 */
 	private static int behind(List<Report> byRevision, long version) {
 		int from = 0;
 		int to = byRevision.size();
@@ -147,11 +172,17 @@ public final class ContextUsage {
 		return new Example(report.instance(), null);
 	}
 
-	/** Counts instances by their state, and keeps the first ones. */
+	/**
+	 * The number of instances in each state, with the first few instances as examples.
+	 */
 	private static final class Tally {
 
 		private final Map<UseState, UsageView.Group> groups = new EnumMap<>(UseState.class);
 
+		/**
+		 * Adds instances to a state, and keeps their examples up to the limit. Does
+		 * nothing unless the count is positive.
+		 */
 		void add(UseState state, int count, Stream<Example> more) {
 			if (count > 0) {
 				UsageView.Group before = this.groups.getOrDefault(state, new UsageView.Group(state, 0, List.of()));
@@ -161,7 +192,10 @@ public final class ContextUsage {
 			}
 		}
 
-		/** Most applications do not need most of the values for all applications. */
+		/**
+		 * Removes the {@code UNREAD} group if any instance uses the value, refuses it, or
+		 * needs a restart for it. Most applications need only a few of the shared values.
+		 */
 		void ignoreUnreadIfAnyReads() {
 			if (Stream.of(UseState.IN_USE, UseState.RESTART, UseState.REFUSED).anyMatch(this.groups::containsKey)) {
 				this.groups.remove(UseState.UNREAD);

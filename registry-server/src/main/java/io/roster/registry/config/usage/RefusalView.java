@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who refuses a value.
+ * The number of instances that refuse a value, and their reasons.
  */
 @Schema(name = "PropertyRefusal",
 		description = "Which running instances refuse the value. They continue with the last "

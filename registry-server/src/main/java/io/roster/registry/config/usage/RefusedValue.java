@@ -3,12 +3,12 @@ package io.roster.registry.config.usage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value, or a deletion, that running instances refuse.
+ * A value or a deletion that running instances refuse.
  *
- * @param application whose property
+ * @param application the application that the property belongs to
  * @param key the name of the property
- * @param instances how many instances refuse it
- * @param reason the reason of one of them
+ * @param instances the number of instances that refuse the change
+ * @param reason the reason that one of these instances reports
  */
 public record RefusedValue(String application, String key, int instances, @Nullable String reason) {
 }

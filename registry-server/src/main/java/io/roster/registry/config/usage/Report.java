@@ -14,21 +14,25 @@ import io.roster.registry.shared.reports.ReportData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ReportOnConfig} with one state for each value that it mentions.
+ * An instance's {@link ReportOnConfig}, reduced to a single state for each value that it
+ * mentions.
  *
- * @param application the name of the application; {@code null} for the versions up to
+ * @param application the name of the application, or {@code null} for starters up to
  * 0.1.0-preview.2, which report only refusals
- * @param instance the name of the instance, for people
- * @param revision the instance has read all values up to this version
- * @param contexts the paths of the configuration that the instance imports
- * @param entries the values that the instance does not simply use, each one once
+ * @param instance the display name of the instance
+ * @param revision the version up to which the instance has read all values
+ * @param contexts the paths of the configuration contexts that the instance imports
+ * @param entries one entry for each value that the instance refuses or has a note about
  * @param complete whether the instance uses all other values that it has read
- * @param hiddenLists the application's own lists that stored lists hide
+ * @param hiddenLists the application's own lists that are hidden by stored lists
  */
 record Report(@Nullable String application, @Nullable String instance, long revision, Set<String> contexts,
 		List<Entry> entries, boolean complete, List<HiddenList> hiddenLists) {
 
-	/** Returns {@code null} unless the znode has a report on configuration. */
+	/**
+	 * Converts the content of a report znode, or returns {@code null} if the znode
+	 * contains no configuration report.
+	 */
 	static @Nullable Report of(ReportData data) {
 		if (!(data.report() instanceof ReportOnConfig report)) {
 			return null;
@@ -40,12 +44,17 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 		for (Note each : report.notes()) {
 			keepWorst(entries, new Entry(each.context(), each.property(), stateOf(each), each.reason()));
 		}
-		// A report without a revision cannot be about a value that was written later.
+		// Without a revision, use the report's own mzxid: a report cannot refer to a
+		// value that was written after it.
 		long revision = (report.revision() >= 0) ? report.revision() : data.stat().getMzxid();
 		return new Report(report.application(), report.instance(), revision, new HashSet<>(report.contexts()),
 				List.copyOf(entries.values()), report.complete(), report.hiddenLists());
 	}
 
+	/**
+	 * Puts the entry into the map, unless the same property already has an entry with an
+	 * equal or worse state.
+	 */
 	private static void keepWorst(Map<List<String>, Entry> entries, Entry entry) {
 		entries.merge(List.of(entry.context(), entry.property()), entry,
 				(one, other) -> (one.state().compareTo(other.state()) <= 0) ? one : other);
@@ -62,12 +71,12 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 	}
 
 	/**
-	 * A value that the instance does not simply use.
+	 * The state that an instance reports for one value.
 	 *
-	 * @param context the znode below which the property stands
+	 * @param context the path of the znode below which the property is stored
 	 * @param property the name of the property
-	 * @param state what the instance does with the value
-	 * @param reason why
+	 * @param state the state of the value in the instance
+	 * @param reason the explanation for the state, if any
 	 */
 	record Entry(String context, String property, UseState state, @Nullable String reason) {
 	}

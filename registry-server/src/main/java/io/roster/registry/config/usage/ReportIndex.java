@@ -14,7 +14,7 @@ import io.roster.discovery.report.HiddenList;
 import io.roster.registry.config.usage.ContextReports.Mention;
 
 /**
- * All reports at one moment, by context and by application. Immutable.
+ * An immutable snapshot of configuration reports, indexed by context and by application.
  */
 final class ReportIndex {
 
@@ -25,14 +25,19 @@ final class ReportIndex {
 	private final Map<String, List<Report>> applications = new HashMap<>();
 
 	/**
-	 * Sorts the reports.
-	 * @param root the root of the configuration. Contexts elsewhere are ignored
+	 * Indexes the reports in the order of their revisions.
+	 * @param root the root path of the configuration. Contexts outside this path are
+	 * ignored
 	 */
 	ReportIndex(String root, Collection<Report> reports) {
 		this.prefix = root + "/";
 		reports.stream().sorted(Comparator.comparingLong(Report::revision)).forEach(this::add);
 	}
 
+	/**
+	 * Indexes a report under its application, and under each context that it imports or
+	 * mentions.
+	 */
 	private void add(Report report) {
 		if (report.application() != null) {
 			this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);
@@ -51,7 +56,11 @@ final class ReportIndex {
 		}
 	}
 
-	/** The reports about a path that is no context are not kept. */
+	/**
+	 * Returns the reports of the context at the given path, creating the entry if
+	 * necessary. For a path that is not a direct child of the root, returns a throwaway
+	 * object, so that reports about the path are discarded.
+	 */
 	private ContextReports at(String path) {
 		if (!path.startsWith(this.prefix) || path.indexOf('/', this.prefix.length()) >= 0) {
 			return new ContextReports();
@@ -63,6 +72,10 @@ final class ReportIndex {
 		return this.contexts.keySet();
 	}
 
+	/**
+	 * Returns the reports about the named context, which are empty if the context is
+	 * unknown.
+	 */
 	ContextReports context(String name) {
 		return this.contexts.getOrDefault(name, new ContextReports());
 	}
@@ -71,6 +84,10 @@ final class ReportIndex {
 		return this.applications.getOrDefault(name, List.of());
 	}
 
+	/**
+	 * Returns the values that at least one instance refuses, sorted by context and
+	 * property name.
+	 */
 	List<RefusedValue> refused() {
 		List<RefusedValue> refused = new ArrayList<>();
 		this.contexts.forEach((name, context) -> context.mentions().forEach((key, mentions) -> {

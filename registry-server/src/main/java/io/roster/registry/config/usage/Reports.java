@@ -23,13 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Follows the reports on configuration. Only a reader rebuilds the index, because that
- * takes all reports.
+ * Tracks the configuration reports of all running instances. The index is only rebuilt on
+ * demand, because rebuilding it processes all reports.
  */
 @Component
 public class Reports {
 
-	/** After a change for all applications, all instances report at once. */
+	/**
+	 * The interval at which listeners are notified. Notifications are batched, because
+	 * all instances report at once after a change of the shared configuration.
+	 */
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
 	private final ReportChanges changes;
@@ -40,15 +43,25 @@ public class Reports {
 
 	private final TaskThread thread = new TaskThread("roster-config-reports");
 
-	/** By path. Guarded by this, as the fields below. */
+	/**
+	 * The reports by znode path. This field and the following fields are guarded by
+	 * {@code this}.
+	 */
 	private final Map<String, Report> parsed = new TreeMap<>();
 
-	/** Those of them that have a refusal. */
+	/**
+	 * The reports that contain a refusal, by znode path.
+	 */
 	private final Map<String, Report> refusing = new TreeMap<>();
 
-	/** The contexts of which the listeners have yet to hear. */
+	/**
+	 * The contexts whose reports have changed since the listeners were last notified.
+	 */
 	private Set<String> changed = new TreeSet<>();
 
+	/**
+	 * The cached index, or {@code null} if it has to be rebuilt.
+	 */
 	private @Nullable ReportIndex index;
 
 	Reports(ReportNodes nodes, ZnodeRoots roots) {
@@ -58,16 +71,19 @@ public class Reports {
 	}
 
 	/**
-	 * Follows the reports.
-	 * @param listener gets the names of the contexts whose reports have changed, at most
-	 * twice a second. It must not block
-	 * @return ends it
+	 * Registers a listener for changes of the reports.
+	 * @param listener receives the names of the contexts whose reports have changed, at
+	 * most twice a second. It must not block
+	 * @return a subscription that removes the listener when closed
 	 */
 	public Subscription onChange(Consumer<Set<String>> listener) {
 		this.listeners.add(listener);
 		return () -> this.listeners.remove(listener);
 	}
 
+	/**
+	 * Notifies the listeners if any reports have changed since the last notification.
+	 */
 	private void publish() {
 		Set<String> changed = changedContexts();
 		if (!changed.isEmpty()) {
@@ -75,6 +91,9 @@ public class Reports {
 		}
 	}
 
+	/**
+	 * Applies pending updates, and then returns and resets the set of changed contexts.
+	 */
 	private synchronized Set<String> changedContexts() {
 		this.changes.take(this::update);
 		Set<String> taken = this.changed;
@@ -82,6 +101,10 @@ public class Reports {
 		return taken;
 	}
 
+	/**
+	 * Applies pending updates, and returns the index of all reports, rebuilding it if
+	 * necessary.
+	 */
 	synchronized ReportIndex index() {
 		this.changes.take(this::update);
 		if (this.index == null) {
@@ -91,14 +114,19 @@ public class Reports {
 	}
 
 	/**
-	 * All that running instances refuse, by application and property. Do not call it on
-	 * ZooKeeper's event thread.
+	 * Returns the values and deletions that running instances refuse, sorted by
+	 * application and property name. Must not be called on ZooKeeper's event thread.
 	 */
 	public synchronized List<RefusedValue> refused() {
 		this.changes.take(this::update);
 		return new ReportIndex(this.root, this.refusing.values()).refused();
 	}
 
+	/**
+	 * Stores or removes the report of one znode. If the report has changed, invalidates
+	 * the index, updates the refusals, and marks the contexts of the old and the new
+	 * report as changed.
+	 */
 	private void update(ReportData data) {
 		Report now = Report.of(data);
 		Report before = (now != null) ? this.parsed.put(data.path(), now) : this.parsed.remove(data.path());

@@ -10,17 +10,19 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 
 /**
- * The registered instances that have no report: they have an earlier version of the
- * starter, or none, or import no configuration.
+ * The registered instances that have no configuration report. Such an instance uses an
+ * earlier version of the starter, does not use the starter, or imports no configuration.
  *
- * @param count how many there are
- * @param names the addresses of some of them
+ * @param count the number of these instances
+ * @param names the addresses of some of these instances
  */
 record SilentInstances(int count, List<String> names) {
 
 	/**
-	 * A report need not have the address of its registration. So the numbers are
-	 * compared, and instances are named only if the addresses give the same number.
+	 * Finds the instances of the given services that have no report. The address in a
+	 * report may differ from the registered address, so the count is the number of
+	 * registrations minus the number of reports. Instances are only named if matching by
+	 * address yields the same count.
 	 */
 	static SilentInstances of(Collection<String> services, Directory directory, ReportIndex reports) {
 		int count = 0;
@@ -37,6 +39,10 @@ record SilentInstances(int count, List<String> names) {
 		return new SilentInstances(count, names);
 	}
 
+	/**
+	 * Returns the names of the registered instances for which no report has the same
+	 * name.
+	 */
 	private static List<String> withoutReport(List<Instance> registered, List<Report> reports) {
 		Set<String> reporting = new HashSet<>();
 		reports.forEach((report) -> reporting.add(String.valueOf(report.instance())));

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers who uses the configuration, from the reports and the registered instances. Do
- * not call it on ZooKeeper's event thread: it may parse many reports.
+ * Determines which instances use the configuration, based on their reports and
+ * registrations. Must not be called on ZooKeeper's event thread, because a call may parse
+ * many reports.
  */
 @Component
 public class Usage {
@@ -36,9 +37,10 @@ public class Usage {
 	}
 
 	/**
-	 * Who uses the values of a context.
-	 * @param context an application or {@code application}, with or without a profile
-	 * @return the state at this moment
+	 * Returns how the running instances use the values of a context.
+	 * @param context the name of an application, or {@code application} for the shared
+	 * values, with or without a profile
+	 * @return a snapshot of the usage
 	 */
 	public ContextUsage of(String context) {
 		ReportIndex index = this.reports.index();
@@ -55,9 +57,10 @@ public class Usage {
 	}
 
 	/**
-	 * Finds a similar name that instances have.
+	 * Finds the registered service or reported context whose name is most similar to the
+	 * given name.
 	 * @param context the name of a context that no instance imports
-	 * @return {@code null} if no name is similar
+	 * @return the similar name, or {@code null} if there is none
 	 */
 	public @Nullable String nearest(String context) {
 		Set<String> names = services();
@@ -65,6 +68,9 @@ public class Usage {
 		return NearestName.of(context, names);
 	}
 
+	/**
+	 * Returns the names of all registered services, as a new modifiable set.
+	 */
 	private Set<String> services() {
 		return new TreeSet<>(this.directory.services().services().stream().map(ServiceCatalog.Entry::name).toList());
 	}

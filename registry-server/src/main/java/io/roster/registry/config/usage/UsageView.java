@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the running instances do with a value.
+ * The usage of a value by the running instances, grouped by state.
  */
 @Schema(name = "PropertyUsage", description = "What the running instances do with a value, or with its deletion.")
 public record UsageView(@Schema(description = "The sum of all states", example = "3") int instances,
@@ -27,7 +27,7 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 	}
 
 	/**
-	 * One instance.
+	 * An example of an instance in a state, with the reason that the instance reports.
 	 */
 	@Schema(name = "PropertyUsageInstance", description = "One instance, and its reason.")
 	@JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,23 +1,32 @@
 package io.roster.registry.config.usage;
 
 /**
- * What an instance does with a value, or with its deletion. The worst state comes first.
+ * The state of a value, or of its deletion, in one instance. The constants are ordered
+ * from worst to best.
  */
 public enum UseState {
 
-	/** The instance refuses the value, and keeps the value before. */
+	/**
+	 * The instance refuses the value, and keeps the previous value.
+	 */
 	REFUSED,
 
-	/** The instance takes the value at its next start. */
+	/**
+	 * The instance will apply the value at its next start.
+	 */
 	RESTART,
 
-	/** Another source of the instance has priority. */
+	/**
+	 * Another property source of the instance takes precedence.
+	 */
 	OVERRIDDEN,
 
 	/** The instance has not reported on this version yet. */
 	PENDING,
 
-	/** The instance does not report, or its report does not decide it. */
+	/**
+	 * The instance does not report, or its report is inconclusive.
+	 */
 	UNKNOWN,
 
 	/** The instance has the value, but nothing has read it. */
