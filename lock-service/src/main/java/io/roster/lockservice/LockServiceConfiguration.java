@@ -53,9 +53,15 @@ class LockServiceConfiguration {
 	OpenRequestLimit openRequestLimit(LockServiceProperties properties, StreamProperties streams,
 			ServerProperties server) {
 		int perPrincipal = properties.maxWaitsPerPrincipal();
-		return new OpenRequestLimit((perPrincipal > 0) ? perPrincipal : Integer.MAX_VALUE,
-				(streams.maxOpen() > 0) ? streams.maxOpen() : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server),
-				new Problem(LockProblem.TOO_MANY_WAITS), new Problem(LockProblem.TOO_MANY_WAITS_IN_ALL));
+		if (perPrincipal <= 0) {
+			perPrincipal = Integer.MAX_VALUE;
+		}
+		int total = streams.maxOpen();
+		if (total <= 0) {
+			total = OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
+		}
+		return new OpenRequestLimit(perPrincipal, total, new Problem(LockProblem.TOO_MANY_WAITS),
+				new Problem(LockProblem.TOO_MANY_WAITS_IN_ALL));
 	}
 
 }

@@ -77,7 +77,8 @@ final class QuickReconnects implements HostProvider {
 	@Override
 	public InetSocketAddress next(long spinDelay) {
 		long now = this.ticker.getAsLong();
-		if (this.connectedAt != null && now - this.connectedAt >= QUICK.toNanos()) {
+		boolean lostStableConnection = this.connectedAt != null && now - this.connectedAt >= QUICK.toNanos();
+		if (lostStableConnection) {
 			this.quickUntil = now + QUICK.toNanos();
 		}
 		this.connectedAt = null;

@@ -22,8 +22,8 @@ class StartNotices {
 	void onReady() {
 		if (!this.client.getZookeeperClient().isConnected()) {
 			log.warn(
-					"No ensemble answers at {} (spring.cloud.zookeeper.connect-string). Going on trying; until one "
-							+ "does, every call is answered 503.",
+					"No ensemble answers at {} (spring.cloud.zookeeper.connect-string). The service keeps trying to "
+							+ "connect. Until it succeeds, every call is answered with status 503.",
 					this.client.getZookeeperClient().getCurrentConnectionString());
 		}
 	}

@@ -66,8 +66,10 @@ class AsyncAnswers {
 	 */
 	Object answer(LeaseCalls.Pending pending, Function<ResponseEntity<Object>, ResponseEntity<Object>> adapt) {
 		Runnable forget = this.connections.add(this.http, pending::interrupt);
-		return send(pending.response().whenComplete((response, failure) -> forget.run()).thenApply(adapt),
-				pending::interrupt);
+		CompletableFuture<ResponseEntity<Object>> adapted = pending.response()
+			.whenComplete((response, failure) -> forget.run())
+			.thenApply(adapt);
+		return send(adapted, pending::interrupt);
 	}
 
 	/**

@@ -170,7 +170,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 		this.message.append(part);
 		if (this.message.length() > MAX_MESSAGE_CHARS) {
-			close(CloseCodes.TOO_BIG, "A message has up to %d characters.".formatted(MAX_MESSAGE_CHARS));
+			close(CloseCodes.TOO_BIG, "A message must not exceed %d characters.".formatted(MAX_MESSAGE_CHARS));
 		}
 		else if (last) {
 			String whole = this.message.toString();
@@ -189,12 +189,12 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			return;
 		}
 		if (!this.calls.available()) {
-			close(CloseCodes.TRY_AGAIN_LATER, "This replica stops, or does not reach ZooKeeper.");
+			close(CloseCodes.TRY_AGAIN_LATER, "This replica is stopping, or cannot reach ZooKeeper.");
 			return;
 		}
 		List<ConnectionCall> taken = read(whole);
 		if (taken.contains(null)) {
-			close(CloseCodes.CANNOT_ACCEPT, "A message is a JSON array of calls.");
+			close(CloseCodes.CANNOT_ACCEPT, "A message must be a JSON array of calls.");
 			return;
 		}
 		// This thread writes the immediate replies itself, to avoid waking another
@@ -228,10 +228,13 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	private List<@Nullable ConnectionCall> read(String whole) {
 		try {
 			ConnectionCall[] read = this.json.readValue(whole, ConnectionCall[].class);
-			return (read != null) ? Arrays.asList(read) : Collections.singletonList(null);
+			if (read == null) {
+				return Collections.singletonList(null);
+			}
+			return Arrays.asList(read);
 		}
 		catch (JacksonException ex) {
-			log.debug("A message is no list of calls", ex);
+			log.debug("Failed to parse a message as a list of calls", ex);
 			return Collections.singletonList(null);
 		}
 	}
@@ -244,8 +247,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	private void begin(ConnectionCall call) {
 		int unanswered = this.waiting.size() + unread();
 		// A connection may exceed its share as long as there is memory left.
-		if (this.unansweredInAll.get() >= MAX_UNANSWERED
-				&& unanswered >= MAX_UNANSWERED / Math.max(1, this.open.size())) {
+		boolean replicaIsFull = this.unansweredInAll.get() >= MAX_UNANSWERED;
+		if (replicaIsFull && unanswered >= fairShare()) {
 			close(CloseCodes.TRY_AGAIN_LATER, "%d calls have no answer yet.".formatted(unanswered));
 		}
 		if (this.closing) {
@@ -258,9 +261,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			// A client that releases a lease needs no notification of its end.
 			this.locks.forget(UUID.fromString(route.lease()));
 		}
-		LeaseCalls.Pending pending = (route != null) ? this.calls.begin(route, call::body, Requester.of(this.caller))
-				: this.calls.refuse(new Problem(LockProblem.NOT_FOUND)
-					.exception("A connection does not have the call %s %s.".formatted(call.method(), call.path())));
+		LeaseCalls.Pending pending = dispatch(call, route);
 		this.waiting.add(pending);
 		CompletableFuture<?> unused = pending.response().thenAccept((response) -> {
 			this.waiting.remove(pending);
@@ -276,6 +277,20 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		if (this.closing) {
 			pending.interrupt();
 		}
+	}
+
+	/** Returns this connection's equal share of the limit on unanswered calls. */
+	private int fairShare() {
+		return MAX_UNANSWERED / Math.max(1, this.open.size());
+	}
+
+	/** Passes the call on for execution, or rejects it with 404 if it has no route. */
+	private LeaseCalls.Pending dispatch(ConnectionCall call, @Nullable LeaseRoute route) {
+		if (route == null) {
+			String detail = "The call %s %s is not supported on a connection.".formatted(call.method(), call.path());
+			return this.calls.refuse(new Problem(LockProblem.NOT_FOUND).exception(detail));
+		}
+		return this.calls.begin(route, call::body, Requester.of(this.caller));
 	}
 
 	/**
@@ -357,7 +372,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			send(next);
 		}
 		catch (IOException | RuntimeException ex) {
-			log.debug("A client does not take its answers", ex);
+			log.debug("Failed to send answers to a client", ex);
 			close(CloseCodes.GOING_AWAY, "An answer could not be sent.");
 		}
 		finally {
@@ -407,7 +422,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 			closed.close(new CloseReason(code, reason));
 		}
 		catch (IOException ex) {
-			log.debug("The client has gone already", ex);
+			log.debug("The client has already disconnected", ex);
 		}
 	}
 
@@ -518,8 +533,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 
 		static Reply of(ConnectionCall call, ResponseEntity<Object> response) {
 			String seconds = response.getHeaders().getFirst(HttpHeaders.RETRY_AFTER);
-			return new Reply(call.id(), response.getStatusCode().value(),
-					(seconds != null) ? Integer.valueOf(seconds) : null, response.getBody());
+			Integer retryAfter = (seconds != null) ? Integer.valueOf(seconds) : null;
+			return new Reply(call.id(), response.getStatusCode().value(), retryAfter, response.getBody());
 		}
 
 	}

@@ -24,8 +24,9 @@ record ConnectionCall(long id, String method, String path, @Nullable JsonNode bo
 		Objects.requireNonNull(path, "path");
 		// Validate both values, because they are logged, and the method is also a metric
 		// tag.
-		if (!METHODS.contains(method) || path.chars().anyMatch((character) -> character <= ' ' || character > '~')) {
-			throw new IllegalArgumentException("the method or the path is none of the API");
+		boolean isVisibleAscii = path.chars().allMatch((character) -> character > ' ' && character <= '~');
+		if (!METHODS.contains(method) || !isVisibleAscii) {
+			throw new IllegalArgumentException("the method or the path is not valid for this API");
 		}
 	}
 

@@ -84,15 +84,14 @@ class ConnectionController extends GracefulLifecycle {
 	void connect(HttpServletRequest request, HttpServletResponse response) throws IOException, DeploymentException {
 		// Check both beans, because Spring stops this one before its dependency.
 		if (isStopping() || !this.calls.available()) {
-			throw LocksUnavailableException.because("this replica stops, or does not reach ZooKeeper");
+			throw LocksUnavailableException.because("this replica is stopping, or cannot reach ZooKeeper");
 		}
 		ServerContainer container = (ServerContainer) request.getServletContext()
 			.getAttribute(ServerContainer.class.getName());
-		container.upgradeHttpToWebSocket(request, response,
-				ServerEndpointConfig.Builder.create(CallConnection.class, PATH)
-					.configurator(new Handshake(this.factory.apply(request)))
-					.build(),
-				Map.of());
+		ServerEndpointConfig endpoint = ServerEndpointConfig.Builder.create(CallConnection.class, PATH)
+			.configurator(new Handshake(this.factory.apply(request)))
+			.build();
+		container.upgradeHttpToWebSocket(request, response, endpoint, Map.of());
 	}
 
 	/**
@@ -101,7 +100,7 @@ class ConnectionController extends GracefulLifecycle {
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<CallConnection> connections = List.copyOf(this.open);
-		connections.forEach((connection) -> connection.close(CloseCodes.GOING_AWAY, "This replica stops."));
+		connections.forEach((connection) -> connection.close(CloseCodes.GOING_AWAY, "This replica is stopping."));
 		return connections.stream().map(CallConnection::ended);
 	}
 

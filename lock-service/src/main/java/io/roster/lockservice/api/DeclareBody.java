@@ -42,10 +42,12 @@ record DeclareBody(
 		if (this.permits instanceof Integer number) {
 			return number;
 		}
+		if (this.permits == null) {
+			throw new InvalidRequestException("permits",
+					"permits is missing: how many may hold the SEMAPHORE at once, from 1 to 10000.");
+		}
 		throw new InvalidRequestException("permits",
-				(this.permits != null)
-						? "permits is a whole number from 1 to 10000, and not '%s'.".formatted(this.permits)
-						: "permits is missing: how many may hold the SEMAPHORE at once, from 1 to 10000.");
+				"permits is a whole number from 1 to 10000, and not '%s'.".formatted(this.permits));
 	}
 
 }

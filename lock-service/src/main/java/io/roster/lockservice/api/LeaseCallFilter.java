@@ -20,6 +20,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -68,7 +69,10 @@ class LeaseCallFilter extends HttpFilter {
 		HttpServletRequest request = withEncodedName(received);
 		String path = request.getRequestURI();
 		LeaseRoute route = LeaseRoute.parse(request.getMethod(), path.substring(request.getContextPath().length()));
-		Caller caller = (route != null && isUsual(request)) ? this.access.admit(request) : null;
+		Caller caller = null;
+		if (route != null && isUsual(request)) {
+			caller = this.access.admit(request);
+		}
 		if (route == null || caller == null) {
 			chain.doFilter(request, response);
 			return;
@@ -78,16 +82,31 @@ class LeaseCallFilter extends HttpFilter {
 		this.access.writeHeaders(request, response);
 		byte[] body;
 		try {
-			body = hasBody(request) ? request.getInputStream().readNBytes(request.getContentLength()) : new byte[0];
+			body = readBody(request);
 		}
 		catch (IOException ex) {
 			// Tomcat itself responds to a request with an incomplete body.
 			report.accept(response.getStatus());
 			return;
 		}
-		LeaseCalls.Pending pending = this.calls.begin(route,
-				() -> (body.length > 0) ? this.json.readValue(body, JsonNode.class) : null, Requester.of(caller));
+		LeaseCalls.Pending pending = this.calls.begin(route, () -> parseBody(body), Requester.of(caller));
 		new Exchange(request, pending, report).begin();
+	}
+
+	/** Reads the request body, or returns an empty array if there is no body to read. */
+	private static byte[] readBody(HttpServletRequest request) throws IOException {
+		if (!hasBody(request)) {
+			return new byte[0];
+		}
+		return request.getInputStream().readNBytes(request.getContentLength());
+	}
+
+	/** Parses the body as JSON, or returns {@code null} if it is empty. */
+	private @Nullable JsonNode parseBody(byte[] body) {
+		if (body.length == 0) {
+			return null;
+		}
+		return this.json.readValue(body, JsonNode.class);
 	}
 
 	/**
@@ -115,13 +134,34 @@ class LeaseCallFilter extends HttpFilter {
 	 * its body is absent or is JSON of a known length, and it accepts a JSON response.
 	 */
 	private static boolean isUsual(HttpServletRequest request) {
+		return request.getQueryString() == null && hasKnownLength(request) && isJsonOrEmpty(request)
+				&& acceptsJson(request);
+	}
+
+	private static boolean hasKnownLength(HttpServletRequest request) {
+		if (request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null) {
+			return false;
+		}
+		// HTTP/2 can send a body without declaring its length.
+		return request.getContentLength() >= 0 || request.getProtocol().startsWith("HTTP/1");
+	}
+
+	/**
+	 * Returns whether the request declares JSON, or has neither a content type nor a
+	 * body.
+	 */
+	private static boolean isJsonOrEmpty(HttpServletRequest request) {
+		String contentType = request.getContentType();
+		if (contentType == null) {
+			return !hasBody(request);
+		}
+		return JSON.matcher(contentType).matches();
+	}
+
+	private static boolean acceptsJson(HttpServletRequest request) {
 		String accept = request.getHeader(HttpHeaders.ACCEPT);
-		String type = request.getContentType();
-		return request.getQueryString() == null && request.getHeader(HttpHeaders.TRANSFER_ENCODING) == null
-				&& ((type != null) ? JSON.matcher(type).matches() : !hasBody(request)) && (accept == null
-						|| accept.contains(MediaType.APPLICATION_JSON_VALUE) || accept.contains(MediaType.ALL_VALUE))
-				// HTTP/2 can send a body without its length.
-				&& (request.getContentLength() >= 0 || request.getProtocol().startsWith("HTTP/1"));
+		return accept == null || accept.contains(MediaType.APPLICATION_JSON_VALUE)
+				|| accept.contains(MediaType.ALL_VALUE);
 	}
 
 	/**

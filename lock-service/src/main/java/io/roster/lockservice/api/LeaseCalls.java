@@ -123,9 +123,12 @@ class LeaseCalls extends GracefulLifecycle {
 	 */
 	Pending renew(@Nullable RenewBody optional, Claim claim) {
 		RenewBody body = Objects.requireNonNullElse(optional, RenewBody.EMPTY);
-		return new Pending(claim.lease(), answer(this.locks.renew(claim, body.fencingToken(), body.parseEndAfter()),
-				(result) -> LeaseResponses.of(MultiLease.ifSeveral(claim.lock() == null, LeaseAnswers.renewed(result))),
-				Duration.ZERO), null);
+		boolean multiLock = claim.lock() == null;
+		CompletableFuture<ResponseEntity<Object>> response = answer(
+				this.locks.renew(claim, body.fencingToken(), body.parseEndAfter()),
+				(result) -> LeaseResponses.of(MultiLease.ifSeveral(multiLock, LeaseAnswers.renewed(result))),
+				Duration.ZERO);
+		return new Pending(claim.lease(), response, null);
 	}
 
 	Pending release(Claim claim) {
@@ -164,12 +167,15 @@ class LeaseCalls extends GracefulLifecycle {
 		CompletableFuture<AcquireResult> outcome = acquireWithinLimit(request);
 		CompletableFuture<Answer> answered = outcome
 			.thenApply((result) -> LeaseAnswers.acquired(result, requester::see))
-			.exceptionallyCompose((failure) -> outcome.isCancelled() ? interrupted(request)
-					: CompletableFuture.failedFuture(failure));
-		Pending pending = new Pending(
-				request.lease(), answer(answered,
-						(response) -> LeaseResponses.of(MultiLease.ifSeveral(several, response)), request.maxWait()),
-				outcome);
+			.exceptionallyCompose((failure) -> {
+				if (outcome.isCancelled()) {
+					return interrupted(request);
+				}
+				return CompletableFuture.failedFuture(failure);
+			});
+		CompletableFuture<ResponseEntity<Object>> response = answer(answered,
+				(result) -> LeaseResponses.of(MultiLease.ifSeveral(several, result)), request.maxWait());
+		Pending pending = new Pending(request.lease(), response, outcome);
 		this.waiting.add(pending);
 		CompletableFuture<?> unused = pending.response().thenRun(() -> {
 			this.waiting.remove(pending);
@@ -238,8 +244,9 @@ class LeaseCalls extends GracefulLifecycle {
 		if (this.tick.isDone()) {
 			this.tick = new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.SECONDS);
 		}
+		Duration timeout = this.properties.answerWithin().plus(extraTime).plus(GRACE);
 		return outcome.thenApply(toResponse)
-			.orTimeout(this.properties.answerWithin().plus(extraTime).plus(GRACE).toMillis(), TimeUnit.MILLISECONDS)
+			.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
 			.exceptionally(this.problems::toResponse);
 	}
 

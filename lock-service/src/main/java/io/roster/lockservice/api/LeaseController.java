@@ -96,9 +96,12 @@ class LeaseController implements LeaseApi {
 	@DeleteMapping("/{lease}")
 	public Object release(String lock, String lease, @Nullable String force, @Nullable String reason) {
 		Claim claim = claim(lock, lease);
-		return RevokeBody.isForced(force, reason) ? this.answers.answer(
-				this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
-				LeaseResponses::forced) : this.answers.answer(this.calls.release(claim));
+		if (RevokeBody.isForced(force, reason)) {
+			return this.answers.answer(
+					this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
+					LeaseResponses::forced);
+		}
+		return this.answers.answer(this.calls.release(claim));
 	}
 
 	@Override

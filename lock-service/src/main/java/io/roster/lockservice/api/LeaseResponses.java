@@ -46,7 +46,8 @@ final class LeaseResponses {
 	 * to an ordinary release.
 	 */
 	static ResponseEntity<Object> forced(EndResult result) {
-		return released((result == EndResult.DONE) ? ReleaseResult.RELEASED : ReleaseResult.GONE);
+		ReleaseResult releaseResult = (result == EndResult.DONE) ? ReleaseResult.RELEASED : ReleaseResult.GONE;
+		return released(releaseResult);
 	}
 
 	/**
@@ -54,7 +55,8 @@ final class LeaseResponses {
 	 * {@code GONE}.
 	 */
 	static ResponseEntity<Object> revoked(EndResult result) {
-		return ResponseEntity.ok(new Revoked((result == EndResult.DONE) ? Revoked.State.REVOKED : Revoked.State.GONE));
+		Revoked.State state = (result == EndResult.DONE) ? Revoked.State.REVOKED : Revoked.State.GONE;
+		return ResponseEntity.ok(new Revoked(state));
 	}
 
 	/**
@@ -62,8 +64,13 @@ final class LeaseResponses {
 	 * in use. The response includes the current kind and permits.
 	 */
 	static ResponseEntity<Object> inUse(DeclareResult.InUse inUse) {
-		String fact = (inUse.kind() == LockKind.SEMAPHORE) ? "The lock is a SEMAPHORE of %d.".formatted(inUse.permits())
-				: "The lock is a %s.".formatted(inUse.kind());
+		String fact;
+		if (inUse.kind() == LockKind.SEMAPHORE) {
+			fact = "The lock is a SEMAPHORE of %d.".formatted(inUse.permits());
+		}
+		else {
+			fact = "The lock is a %s.".formatted(inUse.kind());
+		}
 		return of(LockProblem.LOCK_IN_USE.because(fact).with("kind", inUse.kind()).with("permits", inUse.permits()));
 	}
 

@@ -100,8 +100,9 @@ class LockController {
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
 		int most = (int) RequestText.number("limit", limit, Integer.MAX_VALUE, 1, MOST_PLACES);
 		ResponseEntity.BodyBuilder ok = ok();
-		return this.answers.answer(this.locks.locks((search != null) ? search : owner, search != null, most),
-				ok::<Object>body);
+		boolean matchLockNames = search != null;
+		String filter = matchLockNames ? search : owner;
+		return this.answers.answer(this.locks.locks(filter, matchLockNames, most), ok::<Object>body);
 	}
 
 	/**
@@ -109,7 +110,10 @@ class LockController {
 	 * replica cannot reach ZooKeeper, and therefore responds with its last known state.
 	 */
 	private ResponseEntity.BodyBuilder ok() {
-		return this.locks.available() ? ResponseEntity.ok() : ResponseEntity.ok().header("Roster-Stale", "true");
+		if (this.locks.available()) {
+			return ResponseEntity.ok();
+		}
+		return ResponseEntity.ok().header("Roster-Stale", "true");
 	}
 
 	@Operation(summary = "Get the queue of a lock",
@@ -161,9 +165,10 @@ class LockController {
 	 * otherwise the queue of the lock as the requester may see it.
 	 */
 	private CompletableFuture<ResponseEntity<Object>> declared(String lock, DeclareResult result, Requester requester) {
-		return (result instanceof DeclareResult.InUse inUse)
-				? CompletableFuture.completedFuture(LeaseResponses.inUse(inUse))
-				: this.locks.view(lock).thenApply((view) -> ResponseEntity.<Object>ok(requester.see(view)));
+		if (result instanceof DeclareResult.InUse inUse) {
+			return CompletableFuture.completedFuture(LeaseResponses.inUse(inUse));
+		}
+		return this.locks.view(lock).thenApply((view) -> ResponseEntity.<Object>ok(requester.see(view)));
 	}
 
 }

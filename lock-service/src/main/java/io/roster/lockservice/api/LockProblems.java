@@ -41,8 +41,10 @@ class LockProblems {
 	@ExceptionHandler({ InvalidRequestException.class, InvalidLockRequestException.class,
 			LocksUnavailableException.class })
 	ResponseEntity<Object> toResponse(Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable cause = failure;
+		if (failure instanceof CompletionException && failure.getCause() != null) {
+			cause = failure.getCause();
+		}
 		if (cause instanceof InvalidRequestException invalid) {
 			return LeaseResponses.of(LeaseAnswers.invalid(invalid.field(), invalid.fact()));
 		}

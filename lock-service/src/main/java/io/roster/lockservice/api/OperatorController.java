@@ -47,7 +47,7 @@ class OperatorController {
 
 	private static final String NO_REASON = """
 			{"type":"urn:roster:problem:invalid-request","title":"The request is not valid","status":400,\
-			"detail":"A reason is needed: the holder is told it, and the audit trail keeps it. Correct the field and \
+			"detail":"A reason is needed: the holder receives it, and the audit trail records it. Correct the field and \
 			send the request again; nothing was changed.","field":"reason"}""";
 
 	private static final String WRONG_LIMIT = """
@@ -84,7 +84,7 @@ class OperatorController {
 							required = false) @Nullable String reason) {
 		if (!RevokeBody.isForced(force, reason)) {
 			throw new InvalidRequestException("force",
-					"A place is removed with force=true; a lease is given back at /leases/{lease}.");
+					"Removing a holder or waiter requires force=true. To release a lease, use /leases/{lease}.");
 		}
 		return this.answers.answer(
 				this.locks.forcePlace(lock, node, RevokeBody.check(reason), Requester.of(this.http).principal()),

@@ -59,7 +59,10 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 	Place see(Place place) {
 		boolean own = this.principal != null && this.principal.equals(place.principal())
 				&& !Claim.isStranger(place.principalType(), this.type);
-		return (own || this.operator) ? place : place.concealed();
+		if (own || this.operator) {
+			return place;
+		}
+		return place.concealed();
 	}
 
 }

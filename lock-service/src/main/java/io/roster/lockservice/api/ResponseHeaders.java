@@ -75,13 +75,22 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 		@Override
 		public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler)
 				throws HttpMediaTypeNotAcceptableException {
-			if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")
-					&& new HeaderContentNegotiationStrategy().resolveMediaTypes(new ServletWebRequest(request))
-						.stream()
-						.noneMatch((accepted) -> JSON.stream().anyMatch(accepted::isCompatibleWith))) {
+			boolean readOnly = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+			if (!readOnly && !acceptsJson(request)) {
 				throw new HttpMediaTypeNotAcceptableException(JSON);
 			}
 			return true;
+		}
+
+		private static boolean acceptsJson(HttpServletRequest request) throws HttpMediaTypeNotAcceptableException {
+			List<MediaType> acceptedTypes = new HeaderContentNegotiationStrategy()
+				.resolveMediaTypes(new ServletWebRequest(request));
+			for (MediaType accepted : acceptedTypes) {
+				if (JSON.stream().anyMatch(accepted::isCompatibleWith)) {
+					return true;
+				}
+			}
+			return false;
 		}
 
 	}

@@ -19,7 +19,7 @@ record RevokeBody(@Schema(description = "The reason. The holder receives it, and
 	static String check(@Nullable String reason) {
 		if (reason == null || reason.isBlank()) {
 			throw new InvalidRequestException("reason",
-					"A reason is needed: the holder is told it, and the audit trail keeps it.");
+					"A reason is needed: the holder receives it, and the audit trail records it.");
 		}
 		return reason;
 	}
@@ -35,7 +35,7 @@ record RevokeBody(@Schema(description = "The reason. The holder receives it, and
 		}
 		boolean isForced = "true".equals(force);
 		if (reason != null && !isForced) {
-			throw new InvalidRequestException("reason", "A reason belongs to force=true.");
+			throw new InvalidRequestException("reason", "A reason is only allowed with force=true.");
 		}
 		return isForced;
 	}

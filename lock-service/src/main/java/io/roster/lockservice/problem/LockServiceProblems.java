@@ -1,6 +1,5 @@
 package io.roster.lockservice.problem;
 
-import java.util.Arrays;
 import java.util.Map;
 
 import io.roster.http.problem.ProblemCatalog;
@@ -26,13 +25,16 @@ class LockServiceProblems implements ProblemCatalog {
 	 */
 	@Override
 	public ProblemType kindOf(int status) {
-		LockProblem kind = Arrays.stream(LockProblem.values())
-			// What else is forbidden has nothing to do with a lease.
-			.filter((candidate) -> candidate.status() == status && candidate != LockProblem.NOT_YOUR_LEASE)
-			.findFirst()
-			.orElse((status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) ? LockProblem.INTERNAL_ERROR
-					: LockProblem.REFUSED);
-		return new Problem(kind);
+		for (LockProblem candidate : LockProblem.values()) {
+			// A 403 from Spring MVC or the web server has nothing to do with a lease.
+			if (candidate.status() == status && candidate != LockProblem.NOT_YOUR_LEASE) {
+				return new Problem(candidate);
+			}
+		}
+		if (status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
+			return new Problem(LockProblem.INTERNAL_ERROR);
+		}
+		return new Problem(LockProblem.REFUSED);
 	}
 
 	/**
@@ -41,10 +43,11 @@ class LockServiceProblems implements ProblemCatalog {
 	 */
 	@Override
 	public ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
-		return (cause instanceof StreamConstraintsException)
-				? new Problem(LockProblem.BODY_TOO_LARGE)
-					.because("The body is larger than a request of this API ever needs to be.")
-				: new Problem(LockProblem.MALFORMED_JSON).because(fact);
+		if (cause instanceof StreamConstraintsException) {
+			return new Problem(LockProblem.BODY_TOO_LARGE)
+				.because("The body is larger than a request of this API ever needs to be.");
+		}
+		return new Problem(LockProblem.MALFORMED_JSON).because(fact);
 	}
 
 	/**
@@ -53,8 +56,10 @@ class LockServiceProblems implements ProblemCatalog {
 	 */
 	@Override
 	public String expected(@Nullable Class<?> type) {
-		return (type != null && Map.class.isAssignableFrom(type)) ? ": expected an object with string values"
-				: ": expected a string";
+		if (type != null && Map.class.isAssignableFrom(type)) {
+			return ": expected an object with string values";
+		}
+		return ": expected a string";
 	}
 
 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "ApplicationConfiguration", description = "The properties of an application.")
 record ApplicationView(
-		@Schema(description = "Names the content of all configuration", example = "4294967320") String revision,
-		@Schema(description = "Whether it may be behind, because the ensemble is away") boolean stale,
-		@Schema(description = "How long ago the ensemble was last heard of, in milliseconds",
+		@Schema(description = "The revision of the whole configuration", example = "4294967320") String revision,
+		@Schema(description = "Whether the data may be out of date, because ZooKeeper is unreachable") boolean stale,
+		@Schema(description = "The time since the last contact with ZooKeeper, in milliseconds",
 				example = "12") long ageMs,
 		@Schema(example = "bikesvc") String application,
 		@Schema(description = "By name") SortedMap<String, PropertyView> properties,

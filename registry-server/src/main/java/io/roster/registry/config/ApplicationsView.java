@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The list of applications that have stored configuration.
  */
-@Schema(name = "ConfiguredApplications", description = "Whose configuration there is.")
+@Schema(name = "ConfiguredApplications", description = "The applications that have stored configuration.")
 record ApplicationsView(
-		@Schema(description = "Names the content of all configuration", example = "4294967320") String revision,
-		@Schema(description = "Whether it may be behind, because the ensemble is away") boolean stale,
-		@Schema(description = "How long ago the ensemble was last heard of, in milliseconds",
+		@Schema(description = "The revision of the whole configuration", example = "4294967320") String revision,
+		@Schema(description = "Whether the data may be out of date, because ZooKeeper is unreachable") boolean stale,
+		@Schema(description = "The time since the last contact with ZooKeeper, in milliseconds",
 				example = "12") long ageMs,
-		@Schema(description = "Those with properties, by name") List<Application> applications, RefusalsView refused,
+		@Schema(description = "The applications with properties, by name") List<Application> applications,
+		RefusalsView refused,
 		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected) {
 
 	/**
@@ -24,7 +25,7 @@ record ApplicationsView(
 	@Schema(name = "ConfiguredApplication",
 			description = "An application, 'application' for all, or one with a profile.")
 	record Application(@Schema(example = "bikesvc") String name,
-			@Schema(description = "How many it has", example = "1") int properties) {
+			@Schema(description = "The number of properties", example = "1") int properties) {
 	}
 
 }

@@ -129,11 +129,10 @@ class ConfigController {
 	 * unresponsive ensemble
 	 */
 	private <T> CompletableFuture<ResponseEntity<T>> caughtUp(Function<Boolean, T> view) {
-		return this.tree.caughtUp()
-			.orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS)
-			.handleAsync((done, failure) -> ResponseEntity.ok()
-				.cacheControl(CacheControl.noCache())
-				.body(view.apply(failure != null)), this.threads::execute);
+		return this.tree.caughtUp().orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS).handleAsync((done, failure) -> {
+			boolean isBehind = failure != null;
+			return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.apply(isBehind));
+		}, this.threads::execute);
 	}
 
 }

@@ -75,14 +75,18 @@ public class ConfigTree {
 			if (revision.getAndSet(event.snapshot().revision()) != event.snapshot().revision()) {
 				told.clear();
 			}
-			if (!stands.getAndSet(false)) {
-				event.changes()
-					.stream()
-					.map((change) -> change.node().path())
-					.filter((path) -> path.startsWith(root() + "/"))
-					.map((path) -> path.substring(root().length() + 1).split("/", -1)[0])
-					.filter(told::add)
-					.forEach(listener);
+			if (stands.getAndSet(false)) {
+				return;
+			}
+			String prefix = root() + "/";
+			for (var change : event.changes()) {
+				String path = change.node().path();
+				if (path.startsWith(prefix)) {
+					String application = path.substring(prefix.length()).split("/", -1)[0];
+					if (told.add(application)) {
+						listener.accept(application);
+					}
+				}
 			}
 		});
 	}
@@ -188,8 +192,9 @@ public class ConfigTree {
 			List<ConfigChange> changes) {
 		for (int i = 0; i < versions.size() && versions.get(i).at().isAfter(oldest); i++) {
 			PropertyVersion version = versions.get(i);
-			changes.add(new ConfigChange(key.application(), key.key(),
-					(i + 1 < versions.size()) ? versions.get(i + 1).value() : null, version.value(), version.by(),
+			boolean hasPrevious = i + 1 < versions.size();
+			String previousValue = hasPrevious ? versions.get(i + 1).value() : null;
+			changes.add(new ConfigChange(key.application(), key.key(), previousValue, version.value(), version.by(),
 					version.reason(), version.at()));
 		}
 	}
@@ -285,12 +290,14 @@ public class ConfigTree {
 	 * taken from the matching recorded version, if there is one.
 	 */
 	private static PropertyVersion found(PropertyNodes nodes, List<PropertyVersion> recorded) {
-		PropertyVersion known = recorded.stream()
-			.filter((each) -> each.version().equals(nodes.version()) && each.by() != null)
-			.findFirst()
-			.orElse(null);
-		return new PropertyVersion(nodes.version(), nodes.value(), (known != null) ? known.by() : null,
-				(known != null) ? known.reason() : null, Instant.ofEpochMilli(nodes.written()), true);
+		Instant writtenAt = Instant.ofEpochMilli(nodes.written());
+		for (PropertyVersion candidate : recorded) {
+			if (candidate.version().equals(nodes.version()) && candidate.by() != null) {
+				return new PropertyVersion(nodes.version(), nodes.value(), candidate.by(), candidate.reason(),
+						writtenAt, true);
+			}
+		}
+		return new PropertyVersion(nodes.version(), nodes.value(), null, null, writtenAt, true);
 	}
 
 	/**
@@ -302,7 +309,10 @@ public class ConfigTree {
 		for (Node node : this.records.snapshot().children(recordsOf(key))) {
 			PropertyVersion version = parse(node);
 			if (version != null) {
-				versions.merge(version.version(), version, (one, other) -> (one.by() != null) ? one : other);
+				PropertyVersion existing = versions.get(version.version());
+				if (existing == null || existing.by() == null) {
+					versions.put(version.version(), version);
+				}
 			}
 		}
 		return List.copyOf(versions.values());
@@ -333,7 +343,7 @@ public class ConfigTree {
 					entry.reason(), Instant.ofEpochMilli(at), false);
 		}
 		catch (JacksonException | NumberFormatException ex) {
-			log.debug("{} is no record of a version", node.path(), ex);
+			log.debug("Ignoring {}, which is not a valid history record", node.path(), ex);
 			return null;
 		}
 	}

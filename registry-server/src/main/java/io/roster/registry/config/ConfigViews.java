@@ -1,5 +1,6 @@
 package io.roster.registry.config;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +56,15 @@ public class ConfigViews {
 					PropertyNodes.below(snapshot, node.path()).size()))
 			.filter((application) -> application.properties() > 0)
 			.toList();
-		return new ApplicationsView(Long.toString(snapshot.revision()), isBehind || this.tree.stale(), this.tree.age(),
-				applications, refusals(), (selected != null) ? application(selected, isBehind) : null);
+		boolean stale = isBehind || this.tree.stale();
+		long ageMs = this.tree.age();
+		RefusalsView refusals = refusals();
+		ApplicationView selectedView = null;
+		if (selected != null) {
+			selectedView = application(selected, isBehind);
+		}
+		return new ApplicationsView(Long.toString(snapshot.revision()), stale, ageMs, applications, refusals,
+				selectedView);
 	}
 
 	/**
@@ -75,9 +83,15 @@ public class ConfigViews {
 			properties.put(key, new PropertyView(nodes.value(), current.version(), current.by(), current.reason(),
 					current.at(), used.refusal(key, version), used.of(key, version)));
 		});
-		return new ApplicationView(revision, isBehind || this.tree.stale(), this.tree.age(), application, properties,
-				deleted(application, properties.keySet(), used), used.instances(),
-				(used.instances() == 0) ? this.usage.nearest(application) : null);
+		boolean stale = isBehind || this.tree.stale();
+		long ageMs = this.tree.age();
+		SortedMap<String, UsageView> deleted = deleted(application, properties.keySet(), used);
+		String similarName = null;
+		if (used.instances() == 0) {
+			similarName = this.usage.nearest(application);
+		}
+		return new ApplicationView(revision, stale, ageMs, application, properties, deleted, used.instances(),
+				similarName);
 	}
 
 	/**
@@ -86,17 +100,20 @@ public class ConfigViews {
 	 */
 	private SortedMap<String, UsageView> deleted(String application, Set<String> stored, ContextUsage used) {
 		SortedMap<String, UsageView> deleted = new TreeMap<>();
-		used.keptKeys()
-			.filter((key) -> !stored.contains(key))
-			.limit(MOST_KEPT)
-			.forEach((key) -> deleted.put(key, used.of(key, 0)));
-		this.tree.recordedKeys(application).filter((key) -> !stored.contains(key.key())).forEach((key) -> {
+		List<String> keptKeys = used.keptKeys().filter((key) -> !stored.contains(key)).limit(MOST_KEPT).toList();
+		for (String key : keptKeys) {
+			deleted.put(key, used.of(key, 0));
+		}
+		for (PropertyKey key : this.tree.recordedKeys(application).toList()) {
+			if (stored.contains(key.key())) {
+				continue;
+			}
 			PropertyVersion last = this.tree.lastRecorded(key);
 			// The version of a deletion is only known if Roster deleted the property.
 			if (last != null && last.value() == null && last.by() != null) {
 				deleted.put(key.key(), used.of(key.key(), Long.parseLong(last.version())));
 			}
-		});
+		}
 		return deleted;
 	}
 
@@ -110,13 +127,15 @@ public class ConfigViews {
 		Snapshot snapshot = this.tree.values();
 		List<RefusedValue> all = snapshot.loaded() ? this.reports.refused() : List.of();
 		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
-		return new RefusalsView(all.size(), all.stream().limit(MOST_REFUSED).map((value) -> {
-			boolean isStored = stored
-				.computeIfAbsent(this.tree.pathOf(value.application()), (path) -> PropertyNodes.below(snapshot, path))
-				.containsKey(value.key());
-			return new RefusalsView.Refused(value.application(), value.key(), !isStored, value.instances(),
-					value.reason());
-		}).toList());
+		List<RefusalsView.Refused> listed = new ArrayList<>();
+		for (RefusedValue value : all.subList(0, Math.min(all.size(), MOST_REFUSED))) {
+			Map<String, PropertyNodes> properties = stored.computeIfAbsent(this.tree.pathOf(value.application()),
+					(path) -> PropertyNodes.below(snapshot, path));
+			boolean isDeleted = !properties.containsKey(value.key());
+			listed.add(new RefusalsView.Refused(value.application(), value.key(), isDeleted, value.instances(),
+					value.reason()));
+		}
+		return new RefusalsView(all.size(), List.copyOf(listed));
 	}
 
 }

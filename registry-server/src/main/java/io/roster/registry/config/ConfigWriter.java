@@ -1,6 +1,7 @@
 package io.roster.registry.config;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -56,9 +57,11 @@ class ConfigWriter {
 	 */
 	CompletableFuture<StepView> write(List<Edit> edits, Author author) {
 		Znodes znodes = Znodes.of(this.coordination);
-		return Tasks.withCause(
-				Tasks.bounded(commit(znodes, edits, author, TRIES).thenCompose((reply) -> written(znodes, reply)))
-					.thenCompose((step) -> finish(znodes, edits).handle((done, failure) -> step)));
+		CompletableFuture<StepView> committed = commit(znodes, edits, author, TRIES)
+			.thenCompose((reply) -> written(znodes, reply));
+		CompletableFuture<StepView> finished = Tasks.bounded(committed)
+			.thenCompose((step) -> finish(znodes, edits).handle((done, failure) -> step));
+		return Tasks.withCause(finished);
 	}
 
 	/**
@@ -68,9 +71,11 @@ class ConfigWriter {
 	 * leftover versions.
 	 */
 	private CompletableFuture<Void> finish(Znodes znodes, List<Edit> edits) {
-		CompletableFuture<Void> trimmed = CompletableFuture.allOf(edits.stream()
-			.map((edit) -> this.oldVersions.trim(edit.key(), znodes))
-			.toArray(CompletableFuture<?>[]::new));
+		List<CompletableFuture<Void>> trims = new ArrayList<>();
+		for (Edit edit : edits) {
+			trims.add(this.oldVersions.trim(edit.key(), znodes));
+		}
+		CompletableFuture<Void> trimmed = CompletableFuture.allOf(trims.toArray(CompletableFuture<?>[]::new));
 		return Tasks.bounded(trimmed.exceptionally((failure) -> null).thenCompose((done) -> this.tree.caughtUp()));
 	}
 
@@ -92,7 +97,7 @@ class ConfigWriter {
 					this.threads::execute)
 			.thenCompose((reply) -> {
 				if (tries > 1 && CHANGED_IN_BETWEEN.contains(reply.outcome())) {
-					log.debug("The configuration was changed in between", reply.failure());
+					log.debug("Retrying after a concurrent change of the configuration", reply.failure());
 					return commit(znodes, edits, author, tries - 1);
 				}
 				return CompletableFuture.completedFuture(reply.required());
@@ -104,7 +109,8 @@ class ConfigWriter {
 	 * and time of the change.
 	 */
 	private static CompletableFuture<StepView> written(Znodes znodes, Reply reply) {
-		return znodes.read(reply.nodes().get(reply.nodes().size() - 1).path()).thenApply((read) -> {
+		String recordPath = reply.nodes().get(reply.nodes().size() - 1).path();
+		return znodes.read(recordPath).thenApply((read) -> {
 			Stat stat = PropertyNodes.stat(read.node());
 			return new StepView(Long.toString(stat.getCzxid()), Instant.ofEpochMilli(stat.getCtime()));
 		});

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.file.ConfigFile;
@@ -32,7 +33,12 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
 			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
 			Set<String> keys = new TreeSet<>(values.keySet());
-			stored.keySet().stream().filter(file.replacedBy(values.keySet())).forEach(keys::add);
+			Predicate<String> isReplaced = file.replacedBy(values.keySet());
+			for (String key : stored.keySet()) {
+				if (isReplaced.test(key)) {
+					keys.add(key);
+				}
+			}
 			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
 		});
 		return diff;
@@ -81,9 +87,15 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * @param value the value in the file, or {@code null} for a deletion
 	 */
 	private void add(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
-		Line line = (stored != null) ? new Line(profile, key, stored.value(), value, stored.version())
-				: new Line(profile, key, null, value, Precondition.NO_VERSION);
-		(Objects.equals(line.before(), value) ? this.unchanged : this.changes).add(line);
+		String before = (stored != null) ? stored.value() : null;
+		String version = (stored != null) ? stored.version() : Precondition.NO_VERSION;
+		Line line = new Line(profile, key, before, value, version);
+		if (Objects.equals(before, value)) {
+			this.unchanged.add(line);
+		}
+		else {
+			this.changes.add(line);
+		}
 	}
 
 	/**

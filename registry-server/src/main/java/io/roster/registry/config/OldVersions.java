@@ -59,8 +59,11 @@ public class OldVersions {
 		return znodes.list(ConfigTree.recordsOf(key)).thenCompose((listed) -> {
 			List<String> paths = listed.required().nodes().stream().map(Node::path).sorted().toList();
 			int surplus = Math.max(0, paths.size() - this.properties.versions());
-			return CompletableFuture
-				.allOf(paths.subList(0, surplus).stream().map(znodes::delete).toArray(CompletableFuture<?>[]::new));
+			List<CompletableFuture<Reply>> deletions = new ArrayList<>();
+			for (String path : paths.subList(0, surplus)) {
+				deletions.add(znodes.delete(path));
+			}
+			return CompletableFuture.allOf(deletions.toArray(CompletableFuture<?>[]::new));
 		});
 	}
 
@@ -84,10 +87,12 @@ public class OldVersions {
 			for (Node application : records.children(ConfigTree.RECORDS)) {
 				Set<String> stored = this.tree.nodes(application.name()).keySet();
 				Collection<Node> folders = records.children(application.path());
-				folders.stream()
-					.filter((folder) -> !stored.contains(ConfigZnodes.keyOf(folder.name())))
-					.forEach((folder) -> sweep(new PropertyKey(application.name(), ConfigZnodes.keyOf(folder.name())),
-							folder, records, now, znodes));
+				for (Node folder : folders) {
+					String key = ConfigZnodes.keyOf(folder.name());
+					if (!stored.contains(key)) {
+						sweep(new PropertyKey(application.name(), key), folder, records, now, znodes);
+					}
+				}
 				if (folders.isEmpty()) {
 					CompletableFuture<Reply> unused = znodes.delete(application.path());
 				}
@@ -105,7 +110,8 @@ public class OldVersions {
 		PropertyVersion last = this.tree.lastRecorded(key);
 		boolean isDeletion = last == null || last.value() == null;
 		Instant at = (last != null) ? last.at() : Instant.ofEpochMilli(PropertyNodes.stat(folder).getCtime());
-		if (at.isAfter(now.minus(isDeletion ? KEPT_AFTER_DELETION : SETTLED))) {
+		Duration minimumAge = isDeletion ? KEPT_AFTER_DELETION : SETTLED;
+		if (at.isAfter(now.minus(minimumAge))) {
 			return;
 		}
 		List<Op> operations = new ArrayList<>();

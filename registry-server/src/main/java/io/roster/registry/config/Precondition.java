@@ -38,7 +38,10 @@ record Precondition(@Nullable String version) {
 			throw new InvalidRequestException(field,
 					field + " is a property's version, such as \"4294967311\", or \"0\" for a new property.");
 		}
-		return new Precondition(NO_VERSION.equals(version) ? NONE : version);
+		if (NO_VERSION.equals(version)) {
+			return new Precondition(NONE);
+		}
+		return new Precondition(version);
 	}
 
 	/**
@@ -49,7 +52,7 @@ record Precondition(@Nullable String version) {
 		if (ifNoneMatch != null) {
 			if (ifMatch != null || !ifNoneMatch.strip().equals(ANY)) {
 				throw new InvalidRequestException("If-None-Match",
-						"If-None-Match is *, which creates only, and goes without If-Match.");
+						"If-None-Match must be *, to create a new property, and cannot be combined with If-Match.");
 			}
 			return new Precondition(NONE);
 		}
@@ -57,7 +60,8 @@ record Precondition(@Nullable String version) {
 			return new Precondition(null);
 		}
 		String tag = ifMatch.strip();
-		String version = tag.matches("\".*\"") ? tag.substring(1, tag.length() - 1) : tag;
+		boolean isQuoted = tag.matches("\".*\"");
+		String version = isQuoted ? tag.substring(1, tag.length() - 1) : tag;
 		if (!version.equals(ANY) && !version.matches("\\d{1,19}")) {
 			throw new InvalidRequestException("If-Match",
 					"If-Match is a property's version, such as \"4294967311\", and not " + tag + ".");

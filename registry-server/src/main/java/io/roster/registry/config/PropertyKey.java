@@ -95,7 +95,10 @@ record PropertyKey(String application, String key) {
 	 * long.
 	 */
 	private static String quoted(String text) {
-		return (text.length() > LONGEST) ? "one of " + text.length() + " characters" : "'" + text + "'";
+		if (text.length() > LONGEST) {
+			return "one of " + text.length() + " characters";
+		}
+		return "'" + text + "'";
 	}
 
 	@Override

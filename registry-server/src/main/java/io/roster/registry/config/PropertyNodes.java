@@ -43,8 +43,15 @@ record PropertyNodes(Node node, List<Node> twins) {
 	private static void collect(Snapshot snapshot, String path, int prefix, Map<String, PropertyNodes> properties) {
 		for (Node node : snapshot.children(path)) {
 			if (hasData(node) || snapshot.children(node.path()).isEmpty()) {
-				properties.merge(ConfigZnodes.keyOf(node.path().substring(prefix)), new PropertyNodes(node, List.of()),
-						(known, found) -> known.with(node, known.node.path().indexOf('/', prefix) < 0));
+				String key = ConfigZnodes.keyOf(node.path().substring(prefix));
+				PropertyNodes existing = properties.get(key);
+				if (existing == null) {
+					properties.put(key, new PropertyNodes(node, List.of()));
+				}
+				else {
+					boolean existingIsDirectChild = existing.node.path().indexOf('/', prefix) < 0;
+					properties.put(key, existing.with(node, existingIsDirectChild));
+				}
 			}
 			collect(snapshot, node.path(), prefix, properties);
 		}
@@ -57,8 +64,12 @@ record PropertyNodes(Node node, List<Node> twins) {
 	 */
 	private PropertyNodes with(Node other, boolean staysFirst) {
 		List<Node> more = new ArrayList<>(this.twins);
-		more.add(staysFirst ? other : this.node);
-		return new PropertyNodes(staysFirst ? this.node : other, more);
+		if (staysFirst) {
+			more.add(other);
+			return new PropertyNodes(this.node, more);
+		}
+		more.add(this.node);
+		return new PropertyNodes(other, more);
 	}
 
 	static boolean hasData(Node node) {

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version in the history of a property: either a value or a deletion.
  */
-@Schema(name = "PropertyVersion", description = "A value, or its deletion, with who and when.")
+@Schema(name = "PropertyVersion", description = "A value, or its deletion, with its author and time.")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 record PropertyVersion(
-		@Schema(description = "Names it: the transaction that wrote it", example = "4294967320") String version,
+		@Schema(description = "The id of the transaction that wrote this version",
+				example = "4294967320") String version,
 		@Schema(description = "The value, null for a deletion", example = "2.75") @Nullable String value,
-		@Schema(description = "Who wrote it, null for another program than Roster",
-				example = "ann") @Nullable String by,
+		@Schema(description = "The author, null for a program other than Roster", example = "ann") @Nullable String by,
 		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
 		@Schema(description = "When, by the ensemble's clock") Instant at,
-		@Schema(description = "Whether it stands there now") boolean current) {
+		@Schema(description = "Whether this is the current version") boolean current) {
 }

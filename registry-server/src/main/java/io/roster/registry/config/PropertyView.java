@@ -11,13 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The current value of a property, with its author and its usage by running instances.
  */
-@Schema(name = "Property", description = "A value, and who has written it when.")
+@Schema(name = "Property", description = "A value, with its author and time.")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 record PropertyView(@Schema(description = "The value", example = "2.50") String value,
-		@Schema(description = "Names the version, for If-Match: the transaction that wrote it",
+		@Schema(description = "The version for If-Match: the id of the transaction that wrote the value",
 				example = "4294967311") String version,
-		@Schema(description = "Who wrote it, null for another program than Roster",
-				example = "ann") @Nullable String by,
+		@Schema(description = "The author, null for a program other than Roster", example = "ann") @Nullable String by,
 		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
 		@Schema(description = "When, by the ensemble's clock") Instant at,
 		@Schema(description = "Missing if no running instance refuses the value") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RefusalView refused,

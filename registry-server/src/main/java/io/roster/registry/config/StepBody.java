@@ -29,7 +29,7 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 		Set<PropertyKey> keys = new HashSet<>();
 		for (Item item : this.changes) {
 			String field = "changes[" + edits.size() + "]";
-			if (item == null || item.key() == null || (item.value() == null) != Boolean.TRUE.equals(item.delete())) {
+			if (item == null || item.key() == null || !hasEitherValueOrDelete(item)) {
 				throw new InvalidRequestException(field, field + " needs a key, and either a value or delete: true.");
 			}
 			PropertyKey key = PropertyKey.valid(PropertyKey.withProfile(application, item.profile()), item.key());
@@ -39,6 +39,14 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 			edits.add(new Edit(key, item.value(), Precondition.ofVersion(field + ".version", item.version())));
 		}
 		return edits;
+	}
+
+	/** Returns whether the change has a value or asks for a deletion, but not both. */
+	private static boolean hasEitherValueOrDelete(Item item) {
+		if (Boolean.TRUE.equals(item.delete())) {
+			return item.value() == null;
+		}
+		return item.value() != null;
 	}
 
 	/**

@@ -89,8 +89,15 @@ final class Transaction {
 		String context = this.tree.pathOf(key.application());
 		PropertyNodes before = this.stored.computeIfAbsent(context, (path) -> PropertyNodes.below(this.snapshot, path))
 			.get(key.key());
-		require(edit, (before != null) ? before.version() : null);
-		String path = (before != null) ? before.node().path() : context + "/" + key.znodeName();
+		String currentVersion = (before != null) ? before.version() : null;
+		require(edit, currentVersion);
+		String path;
+		if (before != null) {
+			path = before.node().path();
+		}
+		else {
+			path = context + "/" + key.znodeName();
+		}
 		if (edit.value() != null) {
 			this.values.write(path, edit.value());
 		}
@@ -111,8 +118,10 @@ final class Transaction {
 	 */
 	private static void require(Edit edit, @Nullable String version) {
 		if (!edit.condition().holds(version)) {
-			throw Problem.CONFIG_CHANGED.exception(
-					edit.key() + ((version != null) ? " has version " + version + " by now." : " is not there."));
+			if (version == null) {
+				throw Problem.CONFIG_CHANGED.exception(edit.key() + " is not there.");
+			}
+			throw Problem.CONFIG_CHANGED.exception(edit.key() + " has version " + version + " by now.");
 		}
 		if (edit.value() == null && version == null) {
 			throw Problem.NO_SUCH_PROPERTY.exception(edit.key() + " is not there.");
@@ -134,8 +143,9 @@ final class Transaction {
 			this.records.add(new ConfigRecord(null, null, before.value(), before.version(), before.written())
 				.creation(key, this.znodes));
 		}
-		this.records.add(this.changes.toOperation(Change.ofProperty(path, key.application(), key.key(),
-				(before != null) ? before.value() : null, edit.value(), this.author)));
+		String previousValue = (before != null) ? before.value() : null;
+		Change change = Change.ofProperty(path, key.application(), key.key(), previousValue, edit.value(), this.author);
+		this.records.add(this.changes.toOperation(change));
 		this.records.add(new ConfigRecord(this.author.by(), this.author.reason(), edit.value(), null, null)
 			.creation(key, this.znodes));
 	}

@@ -19,7 +19,7 @@ record ValueBody(
 	 */
 	String required() {
 		if (this.value == null) {
-			throw new InvalidRequestException("value", "value is missing; DELETE takes a property away.");
+			throw new InvalidRequestException("value", "value is missing; use DELETE to remove a property.");
 		}
 		return this.value;
 	}

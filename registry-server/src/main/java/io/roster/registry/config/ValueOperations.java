@@ -115,9 +115,11 @@ final class ValueOperations {
 					"The znode %s has children, so applications would not see an empty value.".formatted(path));
 		}
 		byte[] data = value.getBytes(StandardCharsets.UTF_8);
-		return this.snapshot.node(path)
-			.map((node) -> Op.setData(path, data, PropertyNodes.stat(node).getVersion()))
-			.orElseGet(() -> this.znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT));
+		Node existing = this.snapshot.node(path).orElse(null);
+		if (existing != null) {
+			return Op.setData(path, data, PropertyNodes.stat(existing).getVersion());
+		}
+		return this.znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 	}
 
 	private static List<Node> without(Set<String> deleted, Collection<Node> nodes) {

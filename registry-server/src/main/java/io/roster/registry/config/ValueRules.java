@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.roster.http.problem.InvalidRequestException;
@@ -63,8 +63,9 @@ class ValueRules {
 		Map<String, Map<String, String>> known = new HashMap<>();
 		for (Edit edit : edits) {
 			if (edit.value() != null) {
-				require(edit.key(), edit.value(),
-						known.computeIfAbsent(edit.key().application(), (application) -> known(application, edits)));
+				Map<String, String> visibleValues = known.computeIfAbsent(edit.key().application(),
+						(application) -> known(application, edits));
+				require(edit.key(), edit.value(), visibleValues);
 			}
 		}
 	}
@@ -125,9 +126,19 @@ class ValueRules {
 	 * without a line break, never count as a file.
 	 */
 	private static boolean isFile(String value) {
-		List<String> lines = value.lines().toList();
-		return value.indexOf('\n') >= 0 && lines.stream().anyMatch((line) -> ENTRY.matcher(line).matches())
-				&& lines.stream().allMatch((line) -> ENTRY.matcher(line).matches() || BETWEEN.matcher(line).matches());
+		if (value.indexOf('\n') < 0) {
+			return false;
+		}
+		boolean hasEntry = false;
+		for (String line : value.lines().toList()) {
+			if (ENTRY.matcher(line).matches()) {
+				hasEntry = true;
+			}
+			else if (!BETWEEN.matcher(line).matches()) {
+				return false;
+			}
+		}
+		return hasEntry;
 	}
 
 	/**
@@ -139,9 +150,17 @@ class ValueRules {
 		for (String context : List.of("application", application.split(",", 2)[0], application)) {
 			Map<String, String> values = new HashMap<>();
 			this.tree.nodes(context).forEach((name, nodes) -> values.put(name, nodes.value()));
-			edits.stream()
-				.filter((edit) -> edit.key().application().equals(context))
-				.forEach((edit) -> values.compute(edit.key().key(), (name, before) -> edit.value()));
+			for (Edit edit : edits) {
+				if (!edit.key().application().equals(context)) {
+					continue;
+				}
+				if (edit.value() != null) {
+					values.put(edit.key().key(), edit.value());
+				}
+				else {
+					values.remove(edit.key().key());
+				}
+			}
 			known.putAll(values);
 		}
 		return known;
@@ -155,11 +174,13 @@ class ValueRules {
 		Set<String> seen = new HashSet<>();
 		Deque<String> texts = new ArrayDeque<>(List.of(value));
 		while (!texts.isEmpty() && !seen.contains(key)) {
-			PLACEHOLDER.matcher(texts.remove())
-				.results()
-				.map((MatchResult placeholder) -> placeholder.group(1))
-				.filter(seen::add)
-				.forEach((name) -> texts.add(known.getOrDefault(name, "")));
+			Matcher placeholders = PLACEHOLDER.matcher(texts.remove());
+			while (placeholders.find()) {
+				String name = placeholders.group(1);
+				if (seen.add(name)) {
+					texts.add(known.getOrDefault(name, ""));
+				}
+			}
 		}
 		return seen.contains(key);
 	}

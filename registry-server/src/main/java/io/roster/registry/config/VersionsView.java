@@ -9,6 +9,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
  */
 @Schema(name = "PropertyVersions", description = "The versions of a value that are kept, the latest first.")
 record VersionsView(@Schema(example = "bikesvc") String application, @Schema(example = "ride.price") String key,
-		@Schema(description = "Whether it may be behind, because the ensemble is away") boolean stale,
+		@Schema(description = "Whether the data may be out of date, because ZooKeeper is unreachable") boolean stale,
 		List<PropertyVersion> versions) {
 }

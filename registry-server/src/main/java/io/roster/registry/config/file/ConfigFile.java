@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
@@ -73,12 +73,14 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 */
 	void append(String text, @Nullable FileFormat format, String fileProfile) {
 		if (text.indexOf('\0') >= 0) {
-			throw invalid("The file is no text, or has an unknown encoding. Save it as UTF-8.");
+			throw invalid("The file is not text, or has an unknown encoding. Save it as UTF-8.");
 		}
 		// Concatenated files can have a byte order mark in the middle.
 		String plain = text.replaceAll("(?m)^\ufeff", "");
-		load(plain, (format != null) ? format : FileFormat.of(plain))
-			.forEach((document) -> add(values(document), fileProfile));
+		FileFormat actualFormat = (format != null) ? format : FileFormat.of(plain);
+		for (PropertySource<?> document : load(plain, actualFormat)) {
+			add(values(document), fileProfile);
+		}
 	}
 
 	/**
@@ -116,23 +118,49 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 */
 	public Predicate<String> replacedBy(Collection<String> keys) {
 		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toCollection(HashSet::new));
-		Map<String, Set<String>> indexes = new HashMap<>();
-		settings.forEach((name) -> INDEX.matcher(name)
-			.results()
-			.forEach((index) -> indexes.computeIfAbsent(name.substring(0, index.start()), (list) -> new HashSet<>())
-				.add(index.group())));
-		indexes.forEach((list, found) -> {
-			if (IntStream.range(0, found.size()).allMatch((i) -> found.contains("[" + i + "]"))) {
-				settings.add(list);
+		settings.addAll(findListNames(settings));
+		return (key) -> isOverridden(setting(key), settings);
+	}
+
+	/**
+	 * Returns the prefixes of the given names that denote lists, because their indexes
+	 * count up from 0 without gaps.
+	 */
+	private static Set<String> findListNames(Set<String> names) {
+		Map<String, Set<String>> indexesByPrefix = new HashMap<>();
+		for (String name : names) {
+			Matcher index = INDEX.matcher(name);
+			while (index.find()) {
+				String prefix = name.substring(0, index.start());
+				indexesByPrefix.computeIfAbsent(prefix, (key) -> new HashSet<>()).add(index.group());
+			}
+		}
+		Set<String> listNames = new HashSet<>();
+		indexesByPrefix.forEach((prefix, indexes) -> {
+			boolean isConsecutive = IntStream.range(0, indexes.size()).allMatch((i) -> indexes.contains("[" + i + "]"));
+			if (isConsecutive) {
+				listNames.add(prefix);
 			}
 		});
-		return (key) -> {
-			String name = setting(key);
-			return settings.contains(name) || INDEX.matcher(name)
-				.results()
-				.map((index) -> name.substring(0, index.start()))
-				.anyMatch((list) -> settings.contains(list) && !this.maps.contains(list));
-		};
+		return listNames;
+	}
+
+	/**
+	 * Returns whether the overriding names include the normalized name itself, or a list
+	 * that contains the property.
+	 */
+	private boolean isOverridden(String name, Set<String> overridingNames) {
+		if (overridingNames.contains(name)) {
+			return true;
+		}
+		Matcher index = INDEX.matcher(name);
+		while (index.find()) {
+			String list = name.substring(0, index.start());
+			if (overridingNames.contains(list) && !this.maps.contains(list)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**
@@ -172,7 +200,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
 			Object value = document.getProperty(key);
 			if (!(value instanceof CharSequence || value instanceof Number || value instanceof Boolean)) {
-				throw invalid("The value of '%s' is no text. Write it in quotes, without a tag.".formatted(key));
+				throw invalid("The value of '%s' is not text. Write it in quotes, without a tag.".formatted(key));
 			}
 			values.put(key, value.toString());
 		}
@@ -193,7 +221,8 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 				values.keySet().removeIf(replaced);
 			}
 		});
-		for (String profile : active.isEmpty() ? List.of(NO_PROFILE) : active) {
+		List<String> targetProfiles = active.isEmpty() ? List.of(NO_PROFILE) : active;
+		for (String profile : targetProfiles) {
 			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
 		}
 	}
@@ -241,10 +270,13 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		for (String key : List.copyOf(document.keySet())) {
 			String setting = setting(INDEX.split(key, 2)[0]);
 			if (setting.equals(ON_PROFILE)) {
-				Stream.of(String.valueOf(document.remove(key)).split("[,|]", -1))
-					.map(String::strip)
-					.filter((profile) -> !profile.isEmpty())
-					.forEach((profile) -> profiles.add(requireName(profile)));
+				String expression = String.valueOf(document.remove(key));
+				for (String part : expression.split("[,|]", -1)) {
+					String profile = part.strip();
+					if (!profile.isEmpty()) {
+						profiles.add(requireName(profile));
+					}
+				}
 			}
 			else if (setting.startsWith(ACTIVATE) || setting.equals("spring.profiles")) {
 				throw invalid("Roster cannot store the condition '%s'. Use spring.config.activate.on-profile."

@@ -53,11 +53,13 @@ public enum FileFormat {
 	 * comment. Defaults to YAML.
 	 */
 	static FileFormat of(String text) {
-		return text.lines()
+		String firstLine = text.lines()
 			.map(String::strip)
 			.filter((line) -> !line.isEmpty() && !line.startsWith("#"))
-			.limit(1)
-			.anyMatch((line) -> ASSIGNMENT.matcher(line).lookingAt()) ? PROPERTIES : YAML;
+			.findFirst()
+			.orElse("");
+		boolean hasPropertiesSyntax = ASSIGNMENT.matcher(firstLine).lookingAt();
+		return hasPropertiesSyntax ? PROPERTIES : YAML;
 	}
 
 	/**
@@ -124,12 +126,20 @@ public enum FileFormat {
 	 * scalar, or a name that would be too long.
 	 */
 	private static String below(String name, Node key) {
-		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)
-				|| name.length() + scalar.getValue().length() > LONGEST_NAME) {
+		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)) {
 			return name;
 		}
-		String element = key.getTag().equals(Tag.STR) ? scalar.getValue() : "[" + scalar.getValue() + "]";
-		return name + ((name.isEmpty() || element.startsWith("[")) ? "" : ".") + element;
+		String element = scalar.getValue();
+		if (name.length() + element.length() > LONGEST_NAME) {
+			return name;
+		}
+		if (!key.getTag().equals(Tag.STR)) {
+			element = "[" + element + "]";
+		}
+		if (name.isEmpty() || element.startsWith("[")) {
+			return name + element;
+		}
+		return name + "." + element;
 	}
 
 }

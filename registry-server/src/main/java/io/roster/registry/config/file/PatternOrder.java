@@ -38,7 +38,8 @@ final class PatternOrder {
 	private static String mapOf(String key) {
 		String head = key.substring(0, key.indexOf('*'));
 		boolean isInBrackets = head.lastIndexOf('[') > head.lastIndexOf(']');
-		return head.substring(0, Math.max(0, head.lastIndexOf(isInBrackets ? '[' : '.')));
+		char separator = isInBrackets ? '[' : '.';
+		return head.substring(0, Math.max(0, head.lastIndexOf(separator)));
 	}
 
 	/**

@@ -135,8 +135,11 @@ public final class RepositoryFiles {
 				boolean isInSharedProfileFile = sharedProfileFiles.valuesOf(profile).containsKey(key);
 				boolean isOwn = ownWinsInRoster || isInOwnBase.test(key);
 				boolean ownWinsInConfigServer = isInSharedProfileFile ? isInOwnProfileFile.test(key) : isOwn;
-				String ownValue = values.valuesOf(ownWinsInRoster ? profile : ConfigFile.NO_PROFILE).get(key);
-				if (ownWinsInRoster != ownWinsInConfigServer && !value.equals(ownValue)) {
+				String ownProfile = ownWinsInRoster ? profile : ConfigFile.NO_PROFILE;
+				String ownValue = values.valuesOf(ownProfile).get(key);
+				boolean ownWinsOnlyInRoster = ownWinsInRoster && !ownWinsInConfigServer;
+				boolean ownWinsOnlyInConfigServer = ownWinsInConfigServer && !ownWinsInRoster;
+				if ((ownWinsOnlyInRoster || ownWinsOnlyInConfigServer) && !value.equals(ownValue)) {
 					warnings.add(priorityWarning(key, profile, ownWinsInRoster));
 				}
 			});

@@ -66,17 +66,24 @@ public final class ContextUsage {
 	 * @return the summary, or {@code null} if no instance refuses the value
 	 */
 	public @Nullable RefusalView refusal(String key, long version) {
-		List<Mention> refusals = mentions(key).stream()
-			.filter((each) -> each.isRefusal() && (!each.isOfImporter() || each.report().revision() >= version))
-			.toList();
+		List<Mention> refusals = new ArrayList<>();
+		for (Mention mention : mentions(key)) {
+			boolean isOutdated = mention.isOfImporter() && mention.report().revision() < version;
+			if (mention.isRefusal() && !isOutdated) {
+				refusals.add(mention);
+			}
+		}
+		if (refusals.isEmpty()) {
+			return null;
+		}
 		List<String> reasons = refusals.stream()
 			.map((each) -> each.entry().reason())
 			.filter(Objects::nonNull)
 			.distinct()
 			.limit(EXAMPLES)
 			.toList();
-		return refusals.isEmpty() ? null
-				: new RefusalView(refusals.size(), (instances() >= refusals.size()) ? instances() : null, reasons);
+		Integer total = (instances() >= refusals.size()) ? instances() : null;
+		return new RefusalView(refusals.size(), total, reasons);
 	}
 
 	/**
@@ -92,13 +99,18 @@ public final class ContextUsage {
 		for (Mention mention : mentions(key)) {
 			Report report = mention.report();
 			boolean hasRead = report.revision() >= version;
-			earlierVersions += (report.application() == null) ? 1 : 0;
-			if (hasRead || !mention.isOfImporter()) {
-				tally.add(hasRead ? mention.entry().state() : UseState.PENDING, 1,
-						Stream.of(new Example(report.instance(), hasRead ? mention.entry().reason() : null)));
+			if (report.application() == null) {
+				earlierVersions++;
 			}
-			if (hasRead && mention.isOfImporter()) {
-				counted.add(report);
+			if (hasRead) {
+				tally.add(mention.entry().state(), 1,
+						Stream.of(new Example(report.instance(), mention.entry().reason())));
+				if (mention.isOfImporter()) {
+					counted.add(report);
+				}
+			}
+			else if (!mention.isOfImporter()) {
+				tally.add(UseState.PENDING, 1, Stream.of(example(report)));
 			}
 		}
 		int complete = (int) counted.stream().filter(Report::complete).count();
@@ -106,8 +118,9 @@ public final class ContextUsage {
 		addOthers(tally, this.reports.incomplete(), version, counted, counted.size() - complete, UseState.UNKNOWN);
 		// An instance with an earlier starter is also among the silent instances. It
 		// cannot be identified there, so no examples are given in that case.
-		tally.add(UseState.UNKNOWN, this.silent.count() - earlierVersions, (earlierVersions > 0) ? Stream.empty()
-				: this.silent.names().stream().map((name) -> new Example(name, null)));
+		List<String> silentNames = (earlierVersions > 0) ? List.of() : this.silent.names();
+		tally.add(UseState.UNKNOWN, this.silent.count() - earlierVersions,
+				silentNames.stream().map((name) -> new Example(name, null)));
 		if (this.isForAll) {
 			tally.ignoreUnreadIfAnyReads();
 		}
@@ -124,8 +137,9 @@ public final class ContextUsage {
 		if (elements == null) {
 			return List.of();
 		}
+		String noun = (elements == 1) ? "element" : "elements";
 		return List.of("The stored list %s hides %d %s of the application's own list. Spring does not merge lists."
-			.formatted(list, elements, (elements == 1) ? "element" : "elements"));
+			.formatted(list, elements, noun));
 	}
 
 	private List<Mention> mentions(String key) {
@@ -187,7 +201,7 @@ public final class ContextUsage {
 			if (count > 0) {
 				UsageView.Group before = this.groups.getOrDefault(state, new UsageView.Group(state, 0, List.of()));
 				List<Example> examples = new ArrayList<>(before.examples());
-				more.limit(EXAMPLES - examples.size()).forEach(examples::add);
+				examples.addAll(more.limit(EXAMPLES - examples.size()).toList());
 				this.groups.put(state, new UsageView.Group(state, before.count() + count, examples));
 			}
 		}

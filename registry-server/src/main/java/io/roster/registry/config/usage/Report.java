@@ -56,8 +56,11 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 	 * equal or worse state.
 	 */
 	private static void keepWorst(Map<List<String>, Entry> entries, Entry entry) {
-		entries.merge(List.of(entry.context(), entry.property()), entry,
-				(one, other) -> (one.state().compareTo(other.state()) <= 0) ? one : other);
+		List<String> key = List.of(entry.context(), entry.property());
+		Entry existing = entries.get(key);
+		if (existing == null || entry.state().compareTo(existing.state()) < 0) {
+			entries.put(key, entry);
+		}
 	}
 
 	private static UseState stateOf(Note note) {

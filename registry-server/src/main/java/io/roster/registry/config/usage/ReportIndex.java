@@ -31,7 +31,10 @@ final class ReportIndex {
 	 */
 	ReportIndex(String root, Collection<Report> reports) {
 		this.prefix = root + "/";
-		reports.stream().sorted(Comparator.comparingLong(Report::revision)).forEach(this::add);
+		List<Report> byRevision = reports.stream().sorted(Comparator.comparingLong(Report::revision)).toList();
+		for (Report report : byRevision) {
+			add(report);
+		}
 	}
 
 	/**
@@ -44,7 +47,12 @@ final class ReportIndex {
 		}
 		for (String path : report.contexts()) {
 			ContextReports context = at(path);
-			(report.complete() ? context.complete() : context.incomplete()).add(report);
+			if (report.complete()) {
+				context.complete().add(report);
+			}
+			else {
+				context.incomplete().add(report);
+			}
 		}
 		for (HiddenList hidden : report.hiddenLists()) {
 			at(hidden.context()).hiddenElements().merge(hidden.list(), hidden.elements(), Math::max);

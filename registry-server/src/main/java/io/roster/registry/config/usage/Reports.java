@@ -129,15 +129,29 @@ public class Reports {
 	 */
 	private void update(ReportData data) {
 		Report now = Report.of(data);
-		Report before = (now != null) ? this.parsed.put(data.path(), now) : this.parsed.remove(data.path());
-		if (!Objects.equals(before, now)) {
-			this.index = null;
-			boolean refuses = now != null
-					&& now.entries().stream().anyMatch((each) -> each.state() == UseState.REFUSED);
-			this.refusing.compute(data.path(), (path, old) -> refuses ? now : null);
-			this.changed.addAll(
-					new ReportIndex(this.root, Stream.of(before, now).filter(Objects::nonNull).toList()).contexts());
+		Report before;
+		if (now != null) {
+			before = this.parsed.put(data.path(), now);
 		}
+		else {
+			before = this.parsed.remove(data.path());
+		}
+		if (Objects.equals(before, now)) {
+			return;
+		}
+		this.index = null;
+		if (now != null && hasRefusal(now)) {
+			this.refusing.put(data.path(), now);
+		}
+		else {
+			this.refusing.remove(data.path());
+		}
+		List<Report> affected = Stream.of(before, now).filter(Objects::nonNull).toList();
+		this.changed.addAll(new ReportIndex(this.root, affected).contexts());
+	}
+
+	private static boolean hasRefusal(Report report) {
+		return report.entries().stream().anyMatch((entry) -> entry.state() == UseState.REFUSED);
 	}
 
 	@PreDestroy

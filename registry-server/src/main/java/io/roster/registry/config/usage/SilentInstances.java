@@ -33,7 +33,9 @@ record SilentInstances(int count, List<String> names) {
 			count += Math.max(0, silent);
 			if (silent > 0 && names.size() < ContextUsage.EXAMPLES) {
 				List<String> others = withoutReport(registered, reports.ofApplication(service));
-				names.addAll((others.size() == silent) ? others : List.of());
+				if (others.size() == silent) {
+					names.addAll(others);
+				}
 			}
 		}
 		return new SilentInstances(count, names);
@@ -46,11 +48,15 @@ record SilentInstances(int count, List<String> names) {
 	private static List<String> withoutReport(List<Instance> registered, List<Report> reports) {
 		Set<String> reporting = new HashSet<>();
 		reports.forEach((report) -> reporting.add(String.valueOf(report.instance())));
-		return registered.stream()
-			.map((instance) -> (instance.address() != null) ? instance.address() + ":" + instance.port()
-					: instance.id())
-			.filter((name) -> !reporting.contains(name))
-			.toList();
+		return registered.stream().map(SilentInstances::nameOf).filter((name) -> !reporting.contains(name)).toList();
+	}
+
+	/** Returns {@code address:port}, or the id if the instance has no address. */
+	private static String nameOf(Instance instance) {
+		if (instance.address() == null) {
+			return instance.id();
+		}
+		return instance.address() + ":" + instance.port();
 	}
 
 }

@@ -1,9 +1,9 @@
 package io.roster.registry.config.usage;
 
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,10 +49,13 @@ public class Usage {
 		boolean isForAll = application.equals(ALL);
 		Set<String> services = isForAll ? services() : new TreeSet<>(Set.of(application));
 		// spring.cloud.zookeeper.config.name may differ from the name of the service.
-		Stream.concat(about.complete().stream(), about.incomplete().stream())
-			.map(Report::application)
-			.filter(Objects::nonNull)
-			.forEach(services::add);
+		List<Report> importers = new ArrayList<>(about.complete());
+		importers.addAll(about.incomplete());
+		for (Report report : importers) {
+			if (report.application() != null) {
+				services.add(report.application());
+			}
+		}
 		return new ContextUsage(about, SilentInstances.of(services, this.directory, index), isForAll);
 	}
 

@@ -39,7 +39,7 @@ class ConfigFileTests {
 			a:~\tb: 1                                          ; line 2
 			a: 1~---~only text                                 ; line 3
 			a: &a [*a]                                         ; refers to itself
-			a: !!binary AAAA                                   ; no text
+			a: !!binary AAAA                                   ; not text
 			a: !!java.io.File x                                ; line 1
 			a=\\u12                                            ; Malformed
 			spring.config.activate.on-profile: '!prod'         ; !prod
