@@ -67,7 +67,7 @@ class ConnectionController extends GracefulLifecycle {
 		// Count connections separately from waiting calls, because many clients share an
 		// API key.
 		OpenRequestLimit limit = openRequests.part(SHARE);
-		this.factory = (request) -> new CallConnection(calls, reports, locks, writers, json,
+		this.factory = (request) -> new CallConnection(calls, reports, locks, new ReplySender(writers, json), json,
 				Caller.of(request).orElseThrow(), request.getRemoteAddr(), limit, this.open, unanswered);
 		Gauge.builder("roster.locks.connections", this.open, Set::size)
 			.description("Open connections of lock clients")
