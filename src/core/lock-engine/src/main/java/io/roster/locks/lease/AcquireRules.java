@@ -18,28 +18,37 @@ import io.roster.locks.queue.QueueViews;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the {@link LeaseProtocol} for those who take locks, in their order there.
+ * The rules of the {@link LeaseProtocol} for acquire requests, in the order in which the
+ * protocol tries them. Each rule returns the next step, or {@code null} if the rule does
+ * not apply.
  */
 final class AcquireRules {
 
-	/** When nodes may have expired elsewhere: the clocks of two machines differ. */
+	/**
+	 * The fraction of the TTL after which another replica may have expired the nodes.
+	 * Less than 1, because the clocks of two machines differ.
+	 */
 	private static final double PERHAPS_EXPIRED = 0.9;
 
 	/**
-	 * The part of the TTL after which this replica renews the lease of a waiting call.
+	 * The fraction of the TTL after which this replica renews the lease of a waiting
+	 * call.
 	 */
 	private static final double RENEW_FRACTION = 1.0 / 3;
 
 	/**
-	 * How long a request that does not want to wait may wait for the deletes after other
-	 * refusals, in nanoseconds.
+	 * The maximum time, in nanoseconds, that a request without a wait is delayed until
+	 * the nodes of other refused requests have been deleted.
 	 */
 	static final long MOST_FOR_DELETES = 1_000_000_000;
 
 	private AcquireRules() {
 	}
 
-	/** A lease keeps its mode. */
+	/**
+	 * Refuses an acquire whose mode differs from that of the existing lease, because a
+	 * lease cannot change its mode.
+	 */
 	static @Nullable Step refuseOtherMode(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
 			if (request.request().mode() != leaseNodes.data().mode()) {
@@ -50,8 +59,9 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Answers a refused request when it has no nodes to delete any more. If nodes stay
-	 * that another call of the client has written to, the client still waits in them.
+	 * Answers a refused request once it has no more nodes to delete. If nodes remain
+	 * because another call of the client has written to them, the client is still queued,
+	 * and the answer may report the lease as waiting instead.
 	 */
 	static @Nullable Step answerRefused(RuleInput input) {
 		TrackedLease lease = input.lease();
@@ -74,14 +84,19 @@ final class AcquireRules {
 		return null;
 	}
 
+	/**
+	 * Returns the answer that the lease is still waiting. The remaining TTL counts from
+	 * when this replica sent its last write.
+	 */
 	private static Step stillWaiting(PendingRequest.Acquire request, RuleInput input, LeaseNodes nodes) {
 		return new Step.Answer<>(request,
 				new AcquireResult.Waiting(input.waiting(nodes, input.lease().lastOwnWrite.sentAt())));
 	}
 
 	/**
-	 * A refused request deletes only nodes that no other call has written to. The client
-	 * may have made a later call, here or at another replica, and hold the lock.
+	 * Deletes the nodes of a refused request, provided that no other call has written to
+	 * them. The client may have made a later call, at this replica or another, and may
+	 * now hold the lock.
 	 */
 	static @Nullable Step deleteRefused(RuleInput input, LeaseNodes leaseNodes) {
 		PendingRequest.Acquire request = input.lease().refused();
@@ -90,9 +105,10 @@ final class AcquireRules {
 	}
 
 	/**
-	 * A request needs the kinds of its locks, unless a token shows that the lease was
-	 * granted. Then it needs the number of permits, if the lease would wait with one
-	 * permit.
+	 * Reads the znodes of those locks whose configuration is outdated and needed by a
+	 * request. A request needs the kinds of its locks, unless its token proves that the
+	 * lease was granted. In that case it only needs the number of permits, and only if
+	 * the lease would be waiting with a single permit.
 	 */
 	static @Nullable Step readLocks(RuleInput input) {
 		TrackedLease lease = input.lease();
@@ -111,9 +127,9 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Somebody has released or removed the nodes on purpose, if they cannot have expired:
-	 * they are never created again. If an older call of the client has made nodes later,
-	 * they are no place for this request.
+	 * Answers an acquire as gone if its nodes disappeared before they could have expired.
+	 * Such nodes were released or removed on purpose, and are never created again. The
+	 * request does not adopt nodes that an older call of the client has created since.
 	 */
 	static @Nullable Step answerRemoved(RuleInput input) {
 		LeaseNodes leaseNodes = input.leaseNodes();
@@ -128,8 +144,10 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Creates nodes in all locks, for one request and its like. What breaks a limit, or
-	 * asks for a mode that a lock does not have, is refused before anything is written.
+	 * Creates a node in each lock for the first open acquire and all equivalent ones, if
+	 * the lease has no nodes. A request is refused before anything is written if it
+	 * exceeds a limit, asks for a mode that a lock does not support, or requires a free
+	 * lock and finds it taken.
 	 */
 	static @Nullable Step create(RuleInput input) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
@@ -162,12 +180,19 @@ final class AcquireRules {
 		return new Step.Create(like, data, prefixes);
 	}
 
+	/**
+	 * Returns whether two requests have the same principal, principal type, locks and
+	 * mode, so that they can share nodes.
+	 */
 	private static boolean isLike(PendingRequest.Acquire one, PendingRequest.Acquire other) {
 		return Objects.equals(one.principal, other.principal) && Objects.equals(one.principalType, other.principalType)
 				&& one.locks().equals(other.locks()) && one.request().mode() == other.request().mode();
 	}
 
-	/** A revoked lease is not granted any more. */
+	/**
+	 * Answers an acquire of a revoked lease with the reason for the revocation. A revoked
+	 * lease is never granted again.
+	 */
 	static @Nullable Step answerRevoked(RuleInput input, LeaseNodes leaseNodes) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
 		String reason = acquires.isEmpty() ? null : leaseNodes.data().revoked();
@@ -175,28 +200,30 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Nobody holds a lock, or is told who does, before this replica knows the names of
-	 * all nodes in the queue.
+	 * Lists the nodes of a queue that may contain hidden nodes, if an acquire is open.
+	 * This replica neither grants a lock nor reports its holders until it knows the names
+	 * of all nodes in the queue.
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		return input.openAcquires().isEmpty() ? null : input.listNames(leaseNodes);
 	}
 
 	/**
-	 * If the nodes hold their locks, answers the request: the lease is held. Before this,
-	 * {@code create} or {@code renew} has written to the nodes for the request. Usually
-	 * that was the last write, and not long ago. If the version of the first node is not
-	 * known, this rule reads the node. In two cases it renews the lease once more before
-	 * the answer:
+	 * Answers the first open acquire as held if the nodes hold their locks.
+	 * <p>
+	 * At this point, {@code create} or {@code renew} has already written to the nodes for
+	 * the request. Usually that write is recent and was the last one. If the version of
+	 * the first node is unknown, this rule reads the node. In two cases it renews the
+	 * lease once more before answering:
 	 * <ul>
-	 * <li>Another replica was the last to write. That replica may have refused the same
-	 * lease, and be about to delete the node at the version that it has written.
-	 * <li>The last write is a third of the TTL ago or more, for example because this
-	 * replica was suspended or disconnected. The client might get a lease that is about
-	 * to expire.
+	 * <li>Another replica wrote last. That replica may have refused the same lease, and
+	 * may be about to delete the node at the version that it wrote.
+	 * <li>At least a third of the TTL has passed since the last write, for example
+	 * because this replica was suspended or disconnected. The client might receive a
+	 * lease that is about to expire.
 	 * </ul>
-	 * A replica that lags grants late, never wrongly: once its queues show a node,
-	 * nothing new can come in front of that node.
+	 * A lagging replica grants late, but never wrongly: once its queues contain a node,
+	 * no new node can appear in front of that node.
 	 */
 	static @Nullable Step grant(RuleInput input, LeaseNodes leaseNodes) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
@@ -209,16 +236,19 @@ final class AcquireRules {
 			return RenewalRules.stepToRenew(input, leaseNodes);
 		}
 		PendingRequest.Acquire request = acquires.get(0);
-		// The client counts the TTL from when it sent this call. If it has waited for
-		// longer, expiresInMs is 0: then it must renew the lease before it uses the lock.
+		// The client counts the TTL from when it sent this call. After a longer wait,
+		// expiresInMs is 0, and the client must renew the lease before using the lock.
 		return new Step.Answer<>(request, new AcquireResult.Held(input.held(leaseNodes, request.arrival())));
 	}
 
 	/**
-	 * A request that does not wait gets the holders of the locks. If only refused
-	 * requests stand in front, the request waits for a moment until their nodes are
-	 * deleted. If an earlier call has nodes in the queues, the request is not refused: it
-	 * may not delete them, and {@code endWait} answers that the lease still waits.
+	 * Refuses a blocked request that does not want to wait, and reports the holders of
+	 * the locks. Holders with outdated data are read first.
+	 * <p>
+	 * If only refused requests are in front, the request is delayed briefly until their
+	 * nodes have been deleted. If the lease's nodes belong to an earlier call, the
+	 * request is not refused, because it must not delete them. Instead, {@code endWait}
+	 * answers that the lease is still waiting.
 	 */
 	static @Nullable Step refuseToWait(RuleInput input, LeaseNodes leaseNodes) {
 		PendingRequest.Acquire request = null;
@@ -256,8 +286,9 @@ final class AcquireRules {
 	}
 
 	/**
-	 * The queue of a node without the refused holders. If the node could share the lock
-	 * with the holders, also without the refused waiters directly behind them.
+	 * Returns the queue of the given node without the holders whose requests were
+	 * refused. If the node could share the lock with the holders, the refused waiters
+	 * directly behind them are omitted as well.
 	 */
 	private static LockQueue withoutRefused(RuleInput input, QueueNode node) {
 		LockQueue queue = input.queue(node);
@@ -274,10 +305,13 @@ final class AcquireRules {
 	}
 
 	/**
-	 * An acquire begins to wait behind others. If it is to be refused in a deadlock, the
-	 * queues are searched for one then, and again after a resync if the connection was
-	 * lost meanwhile. This comes after the create: if two requests close a cycle
-	 * together, one of them sees it.
+	 * Starts the wait of a blocked acquire, or refuses the acquire if a deadlock has been
+	 * found.
+	 * <p>
+	 * If the request asks to be refused in a deadlock, the search runs when the wait
+	 * begins, and again after a resync if the connection was lost in the meantime. The
+	 * search follows the creation of the nodes, so that if two requests close a cycle
+	 * concurrently, one of them detects it.
 	 */
 	static @Nullable Step beginWait(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
@@ -293,8 +327,9 @@ final class AcquireRules {
 	}
 
 	/**
-	 * When the wait is over: writes once more, to keep the nodes for a TTL from now, and
-	 * then answers that the lease still waits.
+	 * Ends an acquire whose maximum wait has elapsed. First renews the lease, so that its
+	 * nodes are kept for another full TTL, and then answers that the lease is still
+	 * waiting.
 	 */
 	static @Nullable Step endWait(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
@@ -306,14 +341,20 @@ final class AcquireRules {
 		return null;
 	}
 
-	/** The nodes of a lease do not expire while its acquire waits at this replica. */
+	/**
+	 * Renews the lease after each third of its TTL while an acquire is waiting at this
+	 * replica, so that the nodes do not expire.
+	 */
 	static @Nullable Step keepWaiting(RuleInput input, LeaseNodes leaseNodes) {
 		return (!input.openAcquires().isEmpty()
 				&& input.hasElapsed(input.lease().lastOwnWrite.sentAt(), RENEW_FRACTION))
 						? RenewalRules.stepToRenew(input, leaseNodes) : null;
 	}
 
-	/** When {@code endWait} and {@code keepWaiting} may apply next. */
+	/**
+	 * Returns the earliest time at which {@code endWait} or {@code keepWaiting} may
+	 * apply, or {@code null} if no acquire is open.
+	 */
 	static @Nullable Long nextTime(RuleInput input) {
 		if (input.openAcquires().isEmpty()) {
 			return null;

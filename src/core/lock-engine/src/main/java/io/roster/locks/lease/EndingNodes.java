@@ -9,35 +9,46 @@ import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.QueueNode;
 
 /**
- * The nodes that this replica deletes because they have expired, or ends for an operator.
- * The audit trail must show who has ended a lease before it shows the next grant. Only
- * the reply says whether that was this replica, and the reply comes after the event of
- * the delete. So these nodes count in their queues until the reply. Other nodes leave
- * their queues at the event. A node that its client has released may stop counting before
- * the event: see {@link ReplicaState#handOver}. Confined to the serial executor.
+ * Tracks the nodes that this replica is deleting because they have expired, or is ending
+ * on an operator's request, and keeps them in their queues until the reply arrives.
+ * <p>
+ * The audit trail must show who ended a lease before it shows the next grant. Only the
+ * reply reveals whether this replica ended the lease, and the reply arrives after the
+ * delete event. All other nodes leave their queues when the event arrives. A node that
+ * its client has released may stop counting even earlier: see
+ * {@link ReplicaState#handOver}.
+ * <p>
+ * Confined to the serial executor.
  */
 final class EndingNodes {
 
 	private final ReplicaState state;
 
-	/** Those whose reply is on its way. */
+	/**
+	 * The nodes for which a reply is outstanding.
+	 */
 	private final Set<NodeKey> unanswered = new HashSet<>();
 
-	/** Those of them whose event has come. */
+	/**
+	 * The nodes whose delete event has arrived while the reply is still outstanding.
+	 */
 	private final Set<NodeKey> gone = new HashSet<>();
 
 	EndingNodes(ReplicaState state) {
 		this.state = state;
 	}
 
-	/** A step is about to be sent. */
+	/**
+	 * Starts tracking the nodes of a step that is about to be sent, if the step is an
+	 * expiry or an operator's request.
+	 */
 	void sending(Step.StoreStep step) {
 		endedBy(step).forEach((node) -> this.unanswered.add(node.key()));
 	}
 
 	/**
-	 * An event says that a node is gone.
-	 * @return whether the node stays in its queue until the reply comes
+	 * Records the delete event of the given node if a reply for the node is outstanding.
+	 * @return {@code true} if the node must stay in its queue until the reply arrives
 	 */
 	boolean holdsBack(QueueNode node) {
 		boolean isUnanswered = this.unanswered.contains(node.key());
@@ -47,7 +58,10 @@ final class EndingNodes {
 		return isUnanswered;
 	}
 
-	/** The znode of a lock is gone, and with it all grants to come. */
+	/**
+	 * Removes the retained nodes of a lock whose znode has been deleted. No grant can
+	 * follow in that queue, so there is no need to wait for the reply.
+	 */
 	void deletedLock(String lock) {
 		for (NodeKey key : List.copyOf(this.gone)) {
 			QueueNode node = this.state.queues().find(key);
@@ -59,9 +73,12 @@ final class EndingNodes {
 	}
 
 	/**
-	 * The reply to a step has come, and listeners were told. The nodes whose event has
-	 * come leave their queues, also if the step has failed because another replica was
-	 * first. If the reply is lost, they stay until the resync.
+	 * Stops tracking the nodes of a step. Must be called after the reply has arrived and
+	 * the listeners have been notified.
+	 * <p>
+	 * Nodes whose delete event has arrived are removed from their queues, even if the
+	 * step failed because another replica was faster. If the reply was lost, they remain
+	 * until the resync.
 	 */
 	void answered(Step.StoreStep step, boolean isLost) {
 		for (QueueNode node : endedBy(step)) {
@@ -72,6 +89,10 @@ final class EndingNodes {
 		}
 	}
 
+	/**
+	 * Returns the nodes that the step expires or ends for an operator, or an empty list
+	 * for any other step.
+	 */
 	private static List<QueueNode> endedBy(Step.StoreStep step) {
 		if (step instanceof Step.EndByOperator end) {
 			return end.nodes();

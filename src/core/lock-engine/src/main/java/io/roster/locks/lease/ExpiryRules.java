@@ -11,24 +11,28 @@ import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the {@link LeaseProtocol} for nodes that nobody keeps: a delete with the
- * exact version that this replica has seen unchanged for a full TTL on its own monotonic
- * clock. Every replica does it, unless an acquire of the lease waits there. Two of them
- * racing are harmless, and a renewal makes the delete fail. No wall clock is compared
- * with another.
+ * The rules of the {@link LeaseProtocol} for leases that are no longer renewed. Each rule
+ * returns the next step, or {@code null} if the rule does not apply.
  * <p>
- * The TTL starts at the receipt of the last event, and the version is read soon after it,
- * where it is not known from an own write: a lock that is given back sooner costs no
- * read. If the connection is lost, the TTL stands still from the last contact with the
- * ensemble on. After a resync the version is read again, and the TTL starts anew only if
- * the lease was renewed. Nodes that are no leases never expire: their session takes them
- * away, or their owner.
+ * A replica expires a node by deleting the exact version that it has seen unchanged for a
+ * full TTL on its own monotonic clock. Every replica does so, unless an acquire of the
+ * lease is waiting there. A race between two replicas is harmless, and a renewal makes
+ * the delete fail. Wall clocks are never compared.
+ * <p>
+ * The TTL starts when the last event is received. Unless this replica knows the version
+ * from its own write, it reads the version shortly afterwards, so a lock that is released
+ * sooner costs no read. If the connection is lost, the TTL is paused as of the last
+ * contact with the ensemble. After a resync the version is read again, and the TTL
+ * restarts only if the lease was renewed.
+ * <p>
+ * Nodes that are not leases never expire. They are deleted with their session, or by
+ * their owner.
  */
 final class ExpiryRules {
 
 	/**
-	 * How long after its last event a node is read. A lock that is released sooner costs
-	 * no read. The shortest TTL is a second by default.
+	 * The delay between the last event of a node and its read, in nanoseconds. A lock
+	 * that is released sooner costs no read. By default, the shortest TTL is one second.
 	 */
 	static final long READ_AFTER = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -36,9 +40,10 @@ final class ExpiryRules {
 	}
 
 	/**
-	 * Reads the nodes whose versions are not known, because this replica has never read
-	 * them, or somebody may have written to them since: {@code expire} needs the
-	 * versions. Also reads the znodes of their locks, if those are unknown or outdated.
+	 * Reads the nodes whose versions are unknown, once {@link #READ_AFTER} has passed for
+	 * any of them, because {@code expire} needs the versions. A version is unknown if
+	 * this replica has never read the node, or if the node may have been written since.
+	 * Also reads the znodes of their locks if those are unknown or outdated.
 	 */
 	static @Nullable Step readOutdated(RuleInput input) {
 		if (isPaused(input) || input.lease().id() == null) {
@@ -59,15 +64,20 @@ final class ExpiryRules {
 		return new Step.Read(outdated, input.outdatedLocks(locks), null);
 	}
 
+	/**
+	 * Returns whether expiry is suspended because the ensemble has recently refused a
+	 * step of the lease.
+	 */
 	private static boolean isPaused(RuleInput input) {
 		long until = input.lease().pausedUntil;
 		return until != TrackedLease.NEVER && !input.conditions().isPast(until);
 	}
 
 	/**
-	 * Nodes that one transaction made end together: the delete asks for the version of
-	 * the first. If any is missing, the others end one TTL after this was found, and
-	 * after a sync, because the event of the missing node may be late.
+	 * Deletes nodes whose TTL has elapsed. Nodes that were created in one transaction are
+	 * deleted together, on the condition that the version of the first node is unchanged.
+	 * If one of them is missing, the others are deleted one TTL after this was detected,
+	 * and only after a sync, because the event of the missing node may be late.
 	 */
 	static @Nullable Step expire(RuleInput input) {
 		for (LeaseNodes nodes : isPaused(input) ? List.<LeaseNodes>of() : input.nodesByTransaction()) {
@@ -81,13 +91,18 @@ final class ExpiryRules {
 	}
 
 	/**
-	 * A node does not expire while an acquire of the same lease waits at this replica.
+	 * Returns whether the nodes are subject to expiry: they belong to a lease, their
+	 * current data is known, and no acquire at this replica is waiting on them.
 	 */
 	private static boolean mayExpire(RuleInput input, LeaseNodes nodes) {
 		boolean isKept = nodes.equals(input.leaseNodes()) && !input.lease().acquires.isEmpty();
 		return !isKept && input.lease().id() != null && nodes.first().isDataCurrent() && nodes.first().data() != null;
 	}
 
+	/**
+	 * Returns the time at which the nodes expire: one TTL after the TTL was last
+	 * restarted, or after one of the nodes went missing if that was later.
+	 */
 	private static long expiresAt(RuleInput input, LeaseNodes nodes) {
 		long from = nodes.first().ttlStart();
 		long nodeGoneAt = input.lease().nodeGoneAt;
@@ -95,7 +110,10 @@ final class ExpiryRules {
 		return (isBroken ? nodeGoneAt : from) + nodes.data().ttlNanos();
 	}
 
-	/** When these rules may apply next: the lease has a timer for the first of them. */
+	/**
+	 * Returns the earliest time at which one of these rules may apply, for the timer of
+	 * the lease, or {@code null} if there is no such time.
+	 */
 	static @Nullable Long nextTime(RuleInput input) {
 		if (isPaused(input)) {
 			return input.lease().pausedUntil;

@@ -9,13 +9,17 @@ import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the {@link LeaseProtocol} for nodes of another kind than their lock. The
- * clients of each kind of lock do not see the nodes of the others: Curator's mutex, write
- * lock and read lock are all granted at the same time in one queue.
+ * The rules of the {@link LeaseProtocol} for nodes whose kind differs from the kind of
+ * their lock. Each rule returns the next step, or {@code null} if the rule does not
+ * apply.
  * <p>
- * A node is named before its place is known, so the node of a lease may turn out to be of
- * another kind. Its own acquire then moves it, or is refused. Meanwhile it counts in the
- * queue like any other, and nobody is refused for its kind.
+ * Clients of one kind of lock ignore the nodes of other kinds: in a single queue,
+ * Curator's mutex, write lock and read lock are all granted at the same time.
+ * <p>
+ * A node is named before its position is known, so the node of a lease may turn out to
+ * have the wrong kind. The lease's own acquire then recreates the node, or is refused.
+ * Until then the node counts in the queue like any other, and no other request is refused
+ * because of its kind.
  */
 final class KindRules {
 
@@ -23,9 +27,9 @@ final class KindRules {
 	}
 
 	/**
-	 * A lock has become another kind since the nodes were named. The request starts
-	 * again: it joins the end of the queue, or learns that the declared kind lacks its
-	 * mode.
+	 * Deletes the nodes of an acquire if the kind of a lock has changed since they were
+	 * named. The request then starts over: it either joins the end of the queue, or is
+	 * refused because the declared kind does not support its mode.
 	 */
 	static @Nullable Step recreateAsOtherKind(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
@@ -41,21 +45,32 @@ final class KindRules {
 	}
 
 	/**
-	 * The kind of an undeclared lock changes with its first node. So a node keeps its
-	 * place there once another call has written to it: that call may have seen a later
-	 * kind, and have got the lock. It also keeps its place once it waits, or it could be
-	 * moved again and again.
+	 * Returns whether the request's node must match the current kind of the lock, which
+	 * is always the case for a declared lock.
+	 * <p>
+	 * The kind of an undeclared lock changes with its first node. In such a lock, a node
+	 * keeps its position once another call has written to it, because that call may have
+	 * seen a later kind and been granted the lock. A node also keeps its position once it
+	 * has begun to wait, because it could otherwise be moved indefinitely.
 	 */
 	private static boolean mustFit(LockQueue queue, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
 		return queue.declared() != null || (request.owns(leaseNodes) && !request.queued);
 	}
 
-	/** The lock lacks the mode, or a client of ZooKeeper uses it as another kind. */
+	/**
+	 * Refuses the first open acquire if a lock does not support its mode, or if another
+	 * ZooKeeper client uses the lock as a different kind.
+	 */
 	static @Nullable Step refuseWrongKind(RuleInput input, LeaseNodes leaseNodes) {
 		return input.openAcquires().isEmpty() ? null : checkKinds(input, leaseNodes, input.openAcquires().get(0));
 	}
 
-	/** The refusal of a request, or the read that decides on it. */
+	/**
+	 * Checks that each lock supports the request's mode, and that no other ZooKeeper
+	 * client has a node of a different kind further ahead in the queue.
+	 * @return a refusal, a read that is needed to decide, or {@code null} if there is no
+	 * conflict
+	 */
 	static @Nullable Step checkKinds(RuleInput input, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
 		for (QueueNode node : leaseNodes.nodes()) {
 			LockQueue queue = input.queue(node);
@@ -74,8 +89,9 @@ final class KindRules {
 	}
 
 	/**
-	 * Curator names its nodes like leases: only a read tells them apart. A node that is
-	 * still hidden after the read is no lease.
+	 * Refuses the request if the older node is known not to be a lease, and otherwise
+	 * reads that node. Curator names its nodes like leases, so only a read can
+	 * distinguish them. A node that is still hidden after the read is not a lease.
 	 */
 	private static Step readOrRefuse(QueueNode older, PendingRequest.Acquire request) {
 		if (older.lease() == null || (older.isHidden() && request.holdersRead)) {

@@ -17,7 +17,8 @@ import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What listeners are told of what this replica has done for a lease.
+ * Factory for the {@link LockEvent events} that notify listeners of what this replica has
+ * done for a lease.
  */
 public final class LeaseEvents {
 
@@ -25,11 +26,12 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * What an operator does to a lease, told once for all its nodes.
-	 * @param end the step
-	 * @param queues the queues, in which the nodes may still be
-	 * @param now the time
-	 * @param revision where the ensemble stands
+	 * Creates the event for a lease that an operator revokes or removes by force. One
+	 * event covers all nodes of the lease.
+	 * @param end the step that ends the lease
+	 * @param queues the queues, which may still contain the nodes
+	 * @param now the current time on the replica's monotonic clock
+	 * @param revision the current revision of the ensemble
 	 * @return the event
 	 */
 	public static LockEvent of(Step.EndByOperator end, Queues queues, long now, long revision) {
@@ -39,7 +41,8 @@ public final class LeaseEvents {
 			.findFirst()
 			.orElse(end.nodes().get(0));
 		LockQueue queue = queues.find(node.lock());
-		// A replica that learns of a waiter first takes it for the holder until then.
+		// A replica that learns of a waiter first regards it as the holder for a while,
+		// so heldSince may be set for a node that is waiting.
 		boolean waits = queue != null && queue.line().containsKey(node.name()) && !queue.holds(node.name());
 		Long since = waits ? null : node.heldSince();
 		return end.request().isForced ? ended(node, LockEvent.Cause.FORCED, since, end.request(), now, revision)
@@ -48,13 +51,15 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * How a request was answered. Each grant is told once, for each lock.
-	 * @param lease its lease
-	 * @param request the request
+	 * Creates the events for an answer: the grants and the outcome of an acquire, or the
+	 * refusal of a renewal. Each grant is reported once per lock. Acquires that add or
+	 * read the claims of a task produce no events.
+	 * @param lease the lease of the request
+	 * @param request the request that is being answered
 	 * @param result the answer
 	 * @param queues the queues
-	 * @param now the time
-	 * @return the events in order
+	 * @param now the current time on the replica's monotonic clock
+	 * @return the events in order, possibly none
 	 */
 	public static List<LockEvent> answered(TrackedLease lease, PendingRequest<?> request, Object result, Queues queues,
 			long now) {
@@ -78,7 +83,11 @@ public final class LeaseEvents {
 				: List.of();
 	}
 
-	/** A client reads the claims of a task from the refusal of an exclusive request. */
+	/**
+	 * Returns whether the result grants the claim of a task, or is a refusal that lists
+	 * such claims. A client reads the claims of a task from the refusal of an exclusive
+	 * request.
+	 */
 	private static boolean addsOrReadsClaims(AcquireResult result) {
 		if (result instanceof AcquireResult.Held held) {
 			Lease lease = held.lease();
@@ -93,13 +102,18 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * Nobody renews the claim of a task, so its end is neither an expiry nor the end of a
-	 * hold.
+	 * Returns whether listeners are notified when the given node ends, which is true of
+	 * all nodes except the claims of tasks. A claim is never renewed, so its end counts
+	 * neither as an expiry nor as the end of a hold.
 	 */
 	static boolean reportsEndOf(QueueNode node) {
 		return ClaimedTask.of(node.lock(), node.mode(), node.owner()).isEmpty();
 	}
 
+	/**
+	 * Creates a grant event for each lock of the lease, and marks the grant as reported.
+	 * Returns an empty list if the grant has been reported before.
+	 */
 	private static List<LockEvent> granted(TrackedLease lease, PendingRequest.Acquire request, Lease held,
 			Queues queues, long now) {
 		LeaseNodes nodes = LeaseNodes
@@ -135,11 +149,11 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * How an acquire ended.
-	 * @param request a request
-	 * @param outcome how it ended
-	 * @param now the time
-	 * @return the event; none where the request is no acquire
+	 * Creates the event that reports the outcome and the duration of an acquire.
+	 * @param request the request that has ended
+	 * @param outcome the outcome of the request
+	 * @param now the current time on the replica's monotonic clock
+	 * @return a list with the event, or an empty list if the request is not an acquire
 	 */
 	public static List<LockEvent> acquireEnded(PendingRequest<?> request, LockEvent.Outcome outcome, long now) {
 		return (request instanceof PendingRequest.Acquire)
@@ -148,6 +162,12 @@ public final class LeaseEvents {
 				: List.of();
 	}
 
+	/**
+	 * Creates the event that reports the end of a node.
+	 * @param since the time at which the node began to hold its lock, or {@code null} if
+	 * it was not a holder
+	 * @param order the operator's request that ended the node, if any
+	 */
 	static LockEvent.Ended ended(QueueNode node, LockEvent.Cause cause, @Nullable Long since,
 			PendingRequest.@Nullable End order, long now, long revision) {
 		UUID lease = node.lease();

@@ -11,18 +11,18 @@ import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.QueueNode;
 
 /**
- * The nodes that one transaction made for a lease, one in each of its locks: they share
- * one czxid, which is the fencing token.
+ * The nodes that one transaction created for a lease, one in each of its locks. They
+ * share a czxid, from which the fencing token is derived.
  *
- * @param nodes those that are there, by the names of their locks
+ * @param nodes the nodes that currently exist, ordered by lock name
  */
 record LeaseNodes(List<QueueNode> nodes) {
 
 	/**
-	 * Puts nodes together.
+	 * Groups nodes by the transaction that created them.
 	 * @param nodes all nodes of a lease
-	 * @return the oldest first: more than one when two replicas created nodes before they
-	 * saw the other's
+	 * @return the groups, oldest first. There is more than one if two replicas each
+	 * created nodes before seeing those of the other
 	 */
 	static List<LeaseNodes> of(List<QueueNode> nodes) {
 		if (nodes.size() < 2) {
@@ -41,6 +41,10 @@ record LeaseNodes(List<QueueNode> nodes) {
 		return all;
 	}
 
+	/**
+	 * Returns whether the two nodes are the same node, or were created together for a
+	 * lease of several locks.
+	 */
 	private static boolean isTogether(QueueNode one, QueueNode other) {
 		if (one.lock().equals(other.lock())) {
 			return one.name().equals(other.name());
@@ -49,8 +53,9 @@ record LeaseNodes(List<QueueNode> nodes) {
 	}
 
 	/**
-	 * The oldest first. Servers before 3.9 tell the czxid late. So the numbers in a
-	 * common queue are compared, if there is one.
+	 * Compares two groups so that the older one comes first. Servers before 3.9 report
+	 * the czxid late, so the sequence numbers are compared instead if the groups share a
+	 * queue.
 	 */
 	private static int byAge(LeaseNodes one, LeaseNodes other) {
 		for (QueueNode node : one.nodes) {
@@ -63,7 +68,10 @@ record LeaseNodes(List<QueueNode> nodes) {
 		return Long.compare(one.czxid(), other.czxid());
 	}
 
-	/** The node to which renewals write, if all are there. */
+	/**
+	 * Returns the first node. If no node is missing, this is the node that renewals write
+	 * to.
+	 */
 	QueueNode first() {
 		return this.nodes.get(0);
 	}
@@ -72,27 +80,39 @@ record LeaseNodes(List<QueueNode> nodes) {
 		return first().czxid();
 	}
 
+	/**
+	 * Returns whether the data of every node has been read or written at least once.
+	 */
 	boolean isRead() {
 		return this.nodes.stream().allMatch((node) -> node.type() != QueueNode.Type.UNREAD);
 	}
 
-	/** What stood in the first node when it was read or written last. */
+	/**
+	 * Returns the data of the first node as of its last read or write.
+	 */
 	LeaseData data() {
 		return Objects.requireNonNull(first().data());
 	}
 
+	/**
+	 * Returns the sorted names of all locks of the lease, including those whose node is
+	 * missing.
+	 */
 	Set<String> locks() {
 		return new TreeSet<>(first().locks());
 	}
 
+	/**
+	 * Returns whether the lease is for exactly the given locks.
+	 */
 	boolean areIn(Set<String> locks) {
 		List<String> own = first().locks();
 		return locks.containsAll(own) && own.containsAll(locks);
 	}
 
 	/**
-	 * Whether all nodes are there. If one is missing, its event has not come yet, or
-	 * somebody has deleted the node.
+	 * Returns whether there is a node for each lock of the lease. A node is missing if
+	 * its event has not arrived yet, or if it has been deleted.
 	 */
 	boolean isComplete() {
 		return this.nodes.size() == first().locks().size();

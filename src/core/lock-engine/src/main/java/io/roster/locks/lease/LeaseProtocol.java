@@ -21,53 +21,56 @@ import io.roster.locks.store.StoreRequest.NewNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next {@link Step} for a lease: the one place where that is decided. It
- * reads what it is given, and changes nothing.
+ * Chooses the next {@link Step} for a lease. This is the only place where that decision
+ * is made. The protocol only reads its input, and has no side effects.
  * <p>
- * The rules stand in their order, and the first that applies wins. After each step the
- * next one is chosen at once, until it is {@link Step.Sleep}. Then the lease sleeps until
- * something wakes it: a request, an event, a reply or a timer. After a request to the
- * ensemble, it sleeps until the reply.
+ * The rules are tried in order, and the first one that applies wins. After each step the
+ * next one is chosen immediately, until the result is {@link Step.Sleep}. The lease then
+ * sleeps until a request, an event, a reply or a timer wakes it. After a request to the
+ * ensemble, the lease sleeps until the reply arrives.
  * <p>
- * The usual ways:
+ * The typical sequences of rules are:
  * <ul>
  * <li>An acquire of a free lock: create, grant.
- * <li>An acquire that waits: create, beginWait, keepWaiting (again and again), and then
- * grant or endWait.
- * <li>The same acquire again, after endWait: renew, and then grant, or beginWait and so
- * on. The Java client waits in this way, with one short call after the other.
+ * <li>An acquire that waits: create, beginWait, keepWaiting (repeatedly), and then grant
+ * or endWait.
+ * <li>The same acquire, repeated after endWait: renew, and then grant, or beginWait and
+ * so on. The Java client waits in this way, with a series of short calls.
  * <li>An acquire of a held lock that does not want to wait: create, refuseToWait,
  * deleteRefused, answerRefused.
  * <li>A renewal: renew, answerRenewed.
  * <li>A release: release, answerRelease. A node that appears later is released again: see
  * {@link ReleasedLeases}.
- * <li>A lease that nobody renews: readOutdated, expire.
+ * <li>A lease that is not renewed: readOutdated, expire.
  * </ul>
- * An acquire needs readLocks first if a lock has a znode that this replica has neither
- * read nor made, or that somebody may have written to since. So does a find, a renewal
- * without a token, and the renewal of a lease that seems to wait. If nodes may be hidden
- * from this replica, listNames comes before anybody is told who holds the lock. The rules
- * in {@code OwnershipRules} and {@code KindRules} let all of these pass: they apply to
- * nodes that others have made, or that have become wrong. After a create, renew lets its
- * requests pass: this replica has just written.
+ * An acquire begins with readLocks if a lock has a znode that this replica has neither
+ * read nor created, or that may have been written since. The same applies to a find, a
+ * renewal without a token, and the renewal of a lease that appears to be waiting. If
+ * nodes may be hidden from this replica, listNames precedes any answer that reports who
+ * holds the lock.
  * <p>
- * When a node is gone, {@link ReplicaState} lets the next one in, and wakes its lease. If
- * an acquire of that lease waits at this replica, grant answers it. Otherwise its client
- * learns of the grant by its next call.
+ * The rules in {@code OwnershipRules} and {@code KindRules} take no part in these
+ * sequences. They apply to nodes that were created by others, or that have become
+ * invalid. Nor does renew apply to the requests of a create, because this replica has
+ * just written for them.
+ * <p>
+ * When a node is deleted, {@link ReplicaState} makes the next node a holder and wakes its
+ * lease. If an acquire of that lease is waiting at this replica, grant answers it.
+ * Otherwise the client learns of the grant on its next call.
  */
 public final class LeaseProtocol {
 
 	private static final List<Function<RuleInput, @Nullable Step>> RULES = List.of(
 			// One store request at a time
 			LeaseProtocol::failLate, LeaseProtocol::awaitReplyOrResync,
-			// Whose lease it is
+			// Ownership of the lease
 			OwnershipRules::deleteYounger, withNodes(OwnershipRules::readOwner), ReleaseRules::endForOperator,
 			withNodes(OwnershipRules::refuseOtherLocks), withNodes(OwnershipRules::refuseStrangers),
 			withNodes(AcquireRules::refuseOtherMode),
-			// Who leaves, or was refused
+			// Releases and refused requests
 			AcquireRules::answerRefused, withNodes(ReleaseRules::release), withNodes(AcquireRules::deleteRefused),
 			ReleaseRules::answerRelease,
-			// What the locks were declared as
+			// The configuration of the locks
 			AcquireRules::readLocks,
 			// The lease has no nodes
 			AcquireRules::answerRemoved, AcquireRules::create, RenewalRules::answerAbsent,
@@ -80,15 +83,17 @@ public final class LeaseProtocol {
 			// An acquire holds its locks, or waits for them
 			withNodes(AcquireRules::grant), withNodes(AcquireRules::refuseToWait), withNodes(AcquireRules::beginWait),
 			withNodes(AcquireRules::endWait), withNodes(AcquireRules::keepWaiting),
-			// What others have written is read, also while an acquire waits
+			// Read nodes that others have written, even while an acquire is waiting
 			ExpiryRules::readOutdated,
-			// Nobody keeps the lease
+			// The lease is no longer renewed
 			ExpiryRules::expire);
 
 	private LeaseProtocol() {
 	}
 
-	/** Applies a rule only to a lease that has nodes. */
+	/**
+	 * Wraps a rule so that it only applies to a lease that has nodes.
+	 */
 	private static Function<RuleInput, @Nullable Step> withNodes(
 			BiFunction<RuleInput, LeaseNodes, @Nullable Step> rule) {
 		return (input) -> {
@@ -98,11 +103,12 @@ public final class LeaseProtocol {
 	}
 
 	/**
-	 * Chooses the next step.
-	 * @param lease what is known of the lease
+	 * Returns the step of the first rule that applies, or a {@link Step.Sleep} if none
+	 * does.
+	 * @param lease this replica's state of the lease
 	 * @param queues the queues
 	 * @param conditions the time, the limits and whether the queues are in sync
-	 * @return the step
+	 * @return the next step
 	 */
 	public static Step next(TrackedLease lease, Queues queues, Conditions conditions) {
 		RuleInput input = RuleInput.of(lease, queues, conditions);
@@ -116,7 +122,10 @@ public final class LeaseProtocol {
 		return sleepUntil(first(ExpiryRules.nextTime(input), AcquireRules.nextTime(input)), input);
 	}
 
-	/** Nobody knows what was done for a request that is late. */
+	/**
+	 * Fails a request whose deadline has passed. Whether the request has taken effect is
+	 * unknown.
+	 */
 	private static @Nullable Step failLate(RuleInput input) {
 		for (PendingRequest<?> request : input.lease().requests()) {
 			if (input.conditions().isPast(request.deadline())) {
@@ -128,9 +137,12 @@ public final class LeaseProtocol {
 	}
 
 	/**
-	 * One store request at a time, each for all requests that came before it. So a node
-	 * that was just created is left alone until the reply says for whom that was. After a
-	 * lost reply, or a loss of the connection, a resync shows what was done.
+	 * Lets the lease sleep while it is waiting for a reply or a resync.
+	 * <p>
+	 * A lease has at most one store request in flight, which serves all requests that
+	 * arrived before it. A newly created node is therefore left alone until the reply
+	 * shows which requests it was created for. After a lost reply or a lost connection, a
+	 * resync shows what has taken effect.
 	 */
 	private static @Nullable Step awaitReplyOrResync(RuleInput input) {
 		TrackedLease lease = input.lease();
@@ -139,7 +151,10 @@ public final class LeaseProtocol {
 		return isBusy ? sleepUntil(null, input) : null;
 	}
 
-	/** The lease sleeps until then, or until the first deadline of its requests. */
+	/**
+	 * Returns a step that sleeps until the given time, if any, or until the first
+	 * deadline of the lease's requests, whichever is earlier.
+	 */
 	static Step sleepUntil(@Nullable Long time, RuleInput input) {
 		Long first = time;
 		for (PendingRequest<?> request : input.lease().requests()) {
@@ -148,26 +163,32 @@ public final class LeaseProtocol {
 		return new Step.Sleep(first);
 	}
 
-	/** Differences, not values: a monotonic clock may run over. */
+	/**
+	 * Returns the earlier of two times, ignoring a time that is {@code null}. Compares by
+	 * difference, because a monotonic clock may overflow.
+	 */
 	static @Nullable Long first(@Nullable Long one, @Nullable Long other) {
 		return (one == null || (other != null && other - one < 0)) ? other : one;
 	}
 
 	/**
-	 * What a step depends on besides the lease and the queues.
+	 * The inputs of the protocol other than the lease and the queues.
 	 *
 	 * @param time the time on the replica's monotonic clock, in nanoseconds
-	 * @param isInSync whether the queues follow the ensemble
-	 * @param resyncs how often the queues were read as a whole
+	 * @param isInSync whether the queues are in sync with the ensemble
+	 * @param resyncs the number of times that the queues have been fully reloaded
 	 * @param quota the limits for new nodes
-	 * @param tokens makes the fencing tokens
-	 * @param isRefused whether this replica has refused the request of a node, and
-	 * deletes the node
+	 * @param tokens the source of the fencing tokens
+	 * @param isRefused tests whether this replica has refused the request of a node, and
+	 * is deleting the node
 	 */
 	public record Conditions(long time, boolean isInSync, int resyncs, LockQuota quota, FencingTokens tokens,
 			Predicate<NodeName> isRefused) {
 
-		/** Differences, not values: a monotonic clock may run over. */
+		/**
+		 * Returns whether the given time has been reached. Compares by difference,
+		 * because a monotonic clock may overflow.
+		 */
 		boolean isPast(long moment) {
 			return this.time - moment >= 0;
 		}
@@ -175,14 +196,14 @@ public final class LeaseProtocol {
 	}
 
 	/**
-	 * What is to be done next for a lease.
+	 * The next action to perform for a lease.
 	 */
 	public sealed interface Step {
 
 		/**
-		 * Nothing is to be done until something wakes the lease, or a time has come.
+		 * Does nothing until the lease is woken or the given time is reached.
 		 *
-		 * @param until the time, or {@code null} for none
+		 * @param until the time at which to wake the lease, or {@code null} for no timer
 		 */
 		record Sleep(@Nullable Long until) implements Step {
 		}
@@ -190,17 +211,24 @@ public final class LeaseProtocol {
 		/**
 		 * Answers a request.
 		 *
-		 * @param <R> the answer
+		 * @param <R> the type of the answer
 		 * @param request the request
 		 * @param result the answer
 		 */
 		record Answer<R>(PendingRequest<R> request, R result) implements Step {
 
-			/** The lease is gone, or the request was refused before. */
+			/**
+			 * Creates an answer with the result that was already decided for the request,
+			 * or else with the result that the lease is gone.
+			 */
 			static <R> Step ended(PendingRequest<R> request) {
 				return new Answer<>(request, request.resultAtEnd());
 			}
 
+			/**
+			 * Creates an answer with the result that was already decided for the request,
+			 * or else with the result that the lease belongs to another principal.
+			 */
 			static <R> Step notYours(PendingRequest<R> request) {
 				return new Answer<>(request, request.notYours());
 			}
@@ -208,53 +236,54 @@ public final class LeaseProtocol {
 		}
 
 		/**
-		 * Ends a request without an answer.
+		 * Completes a request with an exception.
 		 *
 		 * @param request the request
-		 * @param failure why
+		 * @param failure the exception
 		 */
 		record Fail(PendingRequest<?> request, RuntimeException failure) implements Step {
 		}
 
 		/**
-		 * Refuses a request. It is answered when it leaves nothing behind.
+		 * Marks a request as refused. The request is answered once it has no more nodes
+		 * to delete.
 		 *
 		 * @param request the request
-		 * @param refusal how it will be answered
+		 * @param refusal the answer that the request will receive
 		 */
 		record Refuse(PendingRequest.Acquire request, AcquireResult refusal) implements Step {
 		}
 
 		/**
-		 * Notes that a request waits behind others, and searches for a deadlock if the
-		 * request is to be refused in one.
+		 * Marks a request as waiting, and starts a deadlock search if the request asks to
+		 * be refused in a deadlock.
 		 *
 		 * @param request the request
-		 * @param blocked its nodes that wait
+		 * @param blocked the request's nodes that do not hold their locks
 		 */
 		record BeginWait(PendingRequest.Acquire request, List<QueueNode> blocked) implements Step {
 		}
 
 		/**
-		 * A request to the ensemble.
+		 * A step that sends a request to the ensemble.
 		 */
 		sealed interface StoreStep extends Step {
 
 			/**
-			 * What is sent.
-			 * @param queues the queues
-			 * @return the request
+			 * Creates the store request that performs this step.
+			 * @param queues the queues, which supply the paths
+			 * @return the request to send
 			 */
 			StoreRequest toStore(Queues queues);
 
 		}
 
 		/**
-		 * Waits until the queues show all that is there now.
+		 * Waits until the queues have caught up with the current state of the ensemble.
 		 *
-		 * @param requests the requests that may be told of an absence then
-		 * @param czxid the czxid of the nodes of which some are missing, or
-		 * {@link TrackedLease#NEVER}
+		 * @param requests the requests that may afterwards rely on the absence of a node
+		 * @param czxid the czxid of the incomplete group of nodes that caused the sync,
+		 * or {@link TrackedLease#NEVER}
 		 */
 		record Sync(List<PendingRequest<?>> requests, long czxid) implements StoreStep {
 
@@ -266,11 +295,11 @@ public final class LeaseProtocol {
 		}
 
 		/**
-		 * Reads nodes, and what locks were declared as.
+		 * Reads the data of nodes and the configuration of locks.
 		 *
 		 * @param nodes the nodes
 		 * @param locks the names of the locks
-		 * @param refused the request whose refusal names these nodes, if that is why
+		 * @param refused the request for whose refusal the nodes are read, if any
 		 */
 		record Read(List<QueueNode> nodes, List<String> locks,
 				PendingRequest.@Nullable Acquire refused) implements StoreStep {
@@ -285,8 +314,8 @@ public final class LeaseProtocol {
 		}
 
 		/**
-		 * Lists the names in the queue of a lock, to find nodes that this replica may not
-		 * read.
+		 * Lists the names in the queue of a lock, to find nodes that this replica is not
+		 * permitted to read.
 		 *
 		 * @param lock the name of the lock
 		 */
@@ -302,9 +331,10 @@ public final class LeaseProtocol {
 		/**
 		 * Creates a node in each lock.
 		 *
-		 * @param requests the requests that get them
-		 * @param data what is to stand in them
-		 * @param prefixes by lock, the name up to the number that the ensemble adds
+		 * @param requests the requests for which the nodes are created
+		 * @param data the data to store in the nodes
+		 * @param prefixes the node name for each lock, without the sequence number that
+		 * the ensemble appends
 		 */
 		record Create(List<PendingRequest.Acquire> requests, LeaseData data,
 				Map<String, String> prefixes) implements StoreStep {
@@ -321,11 +351,11 @@ public final class LeaseProtocol {
 		}
 
 		/**
-		 * Renews the lease: writes to its first node.
+		 * Renews the lease by writing to its first node.
 		 *
-		 * @param node the node
-		 * @param data what is to stand in it
-		 * @param requests the requests for which it is done
+		 * @param node the first node
+		 * @param data the data to store in the node
+		 * @param requests the requests that this write serves
 		 */
 		record Renew(QueueNode node, LeaseData data, List<PendingRequest<?>> requests) implements StoreStep {
 
@@ -339,12 +369,12 @@ public final class LeaseProtocol {
 		}
 
 		/**
-		 * Deletes the nodes of one transaction.
+		 * Deletes the nodes that one transaction created.
 		 *
 		 * @param nodes the nodes
-		 * @param version the version that must stand in the first of them
-		 * @param reason why
-		 * @param releases the requests for which it is done
+		 * @param version the expected version of the first node
+		 * @param reason the reason for the delete
+		 * @param releases the release requests that this delete serves
 		 */
 		record Delete(List<QueueNode> nodes, int version, Reason reason,
 				List<PendingRequest.Release> releases) implements StoreStep {
@@ -361,9 +391,10 @@ public final class LeaseProtocol {
 		}
 
 		/**
-		 * An operator ends the lease, which is recorded in the same transaction.
+		 * Revokes or removes the lease on an operator's request. The audit record is
+		 * written in the same transaction.
 		 *
-		 * @param request the request
+		 * @param request the operator's request
 		 * @param nodes all nodes of the lease
 		 */
 		record EndByOperator(PendingRequest.End request, List<QueueNode> nodes) implements StoreStep {
@@ -373,6 +404,11 @@ public final class LeaseProtocol {
 				return new StoreRequest.Commit(this.nodes.stream().map((node) -> change(queues, node)).toList(), false);
 			}
 
+			/**
+			 * Returns the change that ends a node: a delete if the request is forced or
+			 * the node has no lease data, and otherwise a write that marks the node as
+			 * revoked. A node that is already revoked only has its version checked.
+			 */
 			private Change change(Queues queues, QueueNode node) {
 				String path = queues.path(node);
 				LeaseData data = node.data();
@@ -386,25 +422,37 @@ public final class LeaseProtocol {
 
 		}
 
-		/** Why nodes are deleted. */
+		/**
+		 * The reason for deleting nodes.
+		 */
 		enum Reason {
 
-			/** Their client has released them. */
+			/**
+			 * The client has released the lease.
+			 */
 			RELEASED,
 
-			/** A refused request leaves nothing behind. */
+			/**
+			 * The request that created the nodes was refused.
+			 */
 			REFUSED,
 
-			/** Another replica has made older ones. */
+			/**
+			 * Another replica has created older nodes for the same lease.
+			 */
 			YOUNGER,
 
 			/** Another node of the lease is missing. */
 			INCOMPLETE,
 
-			/** The lock has become another kind. */
+			/**
+			 * The kind of the lock has changed since the nodes were named.
+			 */
 			MISPLACED,
 
-			/** Nobody has kept them. */
+			/**
+			 * The lease was not renewed within its TTL.
+			 */
 			EXPIRED
 
 		}

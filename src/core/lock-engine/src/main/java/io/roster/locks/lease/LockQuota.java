@@ -11,19 +11,27 @@ import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many locks there may be, and how many nodes in each. No principal may use more than
- * three quarters of the locks.
+ * Limits the number of locks and the number of nodes in each lock. No principal may use
+ * more than three quarters of the locks.
  * <p>
- * This also keeps the lists short that a replica must read when it connects: the names of
- * all locks, and those of the nodes in one lock. A list that is longer than one answer of
- * ZooKeeper ends the connection, each time. Confined to the serial executor.
+ * The quota also bounds the lists that a replica must read when it connects: the names of
+ * all locks, and the names of the nodes in each lock. A list that does not fit into one
+ * ZooKeeper response closes the connection on every attempt.
+ * <p>
+ * Confined to the serial executor.
  */
 public final class LockQuota {
 
-	/** The rest of an answer is for what other replicas do at the same time. */
+	/**
+	 * The maximum size of a list of names. The remaining eighth of a ZooKeeper response
+	 * is reserved for names that other replicas add concurrently.
+	 */
 	public static final int MAX_BYTES = Integer.getInteger("jute.maxbuffer", 0xfffff) / 8 * 7;
 
-	/** The name of a node has up to 58 bytes, and four in front. */
+	/**
+	 * The bytes reserved for one node in a list. A name has up to 58 bytes and a
+	 * four-byte prefix.
+	 */
 	private static final int NODE = 64;
 
 	private final int maxLocks;
@@ -32,18 +40,25 @@ public final class LockQuota {
 
 	private final int maxWaiters;
 
-	/** By lock, the creates on their way. */
+	/**
+	 * The creates that are in flight, by lock name.
+	 */
 	private final Map<String, Creates> underway = new HashMap<>();
 
-	/** The new locks among them. */
+	/**
+	 * The number and size of the new locks that the creates in flight will add.
+	 */
 	private LockNamesSize added = LockNamesSize.NONE;
 
+	/**
+	 * The share of each principal in {@link #added}.
+	 */
 	private final Map<String, LockNamesSize> addedBy = new HashMap<>();
 
 	/**
-	 * Nothing is on its way yet.
-	 * @param maxLocks how many locks may be used or declared at once
-	 * @param maxWaiters how many nodes may wait for one lock
+	 * Creates a quota with the given limits.
+	 * @param maxLocks the maximum number of locks that are in use or declared
+	 * @param maxWaiters the maximum number of waiters for one lock
 	 */
 	public LockQuota(int maxLocks, int maxWaiters) {
 		this.maxLocks = maxLocks;
@@ -52,8 +67,8 @@ public final class LockQuota {
 	}
 
 	/**
-	 * Whether a new node in a lock would break a limit.
-	 * @return the answer to its request; {@code null} if the node may be created
+	 * Checks whether a new node in the given lock would exceed a limit.
+	 * @return the refusal for the request, or {@code null} if the node may be created
 	 */
 	@Nullable AcquireResult refusal(Queues queues, String lock, @Nullable String principal) {
 		LockQueue queue = queues.find(lock);
@@ -73,7 +88,7 @@ public final class LockQuota {
 		if (isUsed || others != null) {
 			return null;
 		}
-		// Another replica may add as many at the same time.
+		// Count the pending locks twice: another replica may add as many concurrently.
 		LockNamesSize all = queues.listed().plus(this.added).plus(this.added);
 		if (queue == null && all.plus(lock).bytes() > MAX_BYTES) {
 			return new AcquireResult.TooManyLocks(all.count());
@@ -88,9 +103,10 @@ public final class LockQuota {
 	}
 
 	/**
-	 * A create is about to be sent.
+	 * Counts a create that is about to be sent against the quota, until {@link #end} is
+	 * called.
 	 * @param queues the queues
-	 * @param step the create
+	 * @param step the create step
 	 */
 	public void begin(Queues queues, Step.Create step) {
 		for (String lock : step.prefixes().keySet()) {
@@ -107,8 +123,8 @@ public final class LockQuota {
 	}
 
 	/**
-	 * The reply to a create has come.
-	 * @param step the create
+	 * Stops counting a create as in flight, after its reply has arrived.
+	 * @param step the create step
 	 */
 	public void end(Step.Create step) {
 		for (String lock : step.prefixes().keySet()) {
@@ -126,12 +142,19 @@ public final class LockQuota {
 		}
 	}
 
-	/** The creates of nodes in one lock. */
+	/**
+	 * The creates that are in flight for one lock.
+	 */
 	private static final class Creates {
 
-		/** Who has begun. */
+		/**
+		 * The principal of the first create.
+		 */
 		private final @Nullable String principal;
 
+		/**
+		 * Whether the lock was unused when the first create was sent.
+		 */
 		private final boolean isNew;
 
 		private int count;

@@ -11,9 +11,10 @@ import io.roster.locks.store.StoreRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the {@link LeaseProtocol} that make sure which nodes are those of a lease,
- * and that the lease belongs to who asks. They apply to nodes that were made by another
- * replica, or for another client.
+ * The rules of the {@link LeaseProtocol} that determine which nodes make up a lease, and
+ * verify that the lease belongs to the caller. They apply to nodes that were created by
+ * another replica or for another client. Each rule returns the next step, or {@code null}
+ * if the rule does not apply.
  */
 final class OwnershipRules {
 
@@ -21,8 +22,10 @@ final class OwnershipRules {
 	}
 
 	/**
-	 * The oldest nodes win everywhere. Whoever went on with younger ones, when the older
-	 * were gone, has written to them: then they stay.
+	 * Deletes the nodes that this replica has created if the lease also has older nodes,
+	 * because the oldest nodes win at every replica. The delete only succeeds if the
+	 * nodes are unmodified. A replica that adopted the younger nodes after the older ones
+	 * were gone has written to them, so in that case they remain.
 	 */
 	static @Nullable Step deleteYounger(RuleInput input) {
 		for (int i = 1; i < input.nodesByTransaction().size(); i++) {
@@ -35,8 +38,10 @@ final class OwnershipRules {
 	}
 
 	/**
-	 * First know whose a node is, and of which locks: it may be a session's that is named
-	 * like a lease. Only the oldest node matters for a lease of one lock.
+	 * Reads nodes that are unread or marked for rereading before a request is served, to
+	 * learn their owner and their locks. A node that is named like a lease may turn out
+	 * to belong to a ZooKeeper session. For a lease of a single lock, only the oldest
+	 * node matters.
 	 */
 	static @Nullable Step readOwner(RuleInput input, LeaseNodes leaseNodes) {
 		if (!input.lease().hasRequests()) {
@@ -52,7 +57,12 @@ final class OwnershipRules {
 		return unread.isEmpty() ? null : input.read(unread);
 	}
 
-	/** An id is for one acquisition. */
+	/**
+	 * Rejects, after a sync, a request that names other locks than the existing lease
+	 * has, because a lease id identifies a single acquisition. The request fails as
+	 * invalid if it is an acquire or the lease has several locks, and is otherwise
+	 * answered as gone.
+	 */
 	static @Nullable Step refuseOtherLocks(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest<?> request : input.lease().requests()) {
 			if (!request.locks().isEmpty() && !leaseNodes.areIn(request.locks())) {
@@ -74,8 +84,9 @@ final class OwnershipRules {
 	}
 
 	/**
-	 * Strangers learn that a lease is not theirs, and no more. What they had given up
-	 * before was theirs.
+	 * Answers a request of another principal that the lease is not theirs, and reveals
+	 * nothing else. A result that was already decided is kept, because it concerned the
+	 * caller's own nodes. Operators' requests to end the lease are exempt.
 	 */
 	static @Nullable Step refuseStrangers(RuleInput input, LeaseNodes leaseNodes) {
 		if (leaseNodes.first().principal() != null) {
@@ -91,9 +102,11 @@ final class OwnershipRules {
 	}
 
 	/**
-	 * Either the queues stand amid the events of the nodes' transaction: then a look
-	 * shows the others. Or somebody took one away who knows nothing of the others: then
-	 * there is no such lease any more.
+	 * Deletes the remaining nodes of a lease that has pending requests and still lacks a
+	 * node after a sync. The sync comes first because the queues may have received only
+	 * some events of the transaction that created the nodes. If the node is still
+	 * missing, a client that is unaware of the other nodes has deleted it, and the lease
+	 * no longer exists.
 	 */
 	static @Nullable Step deleteIncomplete(RuleInput input, LeaseNodes leaseNodes) {
 		if (leaseNodes.isComplete() || !input.lease().hasRequests()) {

@@ -23,10 +23,11 @@ import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that waits for its answer, and what was done for it: a future, and no thread.
- * Confined to the serial executor, but for the future.
+ * A request that has not been answered yet, together with its progress. A pending request
+ * holds a future and blocks no thread. Confined to the serial executor, except for the
+ * future.
  *
- * @param <R> the answer
+ * @param <R> the type of the answer
  */
 public abstract sealed class PendingRequest<R> {
 
@@ -47,8 +48,9 @@ public abstract sealed class PendingRequest<R> {
 	private final R notYours;
 
 	/**
-	 * The answer that stands, whatever becomes of the lease: the refusal of an acquire,
-	 * or {@code RELEASED} after a delete that has succeeded or whose reply was lost.
+	 * The answer that has already been decided, regardless of what happens to the lease:
+	 * the refusal of an acquire, or {@code RELEASED} after a delete that succeeded or
+	 * whose reply was lost.
 	 */
 	@Nullable R decided;
 
@@ -58,18 +60,20 @@ public abstract sealed class PendingRequest<R> {
 
 	boolean isAbandoned;
 
-	/** Whether the queues show all that was there when the request came. */
+	/**
+	 * Whether the queues reflect everything that existed when the request arrived.
+	 */
 	boolean isSynced;
 
 	/** The czxid of the node that was created or renewed for this request. */
 	private long writtenCzxid = NOTHING;
 
 	/**
-	 * A new request.
-	 * @param locks the names of the locks, none where the request names the id alone
-	 * @param principal who asks
+	 * Creates a request.
+	 * @param locks the names of the locks; empty if the request only names the lease id
+	 * @param principal the caller's principal
 	 * @param principalType the type of the principal's credentials
-	 * @param maxWait how long it may wait for others
+	 * @param maxWait the maximum time to wait for the locks
 	 * @param gone the answer if the lease is gone
 	 * @param notYours the answer if the lease belongs to another principal
 	 */
@@ -89,33 +93,43 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * It has arrived: its answer counts from now.
-	 * @param now the time on the replica's monotonic clock
-	 * @param answerWithin when it is answered at the latest, besides its wait
+	 * Records the arrival time of this request, and sets its deadline.
+	 * @param now the current time on the replica's monotonic clock
+	 * @param answerWithin the time allowed for the answer, in addition to the maximum
+	 * wait
 	 */
 	public void arrive(long now, Duration answerWithin) {
 		this.arrival = now;
 		this.deadline = now + answerWithin.plus(this.maxWait).toNanos();
 	}
 
-	/** Nobody waits for the answer any more, so that it has no deadline. */
+	/**
+	 * Marks that no caller is waiting for the answer any more, and effectively removes
+	 * the deadline.
+	 */
 	void abandon() {
 		this.isAbandoned = true;
 		this.deadline = this.arrival + LeaseData.LONGEST_TTL.toNanos();
 	}
 
-	/** The answer when the lease is gone: what was done or refused before, or GONE. */
+	/**
+	 * Returns the result that was already decided, or else the answer that the lease is
+	 * gone.
+	 */
 	R resultAtEnd() {
 		return (this.decided != null) ? this.decided : this.gone;
 	}
 
-	/** The answer where the lease belongs to another principal. */
+	/**
+	 * Returns the result that was already decided, or else the answer that the lease
+	 * belongs to another principal.
+	 */
 	R notYours() {
 		return (this.decided != null) ? this.decided : this.notYours;
 	}
 
 	/**
-	 * The answer.
+	 * Returns the future that receives the answer.
 	 * @return a future that is completed outside of the serial executor
 	 */
 	public CompletableFuture<R> future() {
@@ -123,59 +137,78 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * The locks that the request names.
-	 * @return the names, ordered; none where the request names the id alone
+	 * Returns the locks that this request names.
+	 * @return the sorted names; empty if the request only names the lease id
 	 */
 	public Set<String> locks() {
 		return this.locks;
 	}
 
 	/**
-	 * When it arrived: what its answer counts from.
+	 * Returns the arrival time of this request, from which the times in its answer are
+	 * counted.
 	 * @return a time on the replica's monotonic clock
 	 */
 	public long arrival() {
 		return this.arrival;
 	}
 
+	/**
+	 * Returns the time at which this request fails if it has not been answered.
+	 */
 	long deadline() {
 		return this.deadline;
 	}
 
+	/**
+	 * Returns the time at which this request stops waiting for its locks.
+	 */
 	long waitEnd() {
 		return this.arrival + this.maxWait.toNanos();
 	}
 
 	/**
-	 * The reply has come: nodes were renewed for this request.
-	 * @param czxid their czxid
-	 * @param before the version of the first of them before
-	 * @param version its version now
-	 * @param isOnlyCall whether that was done for no other request
+	 * Records that the ensemble has confirmed a renewal for this request.
+	 * @param czxid the czxid of the renewed nodes
+	 * @param before the version of the first node before the renewal
+	 * @param version the version of the first node after the renewal
+	 * @param isOnlyCall whether the renewal served only this request
 	 */
 	void renewed(long czxid, int before, int version, boolean isOnlyCall) {
 		this.writtenCzxid = czxid;
 	}
 
+	/**
+	 * Discards the record that nodes were created or renewed for this request.
+	 */
 	void forgetWrite() {
 		this.writtenCzxid = NOTHING;
 	}
 
+	/**
+	 * Returns whether any nodes have been created or renewed for this request.
+	 */
 	boolean hasWritten() {
 		return this.writtenCzxid != NOTHING;
 	}
 
+	/**
+	 * Returns whether the given nodes have been created or renewed for this request.
+	 */
 	boolean hasWrittenTo(LeaseNodes nodes) {
 		return this.writtenCzxid == nodes.czxid();
 	}
 
-	/** Whether it has written to nodes that were there before these, and are gone. */
+	/**
+	 * Returns whether the write for this request went to nodes that are older than the
+	 * given ones, and are therefore gone.
+	 */
 	boolean hasWrittenBefore(LeaseNodes nodes) {
 		return this.writtenCzxid != QueueNode.UNKNOWN_CZXID && this.writtenCzxid < nodes.czxid();
 	}
 
 	/**
-	 * A request that takes locks, or waits for them.
+	 * A request to acquire locks, which may wait for them.
 	 */
 	public static final class Acquire extends PendingRequest<AcquireResult> {
 
@@ -185,43 +218,57 @@ public abstract sealed class PendingRequest<R> {
 
 		final boolean isOnlyIfFree;
 
-		/** Its nodes were created for an earlier request, and renewed for this one. */
+		/**
+		 * Whether the nodes were created for an earlier request, and renewed for this
+		 * one.
+		 */
 		boolean joined;
 
-		/** It has stood behind somebody. */
+		/**
+		 * Whether this request has had to wait behind other nodes.
+		 */
 		boolean queued;
 
-		/** After which resync it began to wait. */
+		/**
+		 * The resync count when this request began to wait, or -1 if it has not begun.
+		 */
 		int waitBegunAtResync = -1;
 
-		/** Whether the search for a deadlock has ended, if the request wants one. */
+		/**
+		 * Whether the deadlock search has finished, or is not required.
+		 */
 		boolean isSearched;
 
-		/** The cycle that was found. */
+		/**
+		 * The deadlock that the search has found, if any.
+		 */
 		@Nullable Deadlock cycle;
 
-		/** The nodes that are in its way were read, to give the reason of a refusal. */
+		/**
+		 * Whether the blocking nodes have been read in order to explain a refusal.
+		 */
 		boolean holdersRead;
 
 		/**
-		 * The version of nodes that were created for this request, and that no other call
-		 * has written to: it may delete them. {@link #NOT_OWN} for all other nodes.
+		 * The version at which this request may delete its nodes, if they were created
+		 * for this request and no other call has written to them. Otherwise
+		 * {@link #NOT_OWN}.
 		 */
 		int ownVersion = NOT_OWN;
 
 		/**
-		 * A new request.
-		 * @param request what is asked for
+		 * Creates an acquire that joins the queues whether or not the locks are free.
+		 * @param request the client's request
 		 */
 		public Acquire(AcquireRequest request) {
 			this(request, false);
 		}
 
 		/**
-		 * A new request.
-		 * @param request what is asked for
-		 * @param isOnlyIfFree whether no nodes are created where this replica sees that
-		 * others hold a lock or wait for it
+		 * Creates an acquire.
+		 * @param request the client's request
+		 * @param isOnlyIfFree whether to create no nodes if this replica sees other
+		 * holders or waiters of a lock
 		 */
 		public Acquire(AcquireRequest request, boolean isOnlyIfFree) {
 			super(request.locks(), request.principal(), request.principalType(), request.maxWait(),
@@ -231,7 +278,7 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * What is asked for.
+		 * Returns the client's request.
 		 * @return the request
 		 */
 		public AcquireRequest request() {
@@ -239,8 +286,9 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Refuses it. It is answered when it leaves nothing behind.
-		 * @param result how it will be answered
+		 * Marks this request as refused. The request is answered once it has no more
+		 * nodes to delete.
+		 * @param result the answer that the request will receive
 		 */
 		public void refuse(AcquireResult result) {
 			this.decided = result;
@@ -251,8 +299,9 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * It waits behind others.
-		 * @param resyncs how many resyncs there have been
+		 * Marks this request as waiting behind other nodes. A deadlock search is then
+		 * outstanding, unless the request has chosen to wait in a deadlock.
+		 * @param resyncs the current resync count
 		 */
 		public void beginWait(int resyncs) {
 			this.queued = true;
@@ -261,8 +310,8 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * The search for a deadlock has ended.
-		 * @param found the cycle in which the owner waits for itself, {@code null} if
+		 * Records the result of the deadlock search.
+		 * @param found the cycle in which the owner waits for itself, or {@code null} if
 		 * there is none
 		 */
 		public void searched(@Nullable Deadlock found) {
@@ -271,9 +320,9 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * The reply has come: nodes were created for this request.
-		 * @param czxid their czxid
-		 * @param isOnlyCall whether they were created for no other request
+		 * Records that the ensemble has confirmed the creation of nodes for this request.
+		 * @param czxid the czxid of the nodes
+		 * @param isOnlyCall whether the nodes were created only for this request
 		 */
 		void created(long czxid, boolean isOnlyCall) {
 			beginAnew(false);
@@ -290,7 +339,11 @@ public abstract sealed class PendingRequest<R> {
 			super.renewed(czxid, before, version, isOnlyCall);
 		}
 
-		/** Other nodes than before stand behind others: a deadlock is searched again. */
+		/**
+		 * Resets the progress of this request when it moves to different nodes. These
+		 * have different nodes in front of them, so the deadlock search must be repeated.
+		 * @param joins whether the nodes were created for an earlier request
+		 */
 		private void beginAnew(boolean joins) {
 			this.joined = joins;
 			this.waitBegunAtResync = -1;
@@ -301,19 +354,19 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Whether the nodes were created for this request, and no other call has written
-		 * to them, as far as is known.
+		 * Returns whether the nodes were created for this request and, as far as this
+		 * replica knows, no other call has written to them.
 		 */
 		boolean owns(LeaseNodes nodes) {
 			return hasWrittenTo(nodes) && this.ownVersion != NOT_OWN;
 		}
 
 		/**
-		 * Whether a node was there when this request came to wait in its own: of two who
-		 * close a cycle one came later, and that one is refused.
-		 * @param own its own node
-		 * @param other another one
-		 * @return whether it was
+		 * Returns whether another node already existed when this request began to wait.
+		 * Of two requests that close a cycle, only the later one is refused.
+		 * @param own the node of this request
+		 * @param other the node to compare with
+		 * @return {@code true} if this request counts as the later one
 		 */
 		public boolean follows(QueueNode own, QueueNode other) {
 			return this.joined || other.czxid() < own.czxid()
@@ -324,7 +377,7 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * Keeps a lease; the holder may ask for a longer TTL.
+	 * A request to renew a lease, optionally with a longer TTL.
 	 */
 	public static final class Renew extends PendingRequest<RenewResult> {
 
@@ -335,10 +388,12 @@ public abstract sealed class PendingRequest<R> {
 		private final @Nullable Duration endAfter;
 
 		/**
-		 * A renewal, which may be the last.
-		 * @param claim which lease
-		 * @param token the token that the holder was given, if it tells
-		 * @param endAfter after which time the lease ends, {@code null} to keep it
+		 * Creates a renewal, which may be the final one.
+		 * @param claim identifies the lease and the caller
+		 * @param token the holder's fencing token, or {@code null} if the caller sent
+		 * none
+		 * @param endAfter the time after which the lease ends, or {@code null} for a
+		 * normal renewal
 		 */
 		public Renew(Claim claim, @Nullable Long token, @Nullable Duration endAfter) {
 			super(claim, new RenewResult.Gone(), new RenewResult.NotYours());
@@ -348,8 +403,8 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * A renewal by a holder who asks for a longer TTL.
-		 * @param request the request, which has the token
+		 * Creates a renewal for a holder that asks for a longer TTL.
+		 * @param request the client's request, which contains the token
 		 */
 		public Renew(AcquireRequest request) {
 			super(request.locks(), request.principal(), request.principalType(), Duration.ZERO, new RenewResult.Gone(),
@@ -359,7 +414,10 @@ public abstract sealed class PendingRequest<R> {
 			this.endAfter = null;
 		}
 
-		/** What is to stand in the lease's node. */
+		/**
+		 * Returns the data to write for this renewal: the given data of the node, with
+		 * the requested end or the values of the client's request applied, if any.
+		 */
 		LeaseData mergedInto(LeaseData node) {
 			if (this.endAfter != null) {
 				return node.endingAfter(this.endAfter);
@@ -374,15 +432,15 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * Gives the locks back, or deletes the nodes that wait for them.
+	 * A request to release a lease, whether it holds its locks or is waiting for them.
 	 */
 	public static final class Release extends PendingRequest<ReleaseResult> {
 
 		private final Claim claim;
 
 		/**
-		 * A new request.
-		 * @param claim which lease
+		 * Creates a release.
+		 * @param claim identifies the lease and the caller
 		 */
 		public Release(Claim claim) {
 			super(claim, ReleaseResult.GONE, ReleaseResult.NOT_YOURS);
@@ -390,7 +448,7 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Which lease is released.
+		 * Returns the claim that identifies the lease to release.
 		 * @return the claim
 		 */
 		public Claim claim() {
@@ -400,13 +458,13 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * Looks at a lease.
+	 * A read-only request for the state of a lease.
 	 */
 	public static final class Find extends PendingRequest<FindResult> {
 
 		/**
-		 * A new request.
-		 * @param claim which lease
+		 * Creates a lookup.
+		 * @param claim identifies the lease and the caller
 		 */
 		public Find(Claim claim) {
 			super(claim, new FindResult.Gone(), new FindResult.NotYours());
@@ -415,7 +473,8 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * An operator ends a lease, whosever it is, gently or at once.
+	 * An operator's request to revoke a lease or to remove it immediately, regardless of
+	 * its owner.
 	 */
 	public static final class End extends PendingRequest<EndResult> {
 
@@ -430,11 +489,12 @@ public abstract sealed class PendingRequest<R> {
 		boolean isDone;
 
 		/**
-		 * A new request.
-		 * @param lock the name of one of its locks
-		 * @param reason why
-		 * @param by the principal of the operator, {@code null} if it is not known
-		 * @param isForced whether the nodes are deleted at once, or the lease is revoked
+		 * Creates a request to end a lease.
+		 * @param lock the name of one of the lease's locks
+		 * @param reason the operator's reason
+		 * @param by the principal of the operator, or {@code null} if unknown
+		 * @param isForced {@code true} to delete the nodes immediately, {@code false} to
+		 * revoke the lease
 		 */
 		public End(String lock, String reason, @Nullable String by, boolean isForced) {
 			super(List.of(), null, null, Duration.ZERO, EndResult.GONE, EndResult.GONE);

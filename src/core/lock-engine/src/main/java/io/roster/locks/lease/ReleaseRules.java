@@ -9,8 +9,9 @@ import io.roster.locks.store.StoreRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the {@link LeaseProtocol} for those who end a lease: its client, and
- * operators.
+ * The rules of the {@link LeaseProtocol} for ending a lease on the request of its client
+ * or of an operator. Each rule returns the next step, or {@code null} if the rule does
+ * not apply.
  */
 final class ReleaseRules {
 
@@ -18,8 +19,10 @@ final class ReleaseRules {
 	}
 
 	/**
-	 * An operator ends a lease with all its nodes, whosever it is. The deed and its
-	 * record are one transaction.
+	 * Ends a lease on an operator's request, regardless of its owner. Syncs and reads
+	 * outdated nodes first, then revokes or deletes all nodes and writes the audit record
+	 * in one transaction, and finally answers the request. The answer is that the lease
+	 * is gone if it has no node in the named lock.
 	 */
 	static @Nullable Step endForOperator(RuleInput input) {
 		if (input.lease().ends.isEmpty()) {
@@ -41,8 +44,8 @@ final class ReleaseRules {
 	}
 
 	/**
-	 * A release deletes the nodes, whatever version they have: a renewal that overtakes
-	 * must not keep them.
+	 * Deletes the nodes if a release is pending. The delete accepts any version, so that
+	 * a renewal that overtakes it cannot keep the nodes alive.
 	 */
 	static @Nullable Step release(RuleInput input, LeaseNodes leaseNodes) {
 		List<PendingRequest.Release> releases = input.lease().releases;

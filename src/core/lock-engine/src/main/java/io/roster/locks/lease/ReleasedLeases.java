@@ -9,17 +9,22 @@ import io.roster.locks.Claim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases that their clients have released at this replica. A client uses the id of a
- * released lease for nothing but another release. So a node that appears for such a lease
- * belongs to a call that was late, and is released again. Confined to the serial
- * executor.
+ * A bounded record of the leases that clients have released at this replica. A client
+ * only uses the id of a released lease to repeat the release. A node that appears for
+ * such a lease therefore belongs to a delayed call, and is released again. Confined to
+ * the serial executor.
  */
 final class ReleasedLeases {
 
-	/** A call is late by seconds. So many claims take about 10 MB. */
+	/**
+	 * The maximum number of claims, which take about 10 MB. Calls are only delayed by
+	 * seconds.
+	 */
 	private static final int MOST = 50_000;
 
-	/** The longest ago first. */
+	/**
+	 * The claims by lease id, oldest first.
+	 */
 	private final Map<UUID, Claim> claims = new LinkedHashMap<>() {
 
 		@Override
@@ -33,12 +38,18 @@ final class ReleasedLeases {
 		this.claims.put(claim.lease(), claim);
 	}
 
-	/** By which claim a lease was released, {@code null} if it was not. */
+	/**
+	 * Returns the claim with which the lease was released, or {@code null} if no release
+	 * is recorded.
+	 */
 	@Nullable Claim find(UUID lease) {
 		return this.claims.get(lease);
 	}
 
-	/** Whether an acquire comes after the release of its lease. */
+	/**
+	 * Returns whether the lease of the given acquire has already been released with the
+	 * same claim.
+	 */
 	boolean isLate(PendingRequest.Acquire request) {
 		return Objects.equals(find(request.request().lease()), request.request().claim());
 	}

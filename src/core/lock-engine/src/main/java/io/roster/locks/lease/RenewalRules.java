@@ -11,7 +11,8 @@ import io.roster.locks.queue.LeaseData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the {@link LeaseProtocol} for those who keep a lease, or look at it.
+ * The rules of the {@link LeaseProtocol} for renewing a lease and looking it up. Each
+ * rule returns the next step, or {@code null} if the rule does not apply.
  */
 final class RenewalRules {
 
@@ -19,8 +20,8 @@ final class RenewalRules {
 	}
 
 	/**
-	 * The lease has no nodes, and its requests create none. After a sync, they are
-	 * answered that the lease is gone.
+	 * Answers a request as gone, after a sync, if the lease has no nodes and none of its
+	 * requests creates any.
 	 */
 	static @Nullable Step answerAbsent(RuleInput input) {
 		if (input.leaseNodes() != null || !input.lease().hasRequests()) {
@@ -31,8 +32,10 @@ final class RenewalRules {
 	}
 
 	/**
-	 * A request without a token learns who holds the lock, so that the names of all nodes
-	 * must be known. A holder who shows its token knows it.
+	 * Lists the nodes of a queue that may contain hidden nodes, if a find or a renewal
+	 * without a token is pending. The answer to such a request reports whether the lease
+	 * holds the lock, which requires the names of all nodes. A caller that presents its
+	 * token is already known to be a holder.
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		boolean isAsked = !input.lease().finds.isEmpty();
@@ -42,7 +45,10 @@ final class RenewalRules {
 		return isAsked ? input.listNames(leaseNodes) : null;
 	}
 
-	/** Answers a request that only looks at the lease. */
+	/**
+	 * Answers a find with the state of the lease, after a sync and, if the data is
+	 * outdated, a read. A lease that lacks a node is reported as gone.
+	 */
 	static @Nullable Step find(RuleInput input, LeaseNodes leaseNodes) {
 		if (input.lease().finds.isEmpty()) {
 			return null;
@@ -60,8 +66,10 @@ final class RenewalRules {
 	}
 
 	/**
-	 * A refused call changes nothing, so this comes before any write. A token of other
-	 * nodes is refused after a sync: this replica may not have seen those nodes yet.
+	 * Refuses a renewal whose token or mode does not match the lease. This rule precedes
+	 * any write, because a refused call must change nothing. A token that belongs to
+	 * other nodes is answered as gone only after a sync, because this replica may not
+	 * have seen those nodes yet.
 	 */
 	static @Nullable Step refuseOtherTokenOrMode(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Renew request : input.lease().renewals) {
@@ -78,8 +86,9 @@ final class RenewalRules {
 	}
 
 	/**
-	 * Renews the lease for each new call that keeps or acquires it. No such call is
-	 * answered with the lease before a write that was made for this call.
+	 * Renews the lease if no write has been made yet for one of its renewals or acquires.
+	 * Such a call is never answered with the lease before a write has been made for that
+	 * call.
 	 */
 	static @Nullable Step renew(RuleInput input, LeaseNodes leaseNodes) {
 		boolean isWanted = input.isWriteMissing(input.lease().renewals, leaseNodes)
@@ -88,9 +97,11 @@ final class RenewalRules {
 	}
 
 	/**
-	 * Renews the lease, for all who ask for that: writes to its first node. An acquire
-	 * may change its data. If somebody else has written to the node, this reads it first.
-	 * If the lease is revoked, or its client has let it end, this answers a request.
+	 * Returns the next step towards renewing the lease for all pending acquires and
+	 * renewals. This is normally a write to the first node, whose data the requests may
+	 * change. If the node's data is outdated, the step reads the node instead. If the
+	 * lease has been revoked, or its client has scheduled its end, the step answers one
+	 * request as revoked or gone.
 	 */
 	static Step stepToRenew(RuleInput input, LeaseNodes nodes) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
@@ -131,8 +142,9 @@ final class RenewalRules {
 	}
 
 	/**
-	 * A renewal with the holder's token is held wherever the lease stands: this replica
-	 * may still see a released node in front.
+	 * Creates the answer to a renewal, which reports the lease as held or waiting. A
+	 * renewal with the holder's token is reported as held regardless of its position in
+	 * the queue, because this replica may still see a released node in front.
 	 */
 	private static Step renewed(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
 		Long token = request.token;

@@ -26,21 +26,21 @@ import io.roster.locks.store.StoreReply.StoredZnode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one replica: the queues, and what is known of each lease. Decides nothing.
- * Confined to the serial executor, but for {@link #queues()}.
+ * The state of one replica: the queues and the tracked leases. Makes no protocol
+ * decisions. Confined to the serial executor, except for {@link #queues()}.
  * <p>
- * How an event leads to the grant for a lease that waits:
+ * An event leads to the grant of a waiting lease as follows:
  * <ol>
- * <li>The {@code Replica} hands the event to the {@link StateUpdates}.
- * <li>They call {@link #remove(QueueNode)} for a node that is gone. For one of the
- * {@link EndingNodes}, they do so after the reply to the delete.
- * <li>That changes the queue, and wakes the leases that come to hold the lock now.
- * <li>When the task of the serial executor has ended, {@code LeaseDriver.driveAllAwake}
- * chooses the next steps of all leases that are awake. For a new holder that is the
+ * <li>The {@code Replica} passes the event to {@link StateUpdates}.
+ * <li>That class calls {@link #remove(QueueNode)} for a deleted node. For one of the
+ * {@link EndingNodes}, the call is deferred until the reply to the delete.
+ * <li>The removal updates the queue, and wakes the leases that have become holders.
+ * <li>After the current task of the serial executor, {@code LeaseDriver.driveAllAwake}
+ * chooses the next steps of all leases that are awake. For a new holder, that step is the
  * grant.
  * </ol>
- * If a lease awaits a reply, there is no next step before the reply. So the grant of a
- * free lock follows the reply to the create.
+ * A lease that is waiting for a reply takes no step until the reply arrives. The grant of
+ * a free lock therefore follows the reply to the create.
  */
 public final class ReplicaState {
 
@@ -50,22 +50,26 @@ public final class ReplicaState {
 
 	private final Map<UUID, TrackedLease> leases = new HashMap<>();
 
-	/** Nodes without a lease that an operator ends. */
+	/**
+	 * The entries for nodes that are not leases and that an operator is ending.
+	 */
 	private final Set<TrackedLease> withoutLease = new HashSet<>();
 
 	private final ReleasedLeases released = new ReleasedLeases();
 
-	/** Those whose next step is to be chosen. */
+	/**
+	 * The leases whose next step must be chosen, in the order in which they were woken.
+	 */
 	private final Set<TrackedLease> awake = new LinkedHashSet<>();
 
 	private volatile Queues queues;
 
 	/**
-	 * An empty state.
-	 * @param root the path below which the locks live
+	 * Creates an empty state.
+	 * @param root the parent path of the locks
 	 * @param ticker the replica's monotonic clock
-	 * @param changed takes each node that has changed, or has come to hold its lock, or
-	 * is gone
+	 * @param changed the callback for each node that has changed, become a holder or been
+	 * removed
 	 */
 	public ReplicaState(String root, LongSupplier ticker, Consumer<QueueNode> changed) {
 		this.queues = Queues.none(root);
@@ -74,7 +78,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * The queues as they are now. Thread-safe.
+	 * Returns the current queues. Thread-safe.
 	 * @return the queues
 	 */
 	public Queues queues() {
@@ -86,9 +90,9 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * What is known of a lease.
+	 * Returns the tracked lease with the given id.
 	 * @param id the id of the lease
-	 * @return what is known, or {@code null} for nothing
+	 * @return the lease, or {@code null} if it is not tracked
 	 */
 	public @Nullable TrackedLease find(UUID id) {
 		return this.leases.get(id);
@@ -99,9 +103,9 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Whether this replica awaits a reply for the lease of a node.
+	 * Returns whether a store request is in flight for the lease of the given node.
 	 * @param node the node
-	 * @return {@code false} if the node has no lease
+	 * @return whether a reply is outstanding; {@code false} if the node has no lease
 	 */
 	public boolean awaitsReply(QueueNode node) {
 		TrackedLease lease = leaseOf(node.name());
@@ -109,9 +113,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Whether this replica has refused the request of a node, and deletes the node.
+	 * Returns whether this replica has refused the request of a node, and is deleting the
+	 * node.
 	 * @param node the name of the node
-	 * @return whether the node is about to leave
+	 * @return whether the node is about to be deleted
 	 */
 	public boolean isRefused(NodeName node) {
 		TrackedLease lease = leaseOf(node);
@@ -119,8 +124,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Takes the next lease whose next step is to be chosen.
-	 * @return a lease, or {@code null} if there is none
+	 * Removes and returns the first lease that is awake.
+	 * @return the lease, or {@code null} if none is awake
 	 */
 	public @Nullable TrackedLease nextAwake() {
 		if (this.awake.isEmpty()) {
@@ -132,7 +137,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Something has happened to a lease.
+	 * Marks a lease as awake, so that its next step is chosen after the current task.
 	 * @param lease the lease
 	 */
 	public void wake(TrackedLease lease) {
@@ -140,7 +145,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A lease of which there is nothing to know is forgotten.
+	 * Stops tracking an idle lease.
 	 * @param lease the lease
 	 */
 	public void forget(TrackedLease lease) {
@@ -153,8 +158,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A request came.
-	 * @param id the id of its lease
+	 * Adds a request to its lease, tracking the lease if necessary, and wakes the lease.
+	 * An acquire that arrives after the release of its lease causes another release. An
+	 * acquire also causes a queue with a hidden holder to be listed again.
+	 * @param id the id of the lease
 	 * @param request the request
 	 */
 	public void add(UUID id, PendingRequest<?> request) {
@@ -170,8 +177,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * No event tells when a hidden node is gone. If it is named like a lease, ExpiryRules
-	 * reads it once a second. That costs less than a list for each call.
+	 * Marks the queue to be listed again if its first holder is hidden and not named like
+	 * a lease, because no event reports the deletion of a hidden node. A hidden node that
+	 * is named like a lease is read once a second by {@link ExpiryRules}, which is
+	 * cheaper than a listing for each call.
 	 */
 	private void listAgainIfHidden(String lock) {
 		LockQueue queue = this.queues.find(lock);
@@ -200,7 +209,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A client has released its lease, or has let it end.
+	 * Records that a client has released its lease or let it end, so that nodes that
+	 * appear for the lease later are released as well.
 	 * @param claim the claim to the lease
 	 */
 	public void released(Claim claim) {
@@ -208,9 +218,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * An operator ends a node that is no lease.
-	 * @param key where it stands
-	 * @param request the request
+	 * Adds an operator's request to end a node that is not a lease. The node is tracked
+	 * as a lease without an id, which is woken.
+	 * @param key the lock and the name of the node
+	 * @param request the operator's request
 	 */
 	public void add(NodeKey key, PendingRequest.End request) {
 		TrackedLease lease = new TrackedLease(null);
@@ -221,10 +232,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A request was answered, or its client has gone.
-	 * @param lease its lease
+	 * Removes a request that has been answered or cancelled, and wakes its lease.
+	 * @param lease the lease of the request
 	 * @param request the request
-	 * @return whether it waited until now
+	 * @return whether the request was still pending
 	 */
 	public boolean remove(TrackedLease lease, PendingRequest<?> request) {
 		wake(lease);
@@ -232,7 +243,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * All leases, and the nodes without one that an operator ends.
+	 * Returns all tracked leases, including the entries for other nodes that an operator
+	 * is ending.
 	 * @return a copy
 	 */
 	public List<TrackedLease> all() {
@@ -241,7 +253,10 @@ public final class ReplicaState {
 		return all;
 	}
 
-	/** The queues were read as a whole. */
+	/**
+	 * Replaces the queues after a resync, reassigns all nodes to their leases, and wakes
+	 * every lease.
+	 */
 	void replace(Queues queues) {
 		this.queues = queues;
 		for (TrackedLease lease : this.leases.values()) {
@@ -254,30 +269,41 @@ public final class ReplicaState {
 		all().forEach(this::wake);
 	}
 
-	/** The newest transaction that is known. */
+	/**
+	 * Sets the revision of the queues, which is the latest known transaction.
+	 */
 	void setRevision(long revision) {
 		this.queues = this.queues.at(revision);
 	}
 
-	/** The znode of a lock is gone. */
+	/**
+	 * Removes the queue of a lock whose znode has been deleted.
+	 */
 	void remove(String lock) {
 		this.queues = this.queues.without(lock);
 	}
 
-	/** A node is new. */
+	/**
+	 * Adds a new node to its queue and its lease, without changing the queue's numbering.
+	 */
 	void add(QueueNode node) {
 		add(node, null);
 	}
 
 	/**
-	 * A node is new.
-	 * @param numbering which numbers this replica has seen now, {@code null} for the same
+	 * Adds a new node to its queue and its lease.
+	 * @param numbering the new numbering of the queue, or {@code null} to keep the
+	 * current one
 	 */
 	void add(QueueNode node, @Nullable Numbering numbering) {
 		join(node);
 		put(node, numbering);
 	}
 
+	/**
+	 * Assigns a node to the lease in its name, if any, tracking the lease if necessary.
+	 * If that lease has been released before, it is released again.
+	 */
 	private void join(QueueNode node) {
 		UUID id = node.name().lease();
 		if (id != null) {
@@ -287,11 +313,18 @@ public final class ReplicaState {
 		}
 	}
 
-	/** A node is there, as it is known now. */
+	/**
+	 * Stores the latest known state of a node in its queue, wakes the affected leases,
+	 * and reports the change.
+	 */
 	void put(QueueNode node) {
 		put(node, null);
 	}
 
+	/**
+	 * Stores a node like {@link #put(QueueNode)}, creating the queue if necessary, and
+	 * sets the queue's numbering unless it is {@code null}.
+	 */
 	private void put(QueueNode node, @Nullable Numbering numbering) {
 		LockQueue known = this.queues.find(node.lock());
 		LockQueue queue = (known != null) ? known : LockQueue.empty(node.lock(), QueueNode.UNKNOWN_CZXID, now());
@@ -300,7 +333,10 @@ public final class ReplicaState {
 		this.changed.accept(node);
 	}
 
-	/** A reply that a lease waits for will wake it. Before that, it has no next step. */
+	/**
+	 * Wakes the lease of a node, unless it is waiting for a reply. Such a lease has no
+	 * next step until the reply wakes it.
+	 */
 	private void wakeLeaseOf(QueueNode node) {
 		TrackedLease lease = leaseOf(node.name());
 		if (lease != null && !lease.awaitsReply()) {
@@ -308,7 +344,10 @@ public final class ReplicaState {
 		}
 	}
 
-	/** Wakes the leases that come to hold the lock: their acquires may be answered. */
+	/**
+	 * Replaces the queue of a lock, reports the new holders as changed, and wakes their
+	 * leases so that their acquires can be answered.
+	 */
 	void replaceAndWakeHolders(LockQueue queue) {
 		LockQueue before = this.queues.find(queue.lock());
 		this.queues = this.queues.with(queue);
@@ -319,8 +358,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A node is surely gone: an event says so, or a reply.
-	 * @param node the node
+	 * Removes a node whose deletion an event or a reply has confirmed, and wakes its
+	 * lease and the new holders. A lease whose client had scheduled its end is recorded
+	 * as released. Does nothing if the queue does not contain this very node.
+	 * @param node the deleted node
 	 */
 	void remove(QueueNode node) {
 		LockQueue queue = this.queues.find(node.lock());
@@ -338,7 +379,7 @@ public final class ReplicaState {
 			String lock = (there.locks().size() == 1) ? there.lock() : null;
 			released(new Claim(lock, lease.id(), there.principal(), there.principalType()));
 			if (lease.nodes.stream().anyMatch((key) -> key.lock().equals(there.lock()))) {
-				// An older call of the client has made another node before this end.
+				// An older call of the client created another node before this end.
 				releaseAgain(lease);
 			}
 		}
@@ -349,10 +390,13 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * The clients of nodes have released them, and the deletes are on their way. A queue
-	 * of two kinds waits for the deletes: a replica up to 0.1.0-preview.3 that still sees
-	 * such a node in front might move the next holder to the end.
-	 * @param nodes the nodes
+	 * Stops counting released nodes while their deletes are still in flight, and wakes
+	 * the next holders.
+	 * <p>
+	 * A queue with nodes of different kinds is skipped and waits for the deletes, because
+	 * a replica up to 0.1.0-preview.3 that still sees such a node in front might move the
+	 * next holder to the end.
+	 * @param nodes the nodes that their clients have released
 	 */
 	public void handOver(Collection<QueueNode> nodes) {
 		for (QueueNode node : nodes) {
@@ -364,7 +408,10 @@ public final class ReplicaState {
 		}
 	}
 
-	/** The deletes were lost or refused: the nodes count again. */
+	/**
+	 * Reverts {@link #handOver} after a lost or refused delete, so that the nodes count
+	 * in their queues again.
+	 */
 	void countAgain(Collection<QueueNode> nodes) {
 		for (QueueNode node : nodes) {
 			LockQueue queue = this.queues.find(node.lock());
@@ -376,10 +423,11 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Znodes were read: nodes, and the locks' own.
-	 * @param nodes the nodes that were asked for
-	 * @param locks the locks that were asked for
-	 * @param read what was read, also missing ones
+	 * Applies the result of a read: updates the data of the nodes and the configuration
+	 * of the locks, and removes nodes that no longer exist.
+	 * @param nodes the nodes that were requested
+	 * @param locks the locks that were requested
+	 * @param read the znodes in the reply, including those that are marked as missing
 	 */
 	public void takeZnodes(Collection<QueueNode> nodes, Collection<String> locks, List<StoredZnode> read) {
 		Map<String, StoredZnode> found = new HashMap<>();
@@ -407,10 +455,11 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * The znode of a lock was read, or made.
+	 * Stores the configuration of a lock whose znode has been read or created, and wakes
+	 * any new holders. Does nothing if the lock has no queue.
 	 * @param lock the name of the lock
 	 * @param czxid the transaction that created the znode
-	 * @param config what the znode declares
+	 * @param config the configuration in the znode
 	 */
 	public void takeLockConfig(String lock, long czxid, LockConfig config) {
 		LockQueue queue = this.queues.find(lock);
@@ -419,7 +468,9 @@ public final class ReplicaState {
 		}
 	}
 
-	/** The nodes of a lease as they are known now. */
+	/**
+	 * Returns the current state of the given nodes, omitting those that no longer exist.
+	 */
 	List<QueueNode> nodes(Collection<QueueNode> nodes) {
 		List<QueueNode> there = new ArrayList<>();
 		for (QueueNode node : nodes) {

@@ -14,15 +14,22 @@ import io.roster.locks.store.StoreEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the queues anew after everything was read. What was known of a znode that is
- * still there stays known, but for what may have been written while nobody looked: all
- * versions, and the permits of semaphores.
+ * Rebuilds the queues after a full reload. The known state of each znode that still
+ * exists is retained, except for what may have been written while no events were
+ * received: all versions, and the permits of semaphores.
  */
 final class Resync {
 
 	private Resync() {
 	}
 
+	/**
+	 * Builds new queues from the znodes in the event. Nothing is retained if the event
+	 * reports that the ensemble was rebuilt.
+	 * @param before the previous queues
+	 * @param lastContactAt the time of the last contact with the ensemble, as of which
+	 * the TTLs were paused
+	 */
 	static Queues of(Queues before, StoreEvent.Resynced event, long lastContactAt, long now) {
 		Queues known = event.isRebuilt() ? Queues.none(before.root()) : before;
 		Map<String, LockQueue> locks = new HashMap<>();
@@ -45,6 +52,11 @@ final class Resync {
 		return after;
 	}
 
+	/**
+	 * Creates an empty queue for the znode of a lock, and carries over the known
+	 * configuration if the znode is still the same. The configuration of a semaphore is
+	 * marked as outdated.
+	 */
 	private static LockQueue lock(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
 		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now)
 			.withNumbering(new Numbering(znode.created(), znode.created() != null));

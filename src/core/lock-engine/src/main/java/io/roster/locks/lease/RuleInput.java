@@ -18,19 +18,23 @@ import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the next step for a lease is chosen by.
+ * The input from which the rules choose the next step for a lease.
  *
- * @param lease what is known of the lease
+ * @param lease this replica's state of the lease
  * @param queues the queues
  * @param conditions the time, the limits and whether the queues are in sync
  * @param nodes the nodes of the lease
- * @param nodesByTransaction the same nodes, by the transactions that created them, the
+ * @param nodesByTransaction the same nodes, grouped by the transaction that created them,
  * oldest first
- * @param openAcquires the acquires that are not refused
+ * @param openAcquires the pending acquires that have not been refused
  */
 record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<QueueNode> nodes,
 		List<LeaseNodes> nodesByTransaction, List<PendingRequest.Acquire> openAcquires) {
 
+	/**
+	 * Collects the current nodes and the open acquires of a lease. Nodes that are only
+	 * named like the lease are ignored.
+	 */
 	static RuleInput of(TrackedLease lease, Queues queues, Conditions conditions) {
 		List<QueueNode> nodes = new ArrayList<>(lease.nodes.size());
 		for (NodeKey key : lease.nodes) {
@@ -49,15 +53,18 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	}
 
 	/**
-	 * The nodes that count for the lease, {@code null} if it stands in no queue. Younger
-	 * ones exist for a moment when two replicas have created nodes for one lease.
+	 * Returns the oldest group of nodes, which represents the lease, or {@code null} if
+	 * the lease has no nodes. Younger groups exist briefly when two replicas have created
+	 * nodes for the same lease.
 	 */
 	@Nullable LeaseNodes leaseNodes() {
 		return this.nodesByTransaction.isEmpty() ? null : this.nodesByTransaction.get(0);
 	}
 
 	/**
-	 * Whether all nodes hold their locks, and no declaration will move or refuse them.
+	 * Returns whether the group is complete and all of its nodes hold their locks. A node
+	 * that does not match the declared kind of its lock is not a holder, because it will
+	 * be recreated or refused.
 	 */
 	boolean holds(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {
@@ -69,6 +76,9 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return nodes.isComplete();
 	}
 
+	/**
+	 * Returns the nodes that do not hold their locks.
+	 */
 	List<QueueNode> blocked(LeaseNodes nodes) {
 		return nodes.nodes().stream().filter((node) -> !this.queues.holds(node)).toList();
 	}
@@ -78,8 +88,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	}
 
 	/**
-	 * Those of the locks whose znodes this replica has never read, or not since somebody
-	 * has written to them.
+	 * Returns those of the given locks whose znodes this replica has never read, or has
+	 * not read since their last modification.
 	 */
 	List<String> outdatedLocks(Collection<String> locks) {
 		List<String> outdated = new ArrayList<>(0);
@@ -92,13 +102,17 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return outdated;
 	}
 
-	/** Whether a part of the TTL in this replica's last write has passed since a time. */
+	/**
+	 * Returns whether the given fraction of the TTL has passed since the given time. Uses
+	 * the TTL of this replica's last write.
+	 */
 	boolean hasElapsed(long since, double ofTtl) {
 		return this.conditions.time() - since >= this.lease.lastOwnWrite.ttlNanos() * ofTtl;
 	}
 
 	/**
-	 * The next look for hidden nodes, {@code null} if all queues of the lease are known.
+	 * Returns a step that lists the first queue that may contain hidden nodes, or
+	 * {@code null} if all queues of the lease are fully known.
 	 */
 	Step.@Nullable ListNames listNames(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {
@@ -109,15 +123,24 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return null;
 	}
 
+	/**
+	 * Returns a step that syncs with the ensemble for all pending requests of the lease.
+	 */
 	Step.Sync sync() {
 		return new Step.Sync(this.lease.requests(), TrackedLease.NEVER);
 	}
 
+	/**
+	 * Returns a step that reads the given nodes.
+	 */
 	Step.Read read(List<QueueNode> nodes) {
 		return new Step.Read(nodes, List.of(), null);
 	}
 
-	/** Whether a request is open for which this replica has not written to the nodes. */
+	/**
+	 * Returns whether this replica has yet to write to the nodes for any of the given
+	 * requests.
+	 */
 	boolean isWriteMissing(List<? extends PendingRequest<?>> requests, LeaseNodes nodes) {
 		for (PendingRequest<?> request : requests) {
 			if (!request.hasWrittenTo(nodes)) {
@@ -127,27 +150,33 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return false;
 	}
 
-	/** What a holder is told; what is left of the TTL counts from a time. */
+	/**
+	 * Returns the lease as held, with its fencing token. The remaining TTL counts from
+	 * the given time.
+	 */
 	Lease held(LeaseNodes nodes, long since) {
 		return heldWith(this.conditions.tokens().of(nodes.first()), nodes, since);
 	}
 
 	/**
-	 * The same for a holder who shows its token, and keeps it although the floor rises.
+	 * Returns the lease as held, with the token that the holder has presented. A holder
+	 * keeps its token even if the floor of the tokens rises.
 	 */
 	Lease heldWith(long token, LeaseNodes nodes, long since) {
 		return lease(nodes, token, rest(nodes, since));
 	}
 
-	/** What a waiting client is told. */
+	/**
+	 * Returns the lease as waiting. The remaining TTL counts from the given time.
+	 */
 	Lease waiting(LeaseNodes nodes, long since) {
 		return lease(nodes, null, rest(nodes, since));
 	}
 
 	/**
-	 * What an onlooker is told. A holder may only use what is left of the TTL of its last
-	 * call at this replica, if there was one. The node of a waiter is kept for a TTL
-	 * after the last write, whoever made that.
+	 * Returns the lease as a read-only request sees it. A holder may only rely on the
+	 * remaining TTL of its last call at this replica, which is zero if there was no such
+	 * call. The node of a waiter is kept for one TTL after the last write by any replica.
 	 */
 	Lease found(LeaseNodes nodes) {
 		if (!holds(nodes)) {
@@ -162,11 +191,17 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return lease(nodes, token, Durations.restMillis(ttl - (this.conditions.time() - write.arrival())));
 	}
 
+	/**
+	 * Returns the remaining milliseconds of a TTL that started at the given time.
+	 */
 	private long rest(LeaseNodes nodes, long since) {
 		return Durations.restMillis(nodes.data().ttlNanos() - (this.conditions.time() - since));
 	}
 
-	/** A lease with a token is held, and a lease without a token waits. */
+	/**
+	 * Creates the lease for an answer: held if a token is given, and otherwise waiting,
+	 * with its position in the queue.
+	 */
 	private Lease lease(LeaseNodes nodes, @Nullable Long token, long expiresInMs) {
 		QueueNode first = nodes.first();
 		LeaseData data = nodes.data();

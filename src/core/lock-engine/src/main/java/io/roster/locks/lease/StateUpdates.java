@@ -30,19 +30,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes into the {@link ReplicaState} what the ensemble says: its events, which the
- * {@code Replica} brings, and its replies to the steps that the {@code LeaseDriver} has
- * sent. Decides nothing. Confined to the serial executor.
+ * Applies the ensemble's events, and its replies to the steps that the
+ * {@code LeaseDriver} has sent, to the {@link ReplicaState}. Makes no protocol decisions.
+ * Confined to the serial executor.
  * <p>
- * A reply comes after the events of its own transaction. So the event adds a new node to
- * its queue, or takes out one that is gone. The reply adds what only this replica knows:
- * for which requests that was done. {@link EndingNodes} stay in their queues until the
- * reply.
+ * A reply arrives after the events of its own transaction. It is therefore the event that
+ * adds a node to its queue or removes it. The reply adds what only this replica knows:
+ * which requests the change was made for. {@link EndingNodes} stay in their queues until
+ * the reply arrives.
  */
 public final class StateUpdates {
 
 	private static final Logger log = LoggerFactory.getLogger(StateUpdates.class);
 
+	/**
+	 * The time for which expiry is paused after the ensemble has refused a step, in
+	 * nanoseconds.
+	 */
 	private static final long RETRY_AFTER = 1_000_000_000;
 
 	private final ReplicaState state;
@@ -51,22 +55,28 @@ public final class StateUpdates {
 
 	private final EndingNodes ending;
 
-	/** When the ensemble was heard last before the connection was lost. */
+	/**
+	 * The time of the last contact with the ensemble before the connection was lost.
+	 */
 	private long lastContactAt;
 
-	/** Steps without a reply: the next resync shows whether they were done. */
+	/**
+	 * The steps whose replies were lost. The next resync shows whether they took effect.
+	 */
 	private final List<Step.StoreStep> lost = new ArrayList<>();
 
 	/** The locks whose expired nodes the ensemble refuses to delete. */
 	private final Set<String> undeletable = new HashSet<>();
 
-	/** The locks with hidden nodes, as was logged. */
+	/**
+	 * The locks for which a hidden node has already been logged.
+	 */
 	private final Set<String> withHiddenNodes = new HashSet<>();
 
 	/**
-	 * For one replica.
-	 * @param state its state
-	 * @param events takes what this replica has done for leases
+	 * Creates a handler for one replica.
+	 * @param state the state to update
+	 * @param events receives an event for each lease that this replica ends
 	 */
 	public StateUpdates(ReplicaState state, Consumer<LockEvent> events) {
 		this.state = state;
@@ -75,7 +85,8 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * Takes an event of the ensemble, whoever has caused it.
+	 * Applies an event of the ensemble to the state, regardless of which client caused
+	 * it.
 	 * @param event the event
 	 */
 	public void takeEvent(StoreEvent event) {
@@ -97,6 +108,10 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Adds the queue of a new lock, or adds a new node to its queue. A child znode whose
+	 * name is not that of a node only advances the queue's numbering.
+	 */
 	private void created(StoreEvent.Znode znode) {
 		LockQueue queue = queues().find(znode.lock());
 		if (znode.node() == null) {
@@ -116,9 +131,10 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * Somebody has written to a znode.
-	 * @param version {@code null} with ZooKeeper 3.9 and later. Older servers tell of one
-	 * write twice, the second time with the version
+	 * Marks the configuration of a lock or the data of a node as outdated after a write.
+	 * For a node this restarts the TTL, unless the written version is already known.
+	 * @param version the new version, or {@code null} with ZooKeeper 3.9 and later. With
+	 * older servers a write is reported twice, the second time with the version
 	 */
 	private void written(StoreEvent.Znode znode, @Nullable Integer version) {
 		if (znode.node() == null) {
@@ -137,6 +153,11 @@ public final class StateUpdates {
 		this.state.put(isKnown ? known : known.outdated(this.state.now()));
 	}
 
+	/**
+	 * Removes a deleted node from its queue, unless it must stay until a reply arrives.
+	 * For a deleted lock, removes its retained and hidden nodes, and then the queue if it
+	 * is empty.
+	 */
 	private void deleted(StoreEvent.Znode znode) {
 		QueueNode node = find(znode);
 		if (node != null && !this.ending.holdsBack(node)) {
@@ -154,20 +175,29 @@ public final class StateUpdates {
 		}
 	}
 
-	/** No event reports that these nodes are gone. */
+	/**
+	 * Returns the nodes of a lock that this replica is not permitted to read. No event
+	 * reports their deletion.
+	 */
 	private Stream<QueueNode> hiddenNodes(String lock) {
 		LockQueue queue = queues().find(lock);
 		return (queue != null) ? queue.line().values().stream().filter(QueueNode::isHidden) : Stream.empty();
 	}
 
-	/** The same node, and not only the same path. */
+	/**
+	 * Returns the node that matches both the path and the czxid of the given znode, or
+	 * {@code null} if there is none.
+	 */
 	private @Nullable QueueNode find(StoreEvent.Znode znode) {
 		NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
 		QueueNode node = (name != null) ? queues().find(new NodeKey(znode.lock(), name)) : null;
 		return (node != null && node.isSame(znode.czxid())) ? node : null;
 	}
 
-	/** Events may have been missed. */
+	/**
+	 * Rebuilds the queues after events may have been missed, marks all pending requests
+	 * as synced, and reports the steps that took effect although their replies were lost.
+	 */
 	private void resynced(StoreEvent.Resynced event) {
 		this.state.replace(Resync.of(queues(), event, this.lastContactAt, this.state.now()));
 		this.state.all().forEach((lease) -> resynced(lease, event.isRebuilt()));
@@ -176,8 +206,8 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * If the nodes of a lost step are gone, this replica has deleted them, as far as
-	 * anybody can know.
+	 * Reports a delete or a forced removal whose reply was lost, if its nodes are gone.
+	 * As far as can be determined, this replica has then deleted them.
 	 */
 	private void tellIfDone(Step.StoreStep step) {
 		if (step instanceof Step.Delete delete && this.state.nodes(delete.nodes()).isEmpty()) {
@@ -189,6 +219,10 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Marks the requests of a lease as synced. If the ensemble was rebuilt, also discards
+	 * all recorded writes and czxids of the lease.
+	 */
 	private static void resynced(TrackedLease lease, boolean isRebuilt) {
 		lease.requests().forEach((request) -> request.isSynced = true);
 		if (isRebuilt) {
@@ -201,10 +235,10 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * A request is about to be sent.
+	 * Records a step as in flight. Must be called before the step is sent.
 	 * @param lease the lease
-	 * @param step what is sent
-	 * @param resyncs how many resyncs there have been
+	 * @param step the step that is about to be sent
+	 * @param resyncs the current resync count
 	 */
 	public void sending(TrackedLease lease, Step.StoreStep step, int resyncs) {
 		lease.onItsWay = new SentStep(step, this.state.now(), resyncs);
@@ -212,12 +246,13 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * Takes the reply to what was sent last for a lease.
+	 * Applies the reply to the step that is in flight for a lease, and wakes the lease.
 	 * @param lease the lease
 	 * @param reply the reply
-	 * @param wasDisconnected whether the connection was lost since the step was sent:
-	 * then the queues may not show yet what was done
-	 * @return why all requests of the lease fail, or {@code null}
+	 * @param wasDisconnected whether the connection has been lost since the step was
+	 * sent, in which case the queues may not reflect the step yet
+	 * @return the exception with which all requests of the lease must fail, or
+	 * {@code null} if they can proceed
 	 */
 	public @Nullable RuntimeException takeReply(TrackedLease lease, StoreReply reply, boolean wasDisconnected) {
 		SentStep sent = Objects.requireNonNull(lease.onItsWay);
@@ -247,7 +282,7 @@ public final class StateUpdates {
 		else if (step instanceof Step.Create create && reply.isDone()) {
 			boolean isShown = afterCreate(lease, create, sent.at(), reply);
 			if (!isShown && !wasDisconnected) {
-				// Creating it again and again would fill the queue.
+				// Fail, because retrying the create indefinitely would fill the queue.
 				return new IllegalStateException("the queues do not show " + reply.znodes().get(0).path());
 			}
 		}
@@ -264,6 +299,11 @@ public final class StateUpdates {
 		return pauseIfRefused(lease, step, reply) ? reply.failure() : null;
 	}
 
+	/**
+	 * Pauses the expiry of the lease if the ensemble has refused the step, so that it is
+	 * not retried immediately. A refused expiry is logged once per lock.
+	 * @return whether the step was refused
+	 */
 	private boolean pauseIfRefused(TrackedLease lease, Step.StoreStep step, StoreReply reply) {
 		boolean mayBeRepeated = switch (reply.outcome()) {
 			case DONE, LOST, NO_NODE, BAD_VERSION -> true;
@@ -282,9 +322,10 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * Logs when the ensemble begins to refuse a node of the lease, and when it has read
-	 * all of them. The znode of the lock may be refused alone: that keeps no lease. Of
-	 * hidden nodes, {@link #logHidden} tells.
+	 * Logs when a node of the lease becomes unreadable, and when all of its nodes can be
+	 * read again. A refusal that only affects the znode of the lock is not logged,
+	 * because it does not prevent expiry. Hidden nodes are reported by
+	 * {@link #logHidden}.
 	 */
 	private void logUnreadable(TrackedLease lease, Step.Read step, StoreReply reply) {
 		boolean isRead = lease.nodes.stream()
@@ -306,8 +347,9 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * Without a stack trace: clients of other programs may hold many locks under ACLs
-	 * that Roster cannot read.
+	 * Returns the message of the reply's failure, if any. The stack trace is not logged,
+	 * because clients of other programs may hold many locks under ACLs that deny Roster
+	 * read access.
 	 */
 	private static @Nullable String reason(StoreReply reply) {
 		return (reply.failure() != null) ? reply.failure().getMessage() : null;
@@ -318,10 +360,13 @@ public final class StateUpdates {
 	}
 
 	/**
-	 * Events of all nodes that this replica may read came before the reply. Nodes without
-	 * an event count in the queue, too. Nobody tells when they are gone: ExpiryRules
-	 * reads those again and again that are named like leases. If another one holds the
-	 * lock, the next acquire lists the names again.
+	 * Reconciles a queue with the listed names: adds unknown names as hidden nodes,
+	 * removes hidden nodes that are no longer listed, and marks the queue as fully known.
+	 * <p>
+	 * The events of all readable nodes have arrived before this reply. Nodes without an
+	 * event count in the queue as well, but no event reports their deletion.
+	 * {@link ExpiryRules} polls those that are named like leases. If any other hidden
+	 * node holds the lock, the next acquire lists the names again.
 	 */
 	private void afterList(String lock, List<String> names) {
 		LockQueue queue = queues().find(lock);
@@ -340,7 +385,10 @@ public final class StateUpdates {
 		}
 	}
 
-	/** Once for each lock: a client may make a node each second. */
+	/**
+	 * Logs a warning about a hidden node. Logs only once per lock, because a client may
+	 * create a node every second.
+	 */
 	private void logHidden(QueueNode node) {
 		if (this.withHiddenNodes.add(node.lock())) {
 			log.warn(
@@ -350,6 +398,12 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Applies a successful create: stores the data of the new nodes and the configuration
+	 * of new locks, and records the write in the lease and its requests.
+	 * @return {@code false} if the queues unexpectedly contain none of the new nodes, in
+	 * which case the write is not recorded
+	 */
 	private boolean afterCreate(TrackedLease lease, Step.Create step, long sent, StoreReply reply) {
 		Queues queues = queues();
 		for (StoredZnode lock : reply.locks()) {
@@ -368,7 +422,7 @@ public final class StateUpdates {
 				this.state.put(node.withData(czxid, 0, false, step.data(), this.state.now()));
 			}
 		}
-		// Servers before 3.9 do not say the czxid of a node that is gone again.
+		// Servers before 3.9 do not report the czxid of a node that is already deleted.
 		if (!isShown && czxid != QueueNode.UNKNOWN_CZXID) {
 			return false;
 		}
@@ -387,6 +441,11 @@ public final class StateUpdates {
 			.orElseThrow();
 	}
 
+	/**
+	 * Applies the reply to a renewal. On success, stores the new data and records the
+	 * write in the lease and its requests. Removes the node if it has been deleted or
+	 * replaced, and marks it as outdated after a version conflict.
+	 */
 	private void afterRenew(TrackedLease lease, Step.Renew step, long sent, StoreReply reply) {
 		List<QueueNode> there = this.state.nodes(List.of(step.node()));
 		if (there.isEmpty()) {
@@ -411,13 +470,19 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Applies the reply to a delete. On success, reports the end of the lease and removes
+	 * the nodes. If the nodes may still exist, they count in their queues again, and are
+	 * marked as outdated where the failure requires a new read. Releases count as
+	 * successful even if the reply was lost.
+	 */
 	private void afterDelete(TrackedLease lease, Step.Delete step, StoreReply reply) {
 		boolean isOne = step.nodes().size() == 1;
 		if (reply.isDone() || reply.isLost()) {
 			step.releases().forEach((release) -> release.decided = ReleaseResult.RELEASED);
 		}
 		if (step.reason() == Step.Reason.MISPLACED) {
-			// They go on in other nodes, whatever becomes of these.
+			// The acquires continue with new nodes, whether or not the delete succeeded.
 			lease.acquires.forEach(PendingRequest::forgetWrite);
 		}
 		if (reply.isDone()) {
@@ -427,9 +492,9 @@ public final class StateUpdates {
 			}
 		}
 		if (reply.isDone() || (isOne && reply.outcome() == Outcome.NO_NODE)) {
-			// Expired nodes stay in their queues until this reply: see EndingNodes. Other
-			// nodes usually leave at the event. A replica that has missed the event would
-			// repeat the delete for ever.
+			// Expired nodes stay in their queues until this reply: see EndingNodes.
+			// Other nodes are usually removed by the event, but a replica that missed
+			// the event would otherwise repeat the delete forever.
 			step.nodes().forEach(this.state::remove);
 			return;
 		}
@@ -438,11 +503,11 @@ public final class StateUpdates {
 			return;
 		}
 		if (step.reason() == Step.Reason.REFUSED) {
-			// Another replica has written to them for the client.
+			// Another replica has written to the nodes for the client.
 			lease.acquires.forEach((request) -> request.ownVersion = PendingRequest.Acquire.NOT_OWN);
 		}
 		if (step.reason() == Step.Reason.YOUNGER) {
-			// Somebody went on with them.
+			// Another replica has adopted the nodes.
 			lease.czxidMadeHere = TrackedLease.NEVER;
 		}
 		lease.isInDoubt |= !isOne;
@@ -451,6 +516,10 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Publishes an event for each node that was released or has expired, except for the
+	 * claims of tasks. An expiry that the client had scheduled is reported as a release.
+	 */
 	private void tell(Step.Delete step) {
 		boolean isExpired = step.reason() == Step.Reason.EXPIRED;
 		if (isExpired || step.reason() == Step.Reason.RELEASED) {
@@ -466,6 +535,11 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Applies the reply to an operator's request. On success, reports the end of the
+	 * lease and, if it was forced, removes the nodes. After a failure, marks the nodes to
+	 * be read again.
+	 */
 	private void afterEnd(TrackedLease lease, Step.EndByOperator step, StoreReply reply) {
 		if (reply.isDone()) {
 			tell(step);
@@ -479,6 +553,9 @@ public final class StateUpdates {
 		}
 	}
 
+	/**
+	 * Marks an operator's request as done, and publishes its event.
+	 */
 	private void tell(Step.EndByOperator step) {
 		step.request().isDone = true;
 		this.events.accept(LeaseEvents.of(step, queues(), this.state.now(), queues().revision()));

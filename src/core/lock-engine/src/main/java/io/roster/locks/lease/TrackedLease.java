@@ -11,20 +11,26 @@ import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this replica knows of one lease, besides what stands in the queues: the requests
- * that wait, and what was done for them. It is there while the lease has nodes, or
- * somebody asks for it. Confined to the serial executor.
+ * This replica's state of one lease, apart from the queues: the pending requests and
+ * their progress. A lease is tracked as long as it has nodes or pending requests.
+ * Confined to the serial executor.
  * <p>
- * The rules only read it. Each of them gets a {@link RuleInput}, which has the nodes of
- * the lease as {@link LeaseNodes}.
+ * The rules only read this state. Each rule receives a {@link RuleInput}, which provides
+ * the nodes of the lease as {@link LeaseNodes}.
  */
 public final class TrackedLease {
 
+	/**
+	 * The value of a time or a czxid that is not set.
+	 */
 	static final long NEVER = Long.MIN_VALUE;
 
 	private final @Nullable UUID id;
 
-	/** All nodes that are named like the lease; they may be a session's. */
+	/**
+	 * All nodes with the lease id in their name. Some may turn out to belong to a
+	 * ZooKeeper session.
+	 */
 	final List<NodeKey> nodes = new ArrayList<>(1);
 
 	final List<PendingRequest.Acquire> acquires = new ArrayList<>(1);
@@ -37,77 +43,94 @@ public final class TrackedLease {
 
 	final List<PendingRequest.End> ends = new ArrayList<>(0);
 
-	/** All of them. */
+	/**
+	 * The pending requests of all types.
+	 */
 	private List<PendingRequest<?>> requests = List.of();
 
-	/** The one store request of this lease that waits for its reply. */
+	/**
+	 * The step that is waiting for its reply. A lease has at most one.
+	 */
 	@Nullable SentStep onItsWay;
 
-	/** How many resyncs there had been when a request was sent whose reply was lost. */
+	/**
+	 * The resync count at the time of sending the last step whose reply was lost.
+	 */
 	int resyncsAtLostReply = -1;
 
 	/**
-	 * This replica's last create or renewal of the lease that a reply has confirmed.
-	 * Acquires rely on it: for each of them, this replica writes first.
+	 * This replica's last confirmed create or renewal of the lease. Acquires can rely on
+	 * this value, because this replica writes first for each of them.
 	 */
 	OwnWrite lastOwnWrite = OwnWrite.NONE;
 
 	/**
-	 * The czxid of the nodes that were made here last, until it is known that they stay.
+	 * The czxid of the nodes that this replica created last. Reset once it is known that
+	 * they must not be deleted as duplicates.
 	 */
 	long czxidMadeHere = NEVER;
 
-	/** The czxid of incomplete nodes for which the ensemble was asked to catch up. */
+	/**
+	 * The czxid of the incomplete group of nodes for which a sync has completed.
+	 */
 	long czxidSynced = NEVER;
 
 	/**
-	 * When a node of this lease was found to be gone. Only leases of several locks use
-	 * it: their other nodes end a TTL later.
+	 * The time at which a node of this lease was found to be deleted. Only used for
+	 * leases of several locks, whose other nodes expire one TTL later.
 	 */
 	long nodeGoneAt = NEVER;
 
-	/** The czxid of the nodes whose grant listeners were told. */
+	/**
+	 * The czxid of the nodes whose grant has been reported to the listeners.
+	 */
 	long czxidOfToldGrant = NEVER;
 
-	/** What was known of the nodes is in doubt: they are read again. */
+	/**
+	 * Whether the known state of the nodes may be wrong, so that they must be read again.
+	 */
 	boolean isInDoubt;
 
-	/** The ensemble refuses to read a node, which was logged. */
+	/**
+	 * Whether the ensemble has refused the read of a node, and this has been logged.
+	 */
 	boolean isUnreadable;
 
-	/** The ensemble has refused a step: nothing expires before then. */
+	/**
+	 * The time until which expiry is suspended because the ensemble has refused a step.
+	 */
 	long pausedUntil = NEVER;
 
 	private boolean hasFailed;
 
 	/**
-	 * A lease of which nothing is known.
-	 * @param id its id, or {@code null} for a node that is none
+	 * Creates a lease without nodes or requests.
+	 * @param id the id of the lease, or {@code null} for a node that is not a lease
 	 */
 	TrackedLease(@Nullable UUID id) {
 		this.id = id;
 	}
 
 	/**
-	 * The id of the lease.
-	 * @return the id; {@code null} where an operator ends a node that is no lease
+	 * Returns the id of the lease.
+	 * @return the id, or {@code null} if an operator is ending a node that is not a lease
 	 */
 	public @Nullable UUID id() {
 		return this.id;
 	}
 
 	/**
-	 * All requests that wait.
-	 * @return the requests, which do not change when others come or go
+	 * Returns all pending requests.
+	 * @return a snapshot that is not affected when requests are added or removed
 	 */
 	public List<PendingRequest<?>> requests() {
 		return this.requests;
 	}
 
 	/**
-	 * Whether this replica has granted the lease.
+	 * Returns whether this replica has granted the lease.
 	 * @param node one of the lease's nodes
-	 * @return whether it has answered an acquire of this node as held
+	 * @return whether this replica has answered an acquire of the node as held
 	 */
 	public boolean wasGrantedHere(QueueNode node) {
 		return this.czxidOfToldGrant == node.czxid();
@@ -117,6 +140,9 @@ public final class TrackedLease {
 		return !this.requests.isEmpty();
 	}
 
+	/**
+	 * Rebuilds the snapshot of all pending requests from the lists for each type.
+	 */
 	private void collectRequests() {
 		List<PendingRequest<?>> all = new ArrayList<>(this.acquires);
 		all.addAll(this.renewals);
@@ -127,59 +153,67 @@ public final class TrackedLease {
 	}
 
 	/**
-	 * Whether there is anything to know.
-	 * @return whether it can be forgotten
+	 * Returns whether this lease has no pending requests, no step in flight and no nodes.
+	 * The nodes of an entry without an id are ignored.
+	 * @return whether the lease no longer needs to be tracked
 	 */
 	public boolean isIdle() {
 		return (this.nodes.isEmpty() || this.id == null) && this.onItsWay == null && !hasRequests();
 	}
 
 	/**
-	 * The refused call that is answered when its nodes are deleted. It may delete only
-	 * nodes that no other call has written to: only the client knows which of its calls
-	 * was the last.
+	 * Returns the latest acquire if it has been refused and must delete its nodes before
+	 * it is answered, or otherwise {@code null}. A call may only delete nodes that no
+	 * other call has written to, because only the client knows which of its calls was the
+	 * last.
 	 */
 	PendingRequest.@Nullable Acquire refused() {
 		PendingRequest.Acquire last = this.acquires.isEmpty() ? null : this.acquires.get(this.acquires.size() - 1);
 		return (last != null && last.isRefused() && this.renewals.isEmpty() && mayDelete(last)) ? last : null;
 	}
 
+	/**
+	 * Returns whether the request may delete the lease's nodes, because they are still
+	 * being created or no other call has written to them.
+	 */
 	private boolean mayDelete(PendingRequest.Acquire request) {
 		boolean isBeingMade = this.onItsWay != null && this.onItsWay.step() instanceof Step.Create;
 		return isBeingMade || request.ownVersion != PendingRequest.Acquire.NOT_OWN;
 	}
 
 	/**
-	 * Whether a store request of this lease waits for its reply, which may say what
-	 * stands in its nodes.
-	 * @return whether one is on its way
+	 * Returns whether a store request of this lease is waiting for its reply, which may
+	 * supply the data of the nodes.
+	 * @return whether a store request is in flight
 	 */
 	public boolean awaitsReply() {
 		return this.onItsWay != null;
 	}
 
 	/**
-	 * Whether the last try to take the next step failed.
-	 * @return whether it did, which was logged
+	 * Returns whether the last attempt to perform the next step failed.
+	 * @return whether the attempt failed, in which case the failure has been logged
 	 */
 	public boolean hasFailed() {
 		return this.hasFailed;
 	}
 
 	/**
-	 * The next step was taken, or failed.
-	 * @param hasFailed whether it failed
+	 * Records whether the attempt to perform the next step failed.
+	 * @param hasFailed whether the attempt failed
 	 */
 	public void setFailed(boolean hasFailed) {
 		this.hasFailed = hasFailed;
 	}
 
 	/**
-	 * Nobody waits for the answer to a request any more. If the nodes of this lease are
-	 * made for that request alone, and it does not want to wait, nobody needs them: the
-	 * request stays until they are deleted. One that fails again goes.
-	 * @param request the request
-	 * @return whether it stays
+	 * Keeps a request whose caller has gone, if it has nodes to clean up. This applies to
+	 * an acquire that does not want to wait and whose nodes were created for it alone.
+	 * The acquire is marked as refused and abandoned, and stays pending until the nodes
+	 * are deleted. A request that fails a second time is not kept.
+	 * @param request the request that was cancelled or has failed
+	 * @return {@code true} if the request stays pending, {@code false} if the caller must
+	 * remove it
 	 */
 	public boolean abandon(PendingRequest<?> request) {
 		boolean isMadeForIt = request instanceof PendingRequest.Acquire acquire && acquire.request().maxWait().isZero()
@@ -210,6 +244,9 @@ public final class TrackedLease {
 		collectRequests();
 	}
 
+	/**
+	 * Removes a request, and returns whether it was pending.
+	 */
 	boolean remove(PendingRequest<?> request) {
 		boolean isRemoved = this.acquires.remove(request) || this.renewals.remove(request)
 				|| this.releases.remove(request) || this.finds.remove(request) || this.ends.remove(request);
@@ -218,19 +255,21 @@ public final class TrackedLease {
 	}
 
 	/**
-	 * A create or renewal of a lease by this replica that a reply has confirmed.
+	 * A create or renewal by this replica that a reply has confirmed.
 	 *
 	 * @param czxid the transaction that created the nodes
-	 * @param arrival when the last of its requests came
-	 * @param sentAt when it was sent
-	 * @param repliedAt when the reply came
-	 * @param version the version of the first node since this write. If the node has
-	 * another version, there was another write since
+	 * @param arrival the arrival time of the latest request that the write served
+	 * @param sentAt the time at which the write was sent
+	 * @param repliedAt the time at which the reply arrived
+	 * @param version the version of the first node after this write. Any other version
+	 * indicates a later write
 	 * @param ttlNanos the TTL that was written
 	 */
 	record OwnWrite(long czxid, long arrival, long sentAt, long repliedAt, int version, long ttlNanos) {
 
-		/** Stands where this replica has not written yet. */
+		/**
+		 * The placeholder that is used until this replica has written.
+		 */
 		static final OwnWrite NONE = new OwnWrite(NEVER, 0, 0, 0, 0, 0);
 
 	}
@@ -239,8 +278,8 @@ public final class TrackedLease {
 	 * A step that was sent to the ensemble.
 	 *
 	 * @param step the step
-	 * @param at when it was sent
-	 * @param resyncs how many resyncs there had been then
+	 * @param at the time at which the step was sent
+	 * @param resyncs the resync count at that time
 	 */
 	record SentStep(Step.StoreStep step, long at, int resyncs) {
 	}

@@ -27,30 +27,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Declares what a lock is. A lock's own znode is written when it is made: another kind,
- * or fewer permits, is another znode, made in the transaction that deletes the empty one,
- * so that a node can never stand in a queue whose kind changes under it. More permits are
- * given in place. Confined to the serial executor.
+ * Declares the kind and the permits of locks, and resets their sequence counters.
+ * <p>
+ * The configuration of a lock is written when its znode is created. To change the kind or
+ * reduce the permits, the empty znode is deleted and recreated in one transaction, so
+ * that the kind of a queue never changes while it contains nodes. Only an increase of the
+ * permits is written in place.
+ * <p>
+ * Confined to the serial executor.
  */
 final class Declarations {
 
 	private static final Logger log = LoggerFactory.getLogger(Declarations.class);
 
-	/** A raise needs a node that stays for a round trip. */
+	/**
+	 * The maximum number of attempts of a declaration. An increase of the permits only
+	 * succeeds if a node stays in the queue for a whole round trip.
+	 */
 	private static final int TRIES = 20;
 
-	/** Longer than ZooKeeper takes to delete the containers that it has listed. */
+	/**
+	 * The time for which the replacement of a foreign znode is restored if it is deleted.
+	 * Longer than ZooKeeper takes to delete the containers that it has listed.
+	 */
 	private static final Duration SWEPT_FOR = Duration.ofMinutes(5);
 
 	private final Replica replica;
 
-	/** From here on an empty queue gets a new counter. */
+	/**
+	 * The sequence number from which the counter of an empty queue is reset.
+	 */
 	private final long highCounter;
 
-	/** By lock, what was declared in place of somebody else's znode. */
+	/**
+	 * The declarations that have recently replaced another client's znode, by lock name.
+	 */
 	private final Map<String, LockConfig> replaced = new HashMap<>();
 
-	/** The locks whose counters are high. */
+	/**
+	 * The locks whose sequence counters are due for a reset.
+	 */
 	private final Set<String> high = new HashSet<>();
 
 	Declarations(Replica replica, long highCounter) {
@@ -58,11 +74,18 @@ final class Declarations {
 		this.highCounter = highCounter;
 	}
 
-	/** Repeated by its caller, it finds what it has done. */
+	/**
+	 * Declares a lock with the given configuration, and completes the future with the
+	 * result. Idempotent, so the caller may retry.
+	 */
 	void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call) {
 		declare(lock, wanted, call, TRIES);
 	}
 
+	/**
+	 * Starts an attempt to declare a lock by syncing and reading its znode, unless the
+	 * call has already completed.
+	 */
 	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries) {
 		if (!call.isDone()) {
 			this.replica.store.send(new StoreRequest.Sync(), (synced) -> this.replica.store
@@ -70,6 +93,11 @@ final class Declarations {
 		}
 	}
 
+	/**
+	 * Continues a declaration after the znode of the lock has been read. Creates a
+	 * missing znode, completes the call if the configuration already matches, increases
+	 * the permits of a semaphore in use, or else replaces the znode.
+	 */
 	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries,
 			StoreReply read) {
 		if (!read.isDone()) {
@@ -78,8 +106,8 @@ final class Declarations {
 		}
 		StoredZnode znode = read.znodes().get(0);
 		LockConfig stands = LockConfig.parse(znode.data());
-		// Somebody may come between this look and the write. More permits are given even
-		// then.
+		// A node may be created between this read and the write. An increase of the
+		// permits is allowed even then.
 		boolean mayBeUsed = wanted.raises(stands);
 		QueueNode witness = witness(lock);
 		Consumer<StoreReply> then = (reply) -> written(lock, wanted, call, reply, mayBeUsed, tries);
@@ -108,13 +136,20 @@ final class Declarations {
 		this.replica.store.send(new StoreRequest.Commit(changes, false), then);
 	}
 
-	/** Made and written to at once, so that no replica takes it for an idle lock. */
+	/**
+	 * Returns the changes that create the znode of a lock. The znode of a declared lock
+	 * is also updated in the same transaction, so that no replica mistakes it for an idle
+	 * lock.
+	 */
 	private List<Change> declaration(String lock, LockConfig config) {
 		Change create = new Change.CreateLock(path(lock), config.bytes());
 		return config.declared() ? List.of(create, new Change.Update(path(lock), config.bytes(), 0)) : List.of(create);
 	}
 
-	/** The znode is made again, if it is empty: so its counter starts over too. */
+	/**
+	 * Returns the changes that delete and recreate the znode of a lock, which also resets
+	 * its sequence counter. They only succeed if the queue is empty.
+	 */
 	private List<Change> anew(String lock, LockConfig config, int version) {
 		List<Change> changes = new ArrayList<>(List.of(new Change.Remove(path(lock), version)));
 		changes.addAll(declaration(lock, config));
@@ -122,10 +157,12 @@ final class Declarations {
 	}
 
 	/**
-	 * Curator's recipes make locks as containers, which a client cannot tell from other
-	 * znodes. ZooKeeper lists those that are empty, and deletes them one after the other
-	 * by their path, whatever stands there by then. So what replaces one is made again if
-	 * that happens.
+	 * Replaces a lock znode that another client has created, and remembers the
+	 * declaration for a while so that it can be restored.
+	 * <p>
+	 * Curator's recipes create locks as containers, which a client cannot distinguish
+	 * from other znodes. ZooKeeper lists the empty containers and then deletes them one
+	 * by one by path, even if a znode has been replaced in the meantime.
 	 */
 	private void replaceForeign(String lock, int version, LockConfig wanted, Consumer<StoreReply> then) {
 		this.replaced.put(lock, wanted);
@@ -138,7 +175,10 @@ final class Declarations {
 		});
 	}
 
-	/** The znode of a lock is gone. */
+	/**
+	 * Recreates the deleted znode of a lock if its declaration has recently replaced
+	 * another client's znode.
+	 */
 	void deleted(String lock) {
 		LockConfig config = this.replaced.get(lock);
 		if (config != null) {
@@ -150,29 +190,44 @@ final class Declarations {
 		}
 	}
 
-	/** A deletion may have been missed. */
+	/**
+	 * Restores the recent replacements that are missing after a resync, because their
+	 * delete events may have been missed.
+	 */
 	void resynced() {
 		Queues queues = this.replica.queues();
 		List.copyOf(this.replaced.keySet()).stream().filter((lock) -> queues.find(lock) == null).forEach(this::deleted);
 	}
 
-	/** The youngest node: it is the likeliest to be there still. */
+	/**
+	 * Returns the youngest node of a lock, which is the most likely to still exist, or
+	 * {@code null} if the queue is empty.
+	 */
 	private @Nullable QueueNode witness(String lock) {
 		LockQueue queue = this.replica.queues().find(lock);
 		return (queue != null && !queue.line().isEmpty()) ? queue.line().get(queue.line().lastKey()) : null;
 	}
 
 	/**
-	 * Gives a semaphore more permits in place. A version alone does not tell a znode from
-	 * one that was made later under its path, perhaps as a mutex. But a node that stood
-	 * in the queue when the znode was read, and stands there still, says that it is the
-	 * same: what is not empty cannot be deleted, and no node is made twice.
+	 * Increases the permits of a semaphore in place, on the condition that the witness
+	 * node still exists.
+	 * <p>
+	 * The version alone does not distinguish the znode from one that was created later at
+	 * the same path, perhaps as a mutex. A node that was in the queue at the time of the
+	 * read and still exists proves that the znode is the same, because a znode with
+	 * children cannot be deleted, and no node is created twice.
 	 */
 	private void raise(String lock, QueueNode witness, LockConfig wanted, StoredZnode read, Consumer<StoreReply> then) {
 		commit(List.of(new Change.Check(this.replica.queues().path(witness), StoreRequest.ANY),
 				new Change.Update(path(lock), wanted.bytes(), read.version())), then);
 	}
 
+	/**
+	 * Handles the reply to the write of a declaration. Completes the call if the lock was
+	 * declared or is in use, and otherwise retries. Fails the call if the reply was lost
+	 * or no attempts are left.
+	 * @param mayBeUsed whether the change is allowed while the lock has nodes
+	 */
 	private void written(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, StoreReply reply,
 			boolean mayBeUsed, int tries) {
 		if (reply.isDone()) {
@@ -187,7 +242,7 @@ final class Declarations {
 			});
 		}
 		else if (!reply.isLost() && tries > 1) {
-			// Somebody else has made, removed or written to it in between.
+			// Another client has created, deleted or modified the znode since the read.
 			declare(lock, wanted, call, tries - 1);
 		}
 		else {
@@ -199,12 +254,19 @@ final class Declarations {
 		return (config.kind() != null) ? config.kind() : LockKind.MUTEX;
 	}
 
+	/**
+	 * Fails the call with the reply's exception, or as unavailable if the reply was lost
+	 * or has no exception.
+	 */
 	private static void fail(CompletableFuture<?> call, StoreReply reply) {
 		call.completeExceptionally((reply.failure() != null && !reply.isLost()) ? reply.failure()
 				: LocksUnavailableException.because("the ensemble could not be asked"));
 	}
 
-	/** Something has happened to a node. */
+	/**
+	 * Marks the lock of a changed node for a counter reset if the node's sequence number
+	 * has reached the threshold.
+	 */
 	void changed(QueueNode node) {
 		if (node.name().sequence() >= this.highCounter) {
 			this.high.add(node.lock());
@@ -212,9 +274,9 @@ final class Declarations {
 	}
 
 	/**
-	 * The sequence counter of a queue is a signed 32-bit number: an empty queue whose
-	 * counter is high starts over. Any replica may do it; a queue that is not empty any
-	 * more is left alone.
+	 * Resets the sequence counters of the marked locks whose queues are empty, because a
+	 * counter is a signed 32-bit number and would overflow. Any replica may do so. A
+	 * queue that is no longer empty is left alone.
 	 */
 	void startOver() {
 		for (String lock : this.high.isEmpty() ? List.<String>of() : List.copyOf(this.high)) {
@@ -226,6 +288,10 @@ final class Declarations {
 		}
 	}
 
+	/**
+	 * Reads the znode of a lock and, if the queue is still empty, recreates it with the
+	 * same configuration.
+	 */
 	private void startOver(String lock) {
 		this.replica.store.send(new StoreRequest.Read(List.of(path(lock))), (read) -> {
 			LockQueue queue = this.replica.queues().find(lock);

@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays the requests that come right after the loss of the connection. Mostly the
- * ensemble elects a leader then: no other replica could serve them, and this one can in a
- * moment. If it takes longer, they are refused, so that their clients try another
- * replica. Nothing is done for a request while it is delayed. Confined to the serial
- * executor.
+ * Delays the requests that arrive just after the connection has been lost. Usually the
+ * ensemble is electing a leader, so no other replica could serve them, and this replica
+ * will be able to shortly. If the outage lasts longer, the requests are refused, so that
+ * their clients try another replica. A request is not processed in any way while it is
+ * delayed. Confined to the serial executor.
  */
 final class DelayedRequests {
 
@@ -21,7 +21,9 @@ final class DelayedRequests {
 
 	private final List<Runnable> delayed = new ArrayList<>();
 
-	/** {@code null} while nothing is delayed. */
+	/**
+	 * The timer that ends the delay, or {@code null} if requests are not being delayed.
+	 */
 	private SerialExecutor.@Nullable Timer end;
 
 	DelayedRequests(Replica replica) {
@@ -29,14 +31,18 @@ final class DelayedRequests {
 	}
 
 	/**
-	 * The replica was in sync until now.
-	 * @param answerWithin no request is delayed for longer
+	 * Starts delaying requests, for at most {@link #LONGEST}. Called when a replica that
+	 * was in sync loses its connection.
+	 * @param answerWithin a further upper bound for the delay
 	 */
 	void begin(Duration answerWithin) {
 		this.end = this.replica.after((answerWithin.compareTo(LONGEST) < 0) ? answerWithin : LONGEST, this::end);
 	}
 
-	/** Takes up or refuses a request, now or at the {@link #end()}. */
+	/**
+	 * Runs the action that accepts or refuses a request, or queues it until
+	 * {@link #end()} if requests are being delayed.
+	 */
 	void take(Runnable request) {
 		if (this.end != null) {
 			this.delayed.add(request);
@@ -46,7 +52,9 @@ final class DelayedRequests {
 		}
 	}
 
-	/** Lets the requests go on, in the order in which they came. */
+	/**
+	 * Stops delaying, and runs the delayed requests in their order of arrival.
+	 */
 	void end() {
 		if (this.end != null) {
 			this.end.cancel();

@@ -9,24 +9,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supplies the date from which a replica raises the floor, unless the date is
- * implausible. The floor never falls, so one raise from a date in the future would keep
- * all correct clocks below the floor until that date. Confined to the serial executor.
+ * Supplies the date from which a replica raises the floor of the fencing tokens, unless
+ * the date is implausible. The floor never falls, so a single raise from a date in the
+ * future would keep all correct clocks below the floor until that date. Confined to the
+ * serial executor.
  */
 final class FloorClock {
 
-	/** A date that is below every floor, so that the floor rises by the least step. */
+	/**
+	 * A date that is below every floor, so that the floor rises by the smallest step.
+	 */
 	static final Instant NO_DATE = Instant.EPOCH;
 
 	private static final Logger log = LoggerFactory.getLogger(FloorClock.class);
 
-	/** The 63 bits end in 2094. The rest is left for raises without a clock. */
+	/**
+	 * The latest plausible date. The 63 bits of a token run out in 2094, and the
+	 * remaining years are reserved for raises without a clock.
+	 */
 	private static final Instant LATEST = Instant.parse("2080-01-01T00:00:00Z");
 
-	/** Each start and each election raises the floor, so longer pauses are rare. */
+	/**
+	 * The longest plausible time since the last raise. Every start and every election
+	 * raises the floor, so longer gaps are rare.
+	 */
 	private static final Duration LONGEST_PAUSE = Duration.ofDays(2 * 365);
 
-	/** Clocks differ, and many raises in a row bring the floor ahead of them. */
+	/**
+	 * The maximum time by which the floor may be ahead of the clock. Clocks differ, and
+	 * many consecutive raises move the floor ahead of them.
+	 */
 	private static final Duration LONGEST_LEAD = Duration.ofHours(1);
 
 	private final Clock clock;
@@ -38,10 +50,13 @@ final class FloorClock {
 	}
 
 	/**
-	 * Returns the date for a raise.
-	 * @param floor the floor so far
-	 * @param isLossKnown whether the floor may be from data of any age
-	 * @return the clock's date, or {@link #NO_DATE}
+	 * Returns the date to use for a raise. Logs a warning when the clock becomes
+	 * implausible.
+	 * @param floor the current floor
+	 * @param isLossKnown whether data has been lost, so that the floor may be arbitrarily
+	 * old
+	 * @return the clock's date, or {@link #NO_DATE} if it is too far ahead of or behind
+	 * the floor
 	 */
 	Instant now(FencingFloor floor, boolean isLossKnown) {
 		Instant now = this.clock.instant();

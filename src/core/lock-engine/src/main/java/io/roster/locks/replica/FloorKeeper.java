@@ -18,19 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the floor of the fencing tokens, raises it, and deletes its old znodes.
+ * Tracks the floor of the fencing tokens, raises it, and deletes its obsolete znodes.
  * Confined to the serial executor.
  * <p>
- * A client cannot prove that ZooKeeper has kept its data: a disk snapshot also brings
- * back sessions and ephemeral znodes, and the next election hides the lower zxid. But
- * every rollback breaks all connections. So a replica raises the floor after each new
- * connection. ZooKeeper keeps the order of a session's requests, and each grant waits for
- * a reply, so the raise comes before the first grant.
+ * A client cannot prove that ZooKeeper has kept its data: a disk snapshot also restores
+ * sessions and ephemeral znodes, and the next election hides the lower zxid. However,
+ * every rollback breaks all connections, so a replica raises the floor after each new
+ * connection. ZooKeeper preserves the order of a session's requests, and each grant waits
+ * for a reply, so the raise precedes the first grant.
  * <p>
  * This precaution is not taken if locks have been used without a floor. Replicas of
  * 0.1.0-preview may then be running, or may come back. They ignore the floor, and would
  * grant lower tokens than this replica. The operator stores the first floor with
- * {@code roster raise-tokens}. A visible loss of data and a new {@code fencing-epoch}
+ * {@code roster raise-tokens}. A detected loss of data and a new {@code fencing-epoch}
  * always raise the floor.
  */
 final class FloorKeeper {
@@ -45,18 +45,31 @@ final class FloorKeeper {
 
 	private FencingTokens tokens;
 
-	/** The newest transaction of the ensemble, as far as the events tell. */
+	/**
+	 * The latest transaction of the ensemble that an event has reported.
+	 */
 	private long zxid;
 
-	/** The newest transaction before the connections that the owed raise is for. */
+	/**
+	 * The latest transaction seen before the reconnections that the pending raise covers.
+	 */
 	private long zxidBefore;
 
-	/** Whether the floor must be raised, until the ensemble confirms it. */
+	/**
+	 * Whether the floor must be raised. Remains set until the ensemble confirms the
+	 * raise.
+	 */
 	private boolean isOwed;
 
-	/** Whether the owed raise is more than a precaution. */
+	/**
+	 * Whether the pending raise is due to a detected loss of data or a new epoch, rather
+	 * than a precaution.
+	 */
 	private boolean isLossKnown;
 
+	/**
+	 * Whether the ensemble refused the last raise, which has been logged.
+	 */
 	private boolean isRefused;
 
 	private boolean hasWarnedOfNoFloor;
@@ -73,7 +86,11 @@ final class FloorKeeper {
 		return this.tokens;
 	}
 
-	/** Takes an event before the queues do, and returns what is left of it for them. */
+	/**
+	 * Applies the part of an event that concerns the floor. Must be called before the
+	 * event is applied to the queues.
+	 * @return the event to pass on to the queues, without any znodes of the floor
+	 */
 	StoreEvent take(StoreEvent event) {
 		if (event instanceof StoreEvent.Resynced resynced) {
 			return resynced(resynced);
@@ -95,10 +112,19 @@ final class FloorKeeper {
 		return new StoreEvent.Other(event.revision());
 	}
 
+	/**
+	 * Adds a znode of the floor to the history from which tokens are computed.
+	 */
 	private void store(StoreEvent.Znode znode) {
 		this.tokens = this.tokens.with(this.tokens.history().with(name(znode), znode.czxid()), this.replica.queues());
 	}
 
+	/**
+	 * Reloads the history of the floor from a resync and raises the floor. If locks have
+	 * been used without a floor and no loss is known, logs a warning once instead of
+	 * raising.
+	 * @return the event without the znodes of the floor
+	 */
 	private StoreEvent resynced(StoreEvent.Resynced event) {
 		List<StoreEvent.Znode> locks = new ArrayList<>();
 		FloorHistory history = FloorHistory.NONE;
@@ -127,7 +153,10 @@ final class FloorKeeper {
 		return new StoreEvent.Resynced(event.revision(), locks, event.isRebuilt(), event.isUnused());
 	}
 
-	/** Finds the tokens of holders, after the queues have taken a resync. */
+	/**
+	 * Determines the tokens of the current holders. Must be called after the resync has
+	 * been applied to the queues.
+	 */
 	void recallTokens(StoreEvent.Resynced event) {
 		Map<String, Long> changedAt = new HashMap<>();
 		for (StoreEvent.Znode znode : event.znodes()) {
@@ -142,11 +171,18 @@ final class FloorKeeper {
 		return FencingFloor.isStoredIn(znode.lock());
 	}
 
+	/**
+	 * Returns the path of a znode relative to the root of the locks.
+	 */
 	private static String name(StoreEvent.Znode znode) {
 		return (znode.node() != null) ? znode.lock() + "/" + znode.node() : znode.lock();
 	}
 
-	/** The ensemble writes the floor before all nodes that this replica creates later. */
+	/**
+	 * Writes a higher floor if a raise is pending, and cancels any scheduled retry. The
+	 * ensemble stores the floor before any node that this replica creates afterwards.
+	 * Only logs an error if the configured epoch is too large.
+	 */
 	private void raiseIfOwed() {
 		if (this.retry != null) {
 			this.retry.cancel();
@@ -178,8 +214,10 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * After a lost connection, the next sync tries again. A refusal, as by a full quota,
-	 * does not stop the locks: most raises are only a precaution.
+	 * Completes the pending raise, or schedules a retry if it was refused, and then
+	 * deletes obsolete znodes. A lost reply is ignored, because the next resync retries.
+	 * A refusal, for example by an exhausted quota, does not stop the locks, because most
+	 * raises are only a precaution.
 	 */
 	private void written(StoreReply reply) {
 		if (reply.isLost()) {
@@ -202,7 +240,10 @@ final class FloorKeeper {
 		deleteObsolete();
 	}
 
-	/** Each delete may fail: another replica was faster, or the next raise repeats it. */
+	/**
+	 * Deletes the znodes of old floors that no existing lease needs. Failures are
+	 * ignored: either another replica was faster, or the next raise repeats the delete.
+	 */
 	private void deleteObsolete() {
 		long oldestLease = this.replica.queues()
 			.locks()

@@ -20,26 +20,31 @@ import io.roster.locks.store.StoreRequest.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the znodes of locks that nobody uses. They are persistent, because ZooKeeper
- * deletes empty containers by their path, also when somebody has declared the lock
- * meanwhile. Each replica does it; two of them racing are harmless. Confined to the event
- * executor.
+ * Deletes the znodes of unused locks. These znodes are persistent rather than containers,
+ * because ZooKeeper deletes empty containers by path, even if the lock has been declared
+ * in the meantime. Every replica runs this cleanup, and a race between two of them is
+ * harmless. Confined to the serial executor.
  * <p>
- * Only znodes are removed that Roster has made and nobody has written to: a declaration
- * is the second version of its znode.
+ * Only znodes that Roster has created and that have never been modified are deleted. A
+ * declaration is always the second version of its znode.
  */
 final class IdleLocks {
 
-	/** How often to look. */
+	/**
+	 * The interval between cleanups.
+	 */
 	static final Duration EVERY = Duration.ofSeconds(1);
 
 	/**
-	 * How many idle locks are kept; none where the names of all locks take more than half
-	 * of what they may.
+	 * The maximum number of idle locks to keep. None are kept if the names of all locks
+	 * take more than half of the permitted size.
 	 */
 	static final int MOST = 1_000;
 
-	/** A lock that is used again sooner than this needs no new znode. */
+	/**
+	 * The time for which an idle lock is kept, in nanoseconds. A lock that is reused
+	 * sooner needs no new znode.
+	 */
 	private static final long KEPT = TimeUnit.MINUTES.toNanos(1);
 
 	private static final int TOGETHER = 50;
@@ -47,7 +52,8 @@ final class IdleLocks {
 	private final Replica replica;
 
 	/**
-	 * Since when a lock was idle whose znode is not to be removed until it is used again.
+	 * The locks that are exempt from deletion until they have been used again, with the
+	 * time at which each became idle.
 	 */
 	private final Map<String, Long> kept = new HashMap<>();
 
@@ -57,7 +63,11 @@ final class IdleLocks {
 		this.replica = replica;
 	}
 
-	/** Removes those that have been idle for long, and the oldest of too many. */
+	/**
+	 * Starts deleting the locks that have been idle for too long, and the oldest idle
+	 * locks in excess of the limit. Does nothing if a cleanup is running or the replica
+	 * is not in sync.
+	 */
 	void remove() {
 		if (this.isRemoving || !this.replica.isInSync()) {
 			return;
@@ -78,14 +88,24 @@ final class IdleLocks {
 			.toList());
 	}
 
+	/**
+	 * Returns whether the lock exists, is unused, and is not exempt from deletion.
+	 */
 	private boolean isIdle(@Nullable LockQueue queue) {
 		return queue != null && !queue.isUsed() && !Long.valueOf(queue.idleSince()).equals(this.kept.get(queue.lock()));
 	}
 
+	/**
+	 * Exempts a lock from deletion until it has been used again.
+	 */
 	private void keep(LockQueue queue) {
 		this.kept.put(queue.lock(), queue.idleSince());
 	}
 
+	/**
+	 * Reads the znodes of the given locks and deletes the removable ones, one batch after
+	 * the other.
+	 */
 	private void remove(List<LockQueue> idle) {
 		this.isRemoving = !idle.isEmpty();
 		List<LockQueue> some = idle.subList(0, Math.min(TOGETHER, idle.size()));
@@ -95,8 +115,8 @@ final class IdleLocks {
 				remove(idle.subList(some.size(), idle.size()));
 			}
 		};
-		// Each by a request of its own: others may keep so much data in their znodes that
-		// one answer with all of it would cost the connection.
+		// Read each znode separately. Other clients may store so much data in their
+		// znodes that a combined response would break the connection.
 		some.forEach((queue) -> this.replica.store.send(new StoreRequest.Read(List.of(path(queue))), (reply) -> {
 			if (isRemovable(queue, reply)) {
 				delete(queue, ended);
@@ -107,6 +127,11 @@ final class IdleLocks {
 		}));
 	}
 
+	/**
+	 * Returns whether the znode that was read is Roster's own, unmodified and still idle.
+	 * Also stores the configuration that was read, and exempts a foreign or modified
+	 * znode from further attempts.
+	 */
 	private boolean isRemovable(LockQueue queue, StoreReply reply) {
 		StoredZnode znode = reply.isDone() ? reply.znodes().get(0) : null;
 		if (znode == null || znode.isMissing()) {
@@ -121,7 +146,11 @@ final class IdleLocks {
 		return isOwn && isIdle(this.replica.queues().find(queue.lock()));
 	}
 
-	/** Refused if somebody uses or declares the lock meanwhile. */
+	/**
+	 * Deletes the znode of a lock, and then runs the callback. The ensemble refuses the
+	 * delete if the lock is in use or declared by then. After a refusal, the lock is
+	 * exempt from further attempts.
+	 */
 	private void delete(LockQueue queue, Runnable then) {
 		Change delete = new Change.Remove(path(queue), StoreRequest.NEVER_WRITTEN);
 		this.replica.store.send(new StoreRequest.Commit(List.of(delete), true), (reply) -> {

@@ -28,20 +28,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the requests about leases, and carries out the steps that the
- * {@link LeaseProtocol} chooses for a lease, until the lease sleeps: sends requests to
- * the ensemble, and completes the futures of the clients.
+ * Accepts requests for leases, and executes the steps that the {@link LeaseProtocol}
+ * chooses until the lease sleeps. The steps send requests to the ensemble and complete
+ * the futures of the clients.
  * <p>
  * Requests, events, replies and timers are tasks of the serial executor, which runs one
- * at a time. A task wakes the leases that it concerns, and right after it
- * {@link #driveAllAwake} is called. Clients get their answers when all tasks have ended.
- * Confined to the serial executor, but for {@link #submit}.
+ * at a time. A task wakes the leases that it affects, and {@link #driveAllAwake} is
+ * called right after it. Clients receive their answers once all tasks have finished.
+ * <p>
+ * Confined to the serial executor, except for {@link #submit}.
  */
 final class LeaseDriver {
 
 	private static final Logger log = LoggerFactory.getLogger(LeaseDriver.class);
 
-	/** When a lease is tried again whose next step has failed. */
+	/**
+	 * The delay before a lease is retried after its step has failed, in nanoseconds.
+	 */
 	private static final long RETRY_AFTER = 1_000_000_000;
 
 	private final Replica replica;
@@ -60,7 +63,9 @@ final class LeaseDriver {
 
 	private final StateUpdates updates;
 
-	/** The timers of the leases that sleep. */
+	/**
+	 * The timers that wake the sleeping leases.
+	 */
 	private final Map<TrackedLease, SerialExecutor.Timer> alarms = new HashMap<>();
 
 	LeaseDriver(Replica replica, StateUpdates updates, LockOptions options, AuditRecords records, Protocol protocol) {
@@ -74,14 +79,17 @@ final class LeaseDriver {
 		this.updates = updates;
 	}
 
-	/** Hands a request to its lease, which wakes. Thread-safe. */
+	/**
+	 * Submits a request for a lease, and returns the future of its answer. Thread-safe.
+	 */
 	<R> CompletableFuture<R> submit(UUID lease, PendingRequest<R> request) {
 		request.arrive(this.replica.now(), this.options.answerWithin());
 		return add(lease, request);
 	}
 
 	/**
-	 * An operator ends a node, with its lease if it has one. Thread-safe.
+	 * Submits an operator's request to end a node, together with its lease if it has one.
+	 * The result is {@code GONE} if the node does not exist. Thread-safe.
 	 */
 	CompletableFuture<EndResult> submit(NodeKey key, PendingRequest.End request) {
 		request.arrive(this.replica.now(), this.options.answerWithin());
@@ -98,6 +106,10 @@ final class LeaseDriver {
 		});
 	}
 
+	/**
+	 * Passes a request to the serial executor, where it may be delayed during a
+	 * reconnection, and returns its future. Cancelling the future abandons the request.
+	 */
 	private <R> CompletableFuture<R> add(UUID lease, PendingRequest<R> request) {
 		this.executor.execute(() -> this.replica.delayed.take(() -> takeUp(lease, request)));
 		CompletableFuture<R> unused = request.future().whenComplete((answer, failure) -> {
@@ -108,6 +120,10 @@ final class LeaseDriver {
 		return request.future();
 	}
 
+	/**
+	 * Adds a request to its lease, or fails it if this replica is unavailable. A
+	 * cancelled request is dropped.
+	 */
 	private void takeUp(UUID lease, PendingRequest<?> request) {
 		RuntimeException reason = this.replica.whyUnavailable();
 		if (reason != null) {
@@ -119,8 +135,9 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * The request was cancelled: its client has gone, or this replica stops. The nodes of
-	 * a request that waits are kept. One that does not want to wait leaves none behind.
+	 * Withdraws a request that was cancelled because its client has gone or this replica
+	 * is stopping. The nodes of a waiting request are kept. A request that does not want
+	 * to wait stays pending until its nodes have been deleted.
 	 */
 	private void abandon(UUID id, PendingRequest<?> request) {
 		TrackedLease lease = this.state.find(id);
@@ -132,7 +149,11 @@ final class LeaseDriver {
 		}
 	}
 
-	/** The {@link Replica} calls this after each task of the serial executor. */
+	/**
+	 * Executes the steps of all leases that are awake. If a step throws an exception, the
+	 * requests of that lease fail, and the lease is retried later. The {@link Replica}
+	 * calls this method after each task of the serial executor.
+	 */
 	void driveAllAwake() {
 		for (TrackedLease lease = this.state.nextAwake(); lease != null; lease = this.state.nextAwake()) {
 			try {
@@ -150,6 +171,9 @@ final class LeaseDriver {
 		}
 	}
 
+	/**
+	 * Executes the steps of a lease until the protocol lets it sleep.
+	 */
 	private void drive(TrackedLease lease) {
 		Step step = next(lease);
 		while (!(step instanceof Step.Sleep)) {
@@ -188,6 +212,11 @@ final class LeaseDriver {
 		}
 	}
 
+	/**
+	 * Removes a request from its lease, publishes its events, and completes its future
+	 * outside of the serial executor. Also records a release, unless the lease belongs to
+	 * another principal.
+	 */
 	private <R> void answer(TrackedLease lease, Step.Answer<R> step) {
 		PendingRequest<R> request = step.request();
 		tell(LeaseEvents.answered(lease, request, step.result(), this.state.queues(), this.replica.now()));
@@ -198,12 +227,19 @@ final class LeaseDriver {
 		this.executor.afterUnlock(() -> request.future().complete(step.result()));
 	}
 
+	/**
+	 * Removes a request from its lease, and fails its future outside of the serial
+	 * executor. An acquire is reported to the listeners as unavailable.
+	 */
 	private void fail(TrackedLease lease, PendingRequest<?> request, RuntimeException failure) {
 		tell(LeaseEvents.acquireEnded(request, LockEvent.Outcome.UNAVAILABLE, this.replica.now()));
 		this.state.remove(lease, request);
 		this.executor.afterUnlock(() -> request.future().completeExceptionally(failure));
 	}
 
+	/**
+	 * Fails the pending requests of all leases.
+	 */
 	void failAll(RuntimeException failure) {
 		this.state.all().forEach((lease) -> failAll(lease, failure));
 	}
@@ -212,11 +248,17 @@ final class LeaseDriver {
 		lease.requests().forEach((request) -> fail(lease, request, failure));
 	}
 
-	/** The metrics and the audit trail listen to these. */
+	/**
+	 * Publishes events to the listeners, such as the metrics and the audit trail.
+	 */
 	private void tell(List<LockEvent> events) {
 		events.forEach(this.replica::tell);
 	}
 
+	/**
+	 * Marks an acquire as waiting. If the acquire asks to be refused in a deadlock,
+	 * starts a search whose result wakes the lease.
+	 */
 	private void beginWait(TrackedLease lease, Step.BeginWait step) {
 		PendingRequest.Acquire request = step.request();
 		request.beginWait(this.replica.resyncs());
@@ -229,7 +271,11 @@ final class LeaseDriver {
 		}
 	}
 
-	/** Sends a request to the ensemble. The reply wakes the lease. */
+	/**
+	 * Sends a step to the ensemble, and hands the lock over early if the step is a
+	 * release. The reply updates the state and wakes the lease, and fails its requests if
+	 * the step was refused.
+	 */
 	private void send(TrackedLease lease, Step.StoreStep step) {
 		StoreRequest request = (step instanceof Step.EndByOperator end)
 				? end.toStore(this.state.queues())
@@ -257,44 +303,46 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * Passes a lock from one node to the next before the delete has committed. Where a
+	 * Passes a released lock to the next node before the delete has committed. When a
 	 * client releases its lease at this replica, the node stops counting here as soon as
-	 * its delete has been given to the store: who comes next and waits at this replica is
-	 * granted at once, and the rate of a contended lock is not bound by one commit for
-	 * each handover.
+	 * its delete has been passed to the store. If the next waiter is waiting at this
+	 * replica, it is granted the lock immediately, so the throughput of a contended lock
+	 * is not limited to one handover per commit.
 	 * <p>
-	 * Why that is safe: let a node X be granted. All nodes in front of it were made
-	 * before it, so the queues, which have reached X's creation, had shown each of them.
-	 * One that is not counted is gone, or its client has said that it is done, and a
-	 * client that has sent its release acts on the lease no more, and may only repeat the
-	 * release. So whoever is still at work in front of X was counted, at this replica as
-	 * at any other; and nothing new comes in front of X. Each replica leaves out its own
-	 * releases alone: a replica that does not know of one counts more nodes than there
-	 * are clients at work, and grants later, not wrongly. This holds whether the delete
-	 * ever arrives or not:
+	 * Why that is safe: suppose that a node X is granted. All nodes in front of X were
+	 * created before X, so the queues, which have reached the creation of X, have seen
+	 * each of them. A node that is not counted has either been deleted or been released
+	 * by its client. A client that has sent its release no longer acts on the lease, and
+	 * may only repeat the release. Every client that is still active in front of X was
+	 * therefore counted, at this replica as at any other, and no new node can appear in
+	 * front of X. Each replica omits only its own releases. A replica that is unaware of
+	 * a release counts more nodes than there are active clients, so it grants later, but
+	 * not wrongly. This holds whether or not the delete ever arrives:
 	 * <ul>
-	 * <li>X releases at another replica before the delete has committed: that replica
-	 * still sees the released node in front of whoever comes third.
-	 * <li>This replica dies, and the delete with it: others see X behind the released
-	 * node until its client repeats the release, or the node expires. A renewal of X with
-	 * its token is answered as held wherever it stands; one without may be told to wait
-	 * that long.
-	 * <li>A renewal of the released node overtakes the delete: so the delete takes any
-	 * version.
-	 * <li>The delete is refused, or its reply lost: the node counts again at once, and
-	 * keeps out the nodes behind it, until another delete is sent.
+	 * <li>X is released at another replica before the delete has committed. That replica
+	 * still sees the first released node in front of the third node.
+	 * <li>This replica dies, and the delete is lost. Other replicas see X behind the
+	 * released node until its client repeats the release or the node expires. A renewal
+	 * of X with its token is answered as held regardless of its position. A renewal
+	 * without the token may be answered as waiting until then.
+	 * <li>A renewal of the released node overtakes the delete. For this reason the delete
+	 * accepts any version.
+	 * <li>The delete is refused, or its reply is lost. The node immediately counts again,
+	 * and blocks the nodes behind it until another delete is sent.
 	 * </ul>
-	 * A release alone does this. An expiry may find that its node was renewed, and what
-	 * an operator forces, or what this replica deletes after a refusal, nobody has
-	 * promised to be done with. Without a good connection nothing is handed over.
+	 * Only a release causes a handover. An expiry may find that its node has been
+	 * renewed. When an operator removes a node, or this replica deletes one after a
+	 * refusal, no client has promised to stop using it. Nothing is handed over without a
+	 * healthy connection.
 	 * <p>
 	 * The client of X may have sent the same acquire to another replica before. That
-	 * replica still sees the released node in front of X. It answers that X waits, and
-	 * cannot delete X: a call deletes only a node that no other call has written to.
+	 * replica still sees the released node in front of X. It answers that X is waiting,
+	 * and cannot delete X, because a call only deletes a node that no other call has
+	 * written to.
 	 * <p>
 	 * Only a lease that this replica has granted is handed over. Another replica may have
 	 * granted the lease after a raise of the floor that this replica has not seen yet,
-	 * and then X would get a lower token.
+	 * and X would then receive a lower token.
 	 */
 	private void handOverIfReleased(TrackedLease lease, Step.StoreStep step) {
 		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.RELEASED && this.options.handToHand()
@@ -304,6 +352,10 @@ final class LeaseDriver {
 		}
 	}
 
+	/**
+	 * Ensures that a timer wakes the lease no later than the given time, if any. If the
+	 * lease is idle, stops tracking it and cancels its timer instead.
+	 */
 	private void sleep(TrackedLease lease, @Nullable Long until) {
 		if (lease.isIdle()) {
 			this.state.forget(lease);
@@ -311,7 +363,7 @@ final class LeaseDriver {
 			return;
 		}
 		SerialExecutor.Timer alarm = this.alarms.get(lease);
-		// One that wakes the lease too early costs less than a new one.
+		// Keep an earlier timer: waking the lease too early is cheaper than a new timer.
 		if (until != null && (alarm == null || !alarm.isDueBy(until))) {
 			cancelAlarm(lease);
 			this.alarms.put(lease, this.executor.at(until, () -> {
@@ -328,7 +380,10 @@ final class LeaseDriver {
 		}
 	}
 
-	/** Chooses the next step for a lease: {@link LeaseProtocol#next}. */
+	/**
+	 * Strategy for choosing the next step of a lease, normally
+	 * {@link LeaseProtocol#next}.
+	 */
 	@FunctionalInterface
 	interface Protocol {
 

@@ -13,33 +13,46 @@ import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
 
 /**
- * Tells the clients of this replica that a lease of theirs was revoked, has expired, or
- * was removed. They learn it earlier than from the next renewal, which says it in any
- * case. What happens while the connection to the ensemble is lost is told afterwards.
+ * Notifies the clients of this replica when one of their leases has been revoked, has
+ * expired or has been removed. The next renewal would report this in any case, but later.
+ * A lease that ends while the ensemble is unreachable is reported after the reconnection.
  */
 final class LeaseEnds {
 
 	private final Map<UUID, Consumer<UUID>> listeners = new ConcurrentHashMap<>();
 
-	/** In this task of the serial executor. */
+	/**
+	 * The nodes with a listener that have changed during the current task of the serial
+	 * executor.
+	 */
 	private final List<QueueNode> changed = new ArrayList<>();
 
-	/** Thread-safe. */
+	/**
+	 * Registers the listener for the end of a lease, replacing any previous one.
+	 * Thread-safe.
+	 */
 	void listen(UUID lease, Consumer<UUID> listener) {
 		this.listeners.put(lease, listener);
 	}
 
-	/** Thread-safe. */
+	/**
+	 * Removes the listener of a lease. Thread-safe.
+	 */
 	void forget(UUID lease) {
 		this.listeners.remove(lease);
 	}
 
-	/** Thread-safe. */
+	/**
+	 * Removes a listener from all leases. Thread-safe.
+	 */
 	void forget(Consumer<UUID> listener) {
 		this.listeners.values().removeIf((other) -> other == listener);
 	}
 
-	/** Something has happened to a node, or is about to. */
+	/**
+	 * Records a node that has changed or is about to change, if its lease has a listener,
+	 * so that {@link #tell} checks it.
+	 */
 	void changed(QueueNode node) {
 		UUID lease = node.name().lease();
 		if (lease != null && this.listeners.containsKey(lease)) {
@@ -47,7 +60,10 @@ final class LeaseEnds {
 		}
 	}
 
-	/** The queues were read as a whole: leases may have ended that nobody has told of. */
+	/**
+	 * Notifies the listeners of all leases that have no nodes after a resync, because
+	 * their delete events may have been missed.
+	 */
 	void resynced(Queues queues, SerialExecutor executor) {
 		Set<UUID> there = new HashSet<>();
 		queues.locks().values().forEach((queue) -> queue.line().keySet().forEach((name) -> there.add(name.lease())));
@@ -57,7 +73,10 @@ final class LeaseEnds {
 			.forEach((lease) -> end(lease, executor));
 	}
 
-	/** To be called when a task of the serial executor has done all else. */
+	/**
+	 * Notifies the listeners of the changed nodes that have left their queues or been
+	 * revoked. Must be called at the very end of a task of the serial executor.
+	 */
 	void tell(Queues queues, SerialExecutor executor) {
 		for (QueueNode node : this.changed) {
 			QueueNode now = queues.findInLine(node.key());
@@ -70,6 +89,10 @@ final class LeaseEnds {
 		this.changed.clear();
 	}
 
+	/**
+	 * Removes the listener of a lease, if any, and invokes it outside of the serial
+	 * executor.
+	 */
 	private void end(UUID lease, SerialExecutor executor) {
 		Consumer<UUID> listener = this.listeners.remove(lease);
 		if (listener != null) {

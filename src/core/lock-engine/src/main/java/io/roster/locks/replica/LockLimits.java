@@ -15,30 +15,32 @@ import io.roster.locks.queue.LeaseData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What requests may ask for. All of it is checked before anything is written; the counts
- * are those that this replica sees, so that several replicas at once may exceed them by a
- * few.
+ * The limits for lock requests. All limits are checked before anything is written. The
+ * counts are those that this replica sees, so concurrent requests at several replicas may
+ * exceed them slightly. The check methods throw an {@link InvalidLockRequestException}
+ * for an invalid value.
  *
  * @param minTtl the shortest TTL
  * @param maxTtl the longest TTL
  * @param maxWait the longest wait of one call
- * @param maxWaiters how many places may wait for one lock. With the holders, there are at
- * most some 14,000, because ZooKeeper must list them in one answer: see {@link LockQuota}
- * @param maxLocks how many locks may be used or declared at once, three quarters of them
- * by one principal; fewer where their names take more than 900 KB together, for the same
- * reason
- * @param maxNameChars how long the name of a lock may be, in characters; at most
+ * @param maxWaiters the maximum number of waiters for one lock. Waiters and holders
+ * together never exceed about 14,000, because ZooKeeper must list them in one response:
+ * see {@link LockQuota}
+ * @param maxLocks the maximum number of locks that are in use or declared, of which one
+ * principal may use three quarters. For the same reason, fewer are allowed if their names
+ * exceed 900 KB in total
+ * @param maxNameChars the maximum length of a lock name, in characters; at most
  * {@value LockNames#MAX_LENGTH}
- * @param maxOwnerChars how long an owner or a principal may be, in characters
- * @param maxMetadataChars how long all keys and values of the metadata together may be,
- * in characters
+ * @param maxOwnerChars the maximum length of an owner or a principal, in characters
+ * @param maxMetadataChars the maximum total length of the keys and values of the
+ * metadata, in characters
  */
 public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int maxWaiters, int maxLocks,
 		int maxNameChars, int maxOwnerChars, int maxMetadataChars) {
 
 	/**
-	 * Checks the values.
-	 * @throws IllegalArgumentException if one of them cannot be
+	 * Validates the limits.
+	 * @throws IllegalArgumentException if a limit is out of range
 	 */
 	public LockLimits {
 		if (minTtl.compareTo(Duration.ofMillis(1)) < 0 || maxTtl.compareTo(minTtl) < 0 || maxWait.isNegative()) {
@@ -61,9 +63,10 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	}
 
 	/**
-	 * The defaults: TTLs from 1 s to 24 h, waits up to 5 min, 10,000 waiters for each of
-	 * 20,000 locks, names of 200 characters, owners and metadata of 2,048.
-	 * @return the limits
+	 * Returns the default limits: TTLs from 1 second to 24 hours, waits of up to 5
+	 * minutes, 20,000 locks with 10,000 waiters each, 200 characters for names, and 2,048
+	 * characters for owners and for metadata.
+	 * @return the default limits
 	 */
 	public static LockLimits defaults() {
 		return new LockLimits(Duration.ofSeconds(1), Duration.ofHours(24), Duration.ofMinutes(5), 10_000, 20_000, 200,
@@ -71,9 +74,9 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	}
 
 	/**
-	 * Checks a request.
+	 * Validates the locks, principal, TTL, wait, owner and metadata of an acquire.
 	 * @param request the request
-	 * @throws InvalidLockRequestException if it breaks a limit
+	 * @throws InvalidLockRequestException if the request exceeds a limit
 	 */
 	void check(AcquireRequest request) {
 		List<String> locks = request.locks();
@@ -90,6 +93,10 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkLength("metadata", length(request.metadata()), this.maxMetadataChars, ", keys and values together");
 	}
 
+	/**
+	 * Validates the number of locks in a request, and that their names are valid and
+	 * distinct.
+	 */
 	private void checkSeveral(List<String> locks) {
 		if (locks.isEmpty() || locks.size() > AcquireRequest.MAX_LOCKS) {
 			throw new InvalidLockRequestException("locks",
@@ -109,6 +116,9 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		}
 	}
 
+	/**
+	 * Validates the principal of a claim, and its lock name if it has one.
+	 */
 	void check(Claim claim) {
 		if (claim.lock() != null) {
 			checkLock(claim.lock());
@@ -116,23 +126,35 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkPrincipal(claim.principal());
 	}
 
+	/**
+	 * Validates that the time until a lease ends is between zero and the longest TTL.
+	 */
 	void checkEnd(Duration endAfter) {
 		checkRange("endAfter", endAfter, Duration.ZERO, this.maxTtl);
 	}
 
-	/** It stands in the lease's data, so it is bounded as an owner is. */
+	/**
+	 * Validates the length of a principal. The principal is stored in the lease's data,
+	 * so it has the same limit as an owner.
+	 */
 	private void checkPrincipal(@Nullable String principal) {
 		checkLength("principal", length(principal), this.maxOwnerChars);
 	}
 
-	/** Of a lock that a call may make. Returns the stored name. */
+	/**
+	 * Validates the name of a lock that the call may create, which must also pass
+	 * {@link LockNames#checkReadable}, and returns the name in its stored form.
+	 */
 	String checkNewLock(String lock) {
 		String stored = checkLock(lock);
 		LockNames.checkReadable(stored);
 		return stored;
 	}
 
-	/** Returns the stored name. */
+	/**
+	 * Validates the syntax and the length of a lock name, and returns the name in its
+	 * stored form.
+	 */
 	String checkLock(String lock) {
 		String stored = LockNames.checkLock(LockNames.stored(lock));
 		if (stored.length() > this.maxNameChars) {
@@ -143,7 +165,10 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		return stored;
 	}
 
-	/** A reason stands in the lease's data, so it is bounded as an owner is. */
+	/**
+	 * Validates that an operator's reason is neither blank nor too long. The reason is
+	 * stored in the lease's data, so it has the same limit as an owner.
+	 */
 	void checkReason(String reason) {
 		if (reason.isBlank()) {
 			throw new InvalidLockRequestException("reason",

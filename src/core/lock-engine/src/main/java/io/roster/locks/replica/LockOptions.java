@@ -8,23 +8,24 @@ import org.apache.zookeeper.common.PathUtils;
 /**
  * The options of a {@link ZooKeeperLocks}.
  *
- * @param root the znode below which the locks live; an absolute path other than {@code /}
- * @param fencingEpoch the least epoch of the {@link FencingFloor}, from 0 to 32,767
- * @param answerWithin how long a call may take beyond its wait before it is answered as
- * unavailable
- * @param limits what requests may ask for
- * @param handToHand whether a lock that is given back at this replica goes to the next
- * who waits at this replica before the ensemble has committed that, so that handovers are
- * not bound by its writes; safe, and can be switched off to trace a fault
- * @param writesTogether whether writes that come while others are on their way travel in
- * one transaction; safe, and can be switched off to trace a fault
+ * @param root the parent znode of the locks; an absolute path other than {@code /}
+ * @param fencingEpoch the minimum epoch of the {@link FencingFloor}, from 0 to 32,767
+ * @param answerWithin the time that a call may take in addition to its wait before it
+ * fails as unavailable
+ * @param limits the limits for requests
+ * @param handToHand whether a lock that is released at this replica is granted to the
+ * next waiter at this replica before the ensemble has committed the release, so that
+ * handovers are not limited by the ensemble's writes. This is safe, and can be disabled
+ * for troubleshooting
+ * @param writesTogether whether writes that arrive while others are in flight are batched
+ * into one transaction. This is safe, and can be disabled for troubleshooting
  */
 public record LockOptions(String root, int fencingEpoch, Duration answerWithin, LockLimits limits, boolean handToHand,
 		boolean writesTogether) {
 
 	/**
-	 * Checks the values.
-	 * @throws IllegalArgumentException if one of them cannot be
+	 * Validates the root and the epoch.
+	 * @throws IllegalArgumentException if either is invalid
 	 */
 	public LockOptions {
 		PathUtils.validatePath(root);
@@ -36,10 +37,10 @@ public record LockOptions(String root, int fencingEpoch, Duration answerWithin, 
 	}
 
 	/**
-	 * The defaults: below {@code /locks}, answers within 4 s, and the
-	 * {@linkplain LockLimits#defaults() default limits}, hand to hand, and writes
-	 * together.
-	 * @return the options
+	 * Returns the default options: the root {@code /locks}, answers within 4 seconds, the
+	 * {@linkplain LockLimits#defaults() default limits}, early handovers and batched
+	 * writes.
+	 * @return the default options
 	 */
 	public static LockOptions defaults() {
 		return new LockOptions("/locks", 0, Duration.ofSeconds(4), LockLimits.defaults(), true, true);

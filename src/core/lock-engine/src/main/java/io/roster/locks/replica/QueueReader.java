@@ -23,8 +23,8 @@ import io.roster.locks.store.StoreRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the queues to onlookers, and first reads from the ensemble what the queues do not
- * know. Thread-safe.
+ * Serves read-only views of the queues, after reading any missing or outdated data from
+ * the ensemble. Thread-safe.
  */
 final class QueueReader implements NodeReader {
 
@@ -37,6 +37,10 @@ final class QueueReader implements NodeReader {
 		this.state = replica.state;
 	}
 
+	/**
+	 * Reads the given nodes and locks into the replica's state. The callback receives
+	 * {@code false} if any reply was lost.
+	 */
 	@Override
 	public void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> then) {
 		this.replica.executor.execute(() -> {
@@ -44,7 +48,7 @@ final class QueueReader implements NodeReader {
 			if (!nodes.isEmpty()) {
 				reads.add(new Step.Read(List.copyOf(nodes), List.of(), null));
 			}
-			// Each by a request of its own: others may keep much data in their znodes.
+			// Read each lock separately: other clients may store much data in its znode.
 			locks.forEach((lock) -> reads.add(new Step.Read(List.of(), List.of(lock), null)));
 			if (reads.isEmpty()) {
 				then.accept(true);
@@ -61,8 +65,9 @@ final class QueueReader implements NodeReader {
 	}
 
 	/**
-	 * Finds a node after the ensemble has caught up, and reads whose it is.
-	 * @return the node, if it is there
+	 * Looks up a node after a sync with the ensemble, and reads it if its owner is not
+	 * known yet.
+	 * @return a future with the node, or with an empty result if the node does not exist
 	 */
 	CompletableFuture<Optional<QueueNode>> locate(NodeKey key) {
 		return this.replica.call((call) -> this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
@@ -84,18 +89,39 @@ final class QueueReader implements NodeReader {
 		}));
 	}
 
+	/**
+	 * Returns the queue of a lock, with at most the given number of holders and of
+	 * waiters.
+	 */
 	CompletableFuture<LockView> view(String lock, int most) {
 		return look((views) -> views.outdatedNodes(lock, most), lock, (views) -> views.lock(lock, most));
 	}
 
+	/**
+	 * Lists the locks that have holders or waiters, optionally filtered by a part of the
+	 * owner or, if requested, of the lock name.
+	 */
 	CompletableFuture<LockList> locks(@Nullable String owner, boolean orName, int most) {
 		return look((views) -> views.unnamed(owner != null), null, (views) -> views.locks(owner, orName, most));
 	}
 
+	/**
+	 * Returns the deadlocks that the last search has found, without reading from the
+	 * ensemble.
+	 */
 	CompletableFuture<DeadlockList> deadlocks() {
 		return look((views) -> List.of(), "", (views) -> this.replica.deadlocks.found());
 	}
 
+	/**
+	 * Reads the outdated data that a view needs, and then builds the view. While this
+	 * replica is unavailable, the view is built from the last known queues, or fails if
+	 * they have never been loaded.
+	 * @param outdated selects the nodes to read
+	 * @param lock the lock whose configuration the view needs, {@code null} for all
+	 * locks, or an empty string for none
+	 * @param view builds the view
+	 */
 	private <T> CompletableFuture<T> look(Function<QueueViews, List<QueueNode>> outdated, @Nullable String lock,
 			Function<QueueViews, T> view) {
 		RuntimeException reason = this.replica.whyUnavailable();

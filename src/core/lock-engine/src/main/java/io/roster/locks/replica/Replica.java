@@ -26,10 +26,11 @@ import io.roster.locks.watch.QueueWatches;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of one replica. All that happens runs in its serial executor: requests,
- * events and replies of the ensemble, and timers. After each of them the
- * {@link LeaseDriver} carries out what follows for the leases. Confined to the serial
- * executor, but for the methods that say otherwise.
+ * Connects the components of one replica of the lock service. All work runs in the
+ * replica's serial executor: requests, timers, and the events and replies of the
+ * ensemble. After each task, the {@link LeaseDriver} executes the resulting steps of the
+ * leases. Confined to the serial executor, except for the methods that are marked as
+ * thread-safe.
  */
 final class Replica {
 
@@ -41,7 +42,9 @@ final class Replica {
 
 	final SerialExecutor executor = new SerialExecutor(this::afterEachTask);
 
-	/** Listeners to what this replica does for leases. Thread-safe. */
+	/**
+	 * The listeners for the lock events of this replica. Thread-safe.
+	 */
 	final List<Consumer<LockEvent>> listeners = new CopyOnWriteArrayList<>();
 
 	final LeaseEnds leaseEnds = new LeaseEnds();
@@ -89,11 +92,17 @@ final class Replica {
 		this.watches = new QueueWatches(this.state::queues, this.reader, this::views, this.state::awaitsReply);
 	}
 
-	/** Begins to follow the ensemble. */
+	/**
+	 * Opens the store, and starts receiving the events of the ensemble.
+	 */
 	void open() {
 		this.store.open(this.executor, this::take);
 	}
 
+	/**
+	 * Drives the leases that are awake, resets high sequence counters, and notifies the
+	 * watchers of queues and the clients whose leases have ended.
+	 */
 	private void afterEachTask() {
 		this.driver.driveAllAwake();
 		this.declarations.startOver();
@@ -101,18 +110,29 @@ final class Replica {
 		this.leaseEnds.tell(queues(), this.executor);
 	}
 
+	/**
+	 * Passes a changed node to the components that track changes.
+	 */
 	private void changed(QueueNode node) {
 		this.watches.changed(node);
 		this.leaseEnds.changed(node);
 		this.declarations.changed(node);
 	}
 
-	/** Tells the listeners when the serial executor is free again. */
+	/**
+	 * Publishes an event to all listeners once the serial executor has been unlocked. A
+	 * failing listener does not affect the others.
+	 */
 	void tell(LockEvent event) {
 		this.executor.afterUnlock(
 				() -> this.listeners.forEach((listener) -> SerialExecutor.isolated(() -> listener.accept(event))));
 	}
 
+	/**
+	 * Applies an event of the ensemble to the floor of the tokens, the state and the
+	 * other components. A disconnection marks this replica as out of sync and starts
+	 * delaying requests. A resync marks it as in sync and resumes them.
+	 */
 	private void take(StoreEvent found) {
 		StoreEvent event = this.floor.take(found);
 		this.updates.takeEvent(event);
@@ -141,7 +161,10 @@ final class Replica {
 		}
 	}
 
-	/** The lock may have more permits than before, which let waiters in. */
+	/**
+	 * Reads the modified znode of a lock if the lock has nodes, because additional
+	 * permits may admit waiters.
+	 */
 	private void lockWritten(String lock) {
 		LockQueue queue = queues().find(lock);
 		if (queue != null && !queue.isEmpty()) {
@@ -150,7 +173,9 @@ final class Replica {
 		}
 	}
 
-	/** Runs the timers that are due. Thread-safe. */
+	/**
+	 * Runs the timers that are due, and the periodic work of the watches. Thread-safe.
+	 */
 	void tick() {
 		this.executor.execute(() -> {
 			this.executor.runDue(now());
@@ -158,20 +183,23 @@ final class Replica {
 		});
 	}
 
+	/**
+	 * Schedules an action to run in the serial executor after the given delay.
+	 */
 	SerialExecutor.Timer after(Duration pause, Runnable action) {
 		return this.executor.at(now() + pause.toNanos(), action);
 	}
 
 	/**
-	 * Runs a call about no single lease, and fails the call if it takes too long.
-	 * Thread-safe.
-	 * @param <T> the answer
-	 * @param body runs in the serial executor, and must complete its future there
-	 * @return the answer, which completes outside of the serial executor
+	 * Runs a call that does not belong to a single lease. The call fails if this replica
+	 * is unavailable or the call times out. Thread-safe.
+	 * @param <T> the type of the answer
+	 * @param body runs in the serial executor, and must complete the given future there
+	 * @return a future that completes outside of the serial executor
 	 */
 	<T> CompletableFuture<T> call(Consumer<CompletableFuture<T>> body) {
 		CompletableFuture<T> call = new CompletableFuture<>();
-		// The empty stage takes the result, and also a failure, out of the executor.
+		// The empty stage moves both normal and failed completion out of the executor.
 		CompletableFuture<T> answer = Tasks.withCause(call.whenCompleteAsync((result, failure) -> {
 		}, this.executor::afterUnlock));
 		this.executor.execute(() -> {
@@ -190,7 +218,8 @@ final class Replica {
 	}
 
 	/**
-	 * Why no new request is taken, {@code null} if it is. Thread-safe.
+	 * Returns the exception with which new requests are rejected, or {@code null} if this
+	 * replica is in sync and accepts them. Thread-safe.
 	 */
 	@Nullable RuntimeException whyUnavailable() {
 		String refusal = this.store.refusal();
@@ -198,7 +227,10 @@ final class Replica {
 				: LocksUnavailableException.because((refusal != null) ? refusal : "the ensemble cannot be reached");
 	}
 
-	/** Ends all requests. The leases stay what they are. Thread-safe. */
+	/**
+	 * Stops accepting requests, fails the pending ones, and closes the watches. The
+	 * stored leases are not affected. Thread-safe.
+	 */
 	void close() {
 		this.executor.execute(() -> {
 			this.isClosed = true;
@@ -210,12 +242,16 @@ final class Replica {
 		});
 	}
 
-	/** Thread-safe. */
+	/**
+	 * Returns the time on this replica's monotonic clock, in nanoseconds. Thread-safe.
+	 */
 	long now() {
 		return this.ticker.getAsLong();
 	}
 
-	/** Thread-safe. */
+	/**
+	 * Returns the current queues. Thread-safe.
+	 */
 	Queues queues() {
 		return this.state.queues();
 	}
@@ -224,17 +260,23 @@ final class Replica {
 		return new QueueViews(queues(), tokens(), now());
 	}
 
-	/** Thread-safe. */
+	/**
+	 * Returns whether the queues are in sync with the ensemble. Thread-safe.
+	 */
 	boolean isInSync() {
 		return this.isInSync;
 	}
 
-	/** Whether the queues were read at all. Thread-safe. */
+	/**
+	 * Returns whether the queues have been loaded at least once. Thread-safe.
+	 */
 	boolean isLoaded() {
 		return this.isLoaded;
 	}
 
-	/** How often the queues were read as a whole. */
+	/**
+	 * Returns the number of times that the queues have been fully loaded.
+	 */
 	int resyncs() {
 		return this.resyncs;
 	}

@@ -12,17 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one at a time, each to its end. It has no thread of its own: the thread that
- * brings a task runs it. Requests come from the web server's threads, events and replies
- * from the event thread of the ensemble's client, timers from their own. Tasks do no I/O
- * and wait for nothing, so that the event thread is held up for microseconds.
+ * An {@link Executor} that runs tasks one at a time, each to completion, on the thread
+ * that submits them. Requests arrive on the web server's threads, events and replies on
+ * the event thread of the ZooKeeper client, and timers on their own threads. Tasks do no
+ * I/O and never block, so the event thread is only held up for microseconds.
  * <p>
- * A task that is brought from within another one runs after it: ZooKeeper's client calls
- * back on the calling thread when its handle is closed. What must not run inside, such as
- * the completion of a future, is handed to {@link #afterUnlock}.
+ * A task that is submitted from within another task runs after that task. This matters
+ * because the ZooKeeper client invokes callbacks on the calling thread when its handle is
+ * closed. Work that must not run under the lock, such as completing a future, is passed
+ * to {@link #afterUnlock(Runnable)}.
  * <p>
- * It also has timers, on a monotonic clock that its owner reads. The {@link TimerThreads}
- * run what is due every 20 ms, through {@link Replica#tick}.
+ * The executor also manages timers, based on a monotonic clock that its owner reads. The
+ * {@link TimerThreads} run the due timers every 20 ms through {@link Replica#tick}.
  */
 final class SerialExecutor implements Executor {
 
@@ -41,8 +42,9 @@ final class SerialExecutor implements Executor {
 	private long timersMade;
 
 	/**
-	 * An executor.
-	 * @param afterEachTask runs after each task, as a part of it
+	 * Creates an executor.
+	 * @param afterEachTask a callback that runs after each task, while the lock is still
+	 * held
 	 */
 	SerialExecutor(Runnable afterEachTask) {
 		this.afterEachTask = afterEachTask;
@@ -71,15 +73,18 @@ final class SerialExecutor implements Executor {
 	}
 
 	/**
-	 * Runs something after the tasks, outside of the lock and on the same thread. To be
-	 * called inside a task.
-	 * @param action what to run
+	 * Defers an action until the current tasks have finished. The action runs on the same
+	 * thread, outside of the lock. Must be called from within a task.
+	 * @param action the action to run
 	 */
 	void afterUnlock(Runnable action) {
 		this.afterUnlock.add(action);
 	}
 
-	/** The tasks behind one that fails are somebody else's. */
+	/**
+	 * Runs a task and logs anything that it throws, so that a failure does not affect the
+	 * subsequent tasks of other callers.
+	 */
 	static void isolated(Runnable task) {
 		try {
 			task.run();
@@ -90,10 +95,10 @@ final class SerialExecutor implements Executor {
 	}
 
 	/**
-	 * Plans an action. To be called inside a task.
-	 * @param time when, in the nanoseconds of the owner's ticker
-	 * @param action what
-	 * @return cancels it
+	 * Schedules an action. Must be called from within a task.
+	 * @param time the due time on the owner's monotonic clock, in nanoseconds
+	 * @param action the action to run
+	 * @return a timer that can be cancelled
 	 */
 	Timer at(long time, Runnable action) {
 		Timer timer = new Timer(this, time, this.timersMade++, action);
@@ -102,9 +107,9 @@ final class SerialExecutor implements Executor {
 	}
 
 	/**
-	 * Runs the timers that are due, in the order of their times. To be called inside a
-	 * task.
-	 * @param now the ticker's time
+	 * Runs and removes the timers that are due, earliest first. Must be called from
+	 * within a task.
+	 * @param now the current time on the owner's monotonic clock
 	 */
 	void runDue(long now) {
 		while (!this.timers.isEmpty() && this.timers.first().isDueBy(now)) {
@@ -119,23 +124,27 @@ final class SerialExecutor implements Executor {
 	}
 
 	/**
-	 * One planned action.
+	 * A scheduled action. Timers are ordered by due time, and then by order of creation.
 	 */
 	record Timer(SerialExecutor executor, long time, long number, Runnable action) implements Comparable<Timer> {
 
-		/** Whether the action runs at a time, or before. */
+		/**
+		 * Returns whether the action is due at or before the given time.
+		 */
 		boolean isDueBy(long moment) {
 			return this.time - moment <= 0;
 		}
 
-		/** Forgets the action. Does nothing if it has run. */
+		/**
+		 * Cancels the action. Does nothing if it has already run.
+		 */
 		void cancel() {
 			this.executor.timers.remove(this);
 		}
 
 		@Override
 		public int compareTo(Timer other) {
-			// Differences, not values: a monotonic clock may run over.
+			// Compare by difference, because a monotonic clock may overflow.
 			int byTime = Long.signum(this.time - other.time);
 			return (byTime != 0) ? byTime : Long.compare(this.number, other.number);
 		}

@@ -9,20 +9,28 @@ import io.roster.coordination.thread.DaemonThreads;
 import io.roster.locks.deadlock.DeadlockSearch;
 
 /**
- * The threads that run what a replica does by the time. There are two, because the search
- * for deadlocks may take long, and must not delay the expiry of leases.
+ * The threads that run the periodic work of a replica: its timers, the deadlock search
+ * and the cleanup of idle locks. There are two threads, because the deadlock search may
+ * take long and must not delay the expiry of leases.
  */
 final class TimerThreads implements AutoCloseable {
 
-	/** How late a timer may be. */
+	/**
+	 * The interval at which timers are checked, and thus how late a timer may fire.
+	 */
 	private static final Duration TICK = Duration.ofMillis(20);
 
-	/** Timers that have not run for so long have stopped. */
+	/**
+	 * The time without a tick after which the timers are considered to have stopped.
+	 */
 	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
 	private final ScheduledThreadPoolExecutor threads;
 
-	/** By the real clock. */
+	/**
+	 * The time of the last tick, from {@link System#nanoTime()} rather than the replica's
+	 * clock.
+	 */
 	private volatile long lastTick = System.nanoTime();
 
 	TimerThreads(Replica replica) {
@@ -36,13 +44,18 @@ final class TimerThreads implements AutoCloseable {
 		every(IdleLocks.EVERY, () -> replica.executor.execute(idleLocks::remove));
 	}
 
-	/** The executor never runs a task again that has thrown. */
+	/**
+	 * Schedules a task with a fixed delay. Exceptions are caught and logged, because the
+	 * executor would otherwise never run the task again.
+	 */
 	private void every(Duration pause, Runnable task) {
 		ScheduledFuture<?> unused = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.isolated(task),
 				pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
-	/** Whether the timers run. */
+	/**
+	 * Returns whether a tick has completed within {@link #LONGEST_PAUSE}.
+	 */
 	boolean runs() {
 		return System.nanoTime() - this.lastTick < LONGEST_PAUSE.toNanos();
 	}

@@ -48,19 +48,22 @@ import io.roster.locks.watch.Watcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of one ensemble, as one replica of the lock service serves them. Any replica
- * serves any lease. What it shows is what this replica sees, also while the ensemble is
- * away.
+ * The {@link Locks} implementation with which one replica of the lock service serves the
+ * locks of an ensemble. Any replica can serve any lease. Views show the state that this
+ * replica knows, even while the ensemble is unreachable.
  * <p>
- * Futures complete on any thread that brings a task to the serial executor: the caller's,
- * that of another call, the event thread of the ZooKeeper handle, or the timer's. What
- * hangs on them must not block. They complete exceptionally with
- * {@link LocksUnavailableException} when the ensemble cannot be reached or does not
- * answer in time.
+ * Futures complete on any thread that submits a task to the serial executor: the caller's
+ * thread, that of another call, the event thread of the ZooKeeper handle, or a timer
+ * thread. Dependent stages must not block. Futures fail with a
+ * {@link LocksUnavailableException} if the ensemble cannot be reached or does not answer
+ * in time.
  */
 public final class ZooKeeperLocks implements Locks {
 
-	/** From here on an empty queue gets a new counter; the old one ends at 2^31. */
+	/**
+	 * The sequence number from which the counter of an empty queue is reset. A counter
+	 * overflows at 2^31.
+	 */
 	private static final long HIGH_COUNTER = 1L << 30;
 
 	private final LockStore store;
@@ -93,9 +96,10 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Serves the locks of an ensemble. Returns at once, connected or not.
-	 * @param coordination the connection; closing the locks leaves it open
-	 * @param options the limits
+	 * Starts a replica that serves the locks of an ensemble. Returns immediately, without
+	 * waiting for a connection.
+	 * @param coordination the connection, which stays open when the locks are closed
+	 * @param options the options
 	 * @return the locks
 	 */
 	public static ZooKeeperLocks over(Coordination coordination, LockOptions options) {
@@ -111,12 +115,12 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Serves the locks in any mirror.
-	 * @param mirror names below the root of the locks; closing the locks closes both
-	 * mirrors
-	 * @param records the znodes below {@link AuditRecords#ROOT}, with data
-	 * @param znodes gives the znodes that the mirrors are in step with
-	 * @param options the limits
+	 * Starts a replica that serves the locks in the given mirror. Closing the locks
+	 * closes both mirrors.
+	 * @param mirror a mirror of the names below the root of the locks
+	 * @param records a mirror of the znodes below {@link AuditRecords#ROOT}, with data
+	 * @param znodes supplies access to the znodes that the mirrors reflect
+	 * @param options the options
 	 * @return the locks
 	 */
 	public static ZooKeeperLocks over(Mirror mirror, Mirror records, Supplier<Znodes> znodes, LockOptions options) {
@@ -128,29 +132,31 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * The start: the first time that this replica is in sync with the ensemble.
-	 * @return completes then; exceptionally with a {@link LocksUnavailableException} if
-	 * the locks are closed before
+	 * Returns a future that completes when this replica is in sync with the ensemble for
+	 * the first time.
+	 * @return the future, which fails with a {@link LocksUnavailableException} if the
+	 * locks are closed first
 	 */
 	public CompletableFuture<Void> started() {
 		return this.replica.started.copy();
 	}
 
 	/**
-	 * Whether this replica is in sync with the ensemble, and its timers run. While it is
-	 * not in sync, every new call that writes is answered as unavailable. In the first 2
-	 * seconds after a loss of the connection, calls about leases wait for the next one.
-	 * @return {@code true} if it can grant, renew and expire
+	 * Returns whether this replica is in sync with the ensemble and its timers are
+	 * running. While the replica is not in sync, every new call that writes fails as
+	 * unavailable. In the first 2 seconds after the connection is lost, calls for leases
+	 * wait for the reconnection.
+	 * @return {@code true} if this replica can grant, renew and expire leases
 	 */
 	public boolean available() {
 		return this.replica.isInSync() && !this.mirror.stale() && this.timer.runs();
 	}
 
 	/**
-	 * Why this replica is not available, where somebody must act: the ensemble refuses
-	 * its credentials, or its timers have stopped.
-	 * @return a sentence for an operator, without a password; {@code null} where there is
-	 * nothing to do
+	 * Returns the reason why this replica is unavailable if an operator must act: either
+	 * the ensemble rejects its credentials, or its timers have stopped.
+	 * @return a message that contains no password, or {@code null} if no action is
+	 * required
 	 */
 	public @Nullable String refusal() {
 		return this.timer.runs() ? this.store.refusal()
@@ -158,9 +164,11 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Follows the znodes below the root, for those who care for their ACLs.
-	 * @param listener called on the event thread of the handle; it must not block
-	 * @return ends the subscription when it is closed
+	 * Subscribes to the changes of the znodes below the root, for components that
+	 * maintain their ACLs.
+	 * @param listener the listener, which is called on the event thread of the ZooKeeper
+	 * handle and must not block
+	 * @return the subscription, to be closed when it is no longer needed
 	 */
 	public Subscription onZnodes(MirrorListener listener) {
 		return this.mirror.subscribe(listener);
@@ -181,12 +189,13 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Acquires locks if they are free now, for a replica that cannot let more calls wait.
-	 * Writes nothing where this replica sees that others hold a lock or wait for it. A
-	 * lease that has a place in the queue keeps it for another TTL.
-	 * @param request what is asked for, with any wait
-	 * @return how it ended: {@link AcquireResult.Refused}, which may name no holders, or
-	 * {@link AcquireResult.Waiting} if the call would have to wait
+	 * Acquires locks only if they are free now. Intended for a replica that cannot accept
+	 * more waiting calls. Writes nothing if this replica sees other holders or waiters of
+	 * a lock. A lease that is already queued keeps its position for another TTL.
+	 * @param request the request, whose wait is ignored
+	 * @return the result. If the call would have to wait, this is
+	 * {@link AcquireResult.Refused}, possibly without holders, or
+	 * {@link AcquireResult.Waiting}
 	 */
 	public CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request) {
 		this.limits.check(request);
@@ -204,13 +213,13 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Renews a lease, for the last time if it is to end. Then it ends without its client,
-	 * and without this replica.
-	 * @param claim which lease, and in whose name
+	 * Renews a lease, and optionally schedules its end. A scheduled end takes effect even
+	 * if the client and this replica are gone by then.
+	 * @param claim identifies the lease and the caller
 	 * @param fencingToken as for {@link #renew(Claim, String)}
-	 * @param endAfter after which time the lease ends, {@code null} to keep it for its
-	 * TTL
-	 * @return the renewed lease, or that it is surely gone
+	 * @param endAfter the time after which the lease ends, or {@code null} to renew it
+	 * for its TTL
+	 * @return the renewed lease, or the reason why it cannot be renewed
 	 */
 	public CompletableFuture<RenewResult> renew(Claim claim, @Nullable String fencingToken,
 			@Nullable Duration endAfter) {
@@ -247,12 +256,12 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Revokes a lease, and records who did it.
+	 * Revokes a lease, and records the operator in the audit trail.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
-	 * @param reason why, for the holder and for the audit trail
-	 * @param by the principal of the operator, {@code null} if it is not known
-	 * @return whether it was there
+	 * @param reason the reason, for the holder and the audit trail
+	 * @param by the principal of the operator, or {@code null} if unknown
+	 * @return a result that shows whether the lease existed
 	 */
 	public CompletableFuture<EndResult> revoke(String lock, UUID lease, String reason, @Nullable String by) {
 		return submit(lease, end(lock, reason, by, false));
@@ -264,17 +273,21 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Removes a lease at once, and records who did it.
+	 * Removes a lease immediately, and records the operator in the audit trail.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
-	 * @param reason why, for the audit trail
-	 * @param by the principal of the operator, {@code null} if it is not known
-	 * @return whether it was there
+	 * @param reason the reason, for the audit trail
+	 * @param by the principal of the operator, or {@code null} if unknown
+	 * @return a result that shows whether the lease existed
 	 */
 	public CompletableFuture<EndResult> force(String lock, UUID lease, String reason, @Nullable String by) {
 		return submit(lease, end(lock, reason, by, true));
 	}
 
+	/**
+	 * Validates the lock name and the reason, and creates an operator's request to end a
+	 * lease.
+	 */
 	private PendingRequest.End end(String lock, String reason, @Nullable String by, boolean isForced) {
 		String name = this.limits.checkLock(lock);
 		this.limits.checkReason(reason);
@@ -282,13 +295,14 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Removes a place at once, whosever it is: also one of a session that Roster knows
-	 * nothing of. Recorded with its reason, in the transaction that does it.
+	 * Removes a node from a queue immediately, regardless of its owner. The node may also
+	 * belong to the session of another ZooKeeper client. The audit record is written in
+	 * the same transaction.
 	 * @param lock the name of the lock
-	 * @param node the name of the place's znode, as the view of the queue shows it
-	 * @param reason why, for the audit trail
-	 * @param by the principal of the operator, {@code null} if it is not known
-	 * @return whether it was there
+	 * @param node the name of the znode, as shown in the view of the queue
+	 * @param reason the reason, for the audit trail
+	 * @param by the principal of the operator, or {@code null} if unknown
+	 * @return a result that shows whether the node existed
 	 */
 	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String by) {
 		PendingRequest.End end = end(lock, reason, by, true);
@@ -298,11 +312,12 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Reads the audit trail.
-	 * @param lock only of this lock, or {@code null} for all
-	 * @param after only later than this revision
-	 * @param limit how many records, or a few more where the last ones share a revision
-	 * @return the oldest of them
+	 * Reads a page of the audit trail.
+	 * @param lock the lock whose records to return, or {@code null} for all locks
+	 * @param after the revision after which the page begins
+	 * @param limit the maximum number of records, which is exceeded if the last records
+	 * share a revision
+	 * @return the oldest matching records
 	 */
 	public CompletableFuture<AuditPage> audit(@Nullable String lock, long after, int limit) {
 		String name = (lock != null) ? LockNames.stored(lock) : null;
@@ -322,26 +337,30 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Tells a listener what this replica does for leases.
-	 * @param listener must not block: it is called on the threads of the locks
+	 * Adds a listener for the actions of this replica, such as grants, releases and
+	 * expiries.
+	 * @param listener the listener, which is called on the threads that serve the locks
+	 * and must not block
 	 */
 	public void listen(Consumer<LockEvent> listener) {
 		this.replica.listeners.add(listener);
 	}
 
 	/**
-	 * Tells a client once that its lease was revoked, has expired, or was removed. This
-	 * is a hint, which may be missing or wrong; a renewal says for certain.
+	 * Registers a listener that is notified once when a lease is revoked, expires or is
+	 * removed, and replaces any previous listener of that lease. The notification is a
+	 * hint that may be missing or wrong. Only a renewal is authoritative.
 	 * @param lease the id of a lease that the client holds
-	 * @param listener takes the id. It must not block: it is called on the threads of the
-	 * locks. It replaces an earlier one
+	 * @param listener receives the lease id on the threads that serve the locks, and must
+	 * not block
 	 */
 	public void onEnd(UUID lease, Consumer<UUID> listener) {
 		this.replica.leaseEnds.listen(lease, listener);
 	}
 
 	/**
-	 * Tells nobody of the end of a lease, because its client is about to release it.
+	 * Removes the listener for the end of a lease, because its client is about to release
+	 * the lease.
 	 * @param lease the id of the lease
 	 */
 	public void forget(UUID lease) {
@@ -349,8 +368,8 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Tells a client no more, because it has gone.
-	 * @param listener what it listened with
+	 * Removes a listener from all leases, because its client has disconnected.
+	 * @param listener the listener that was passed to {@link #onEnd}
 	 */
 	public void forget(Consumer<UUID> listener) {
 		this.replica.leaseEnds.forget(listener);
@@ -362,9 +381,9 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Looks at the head of a lock's queue, as {@link #view(String)} does at all of it.
+	 * Returns the queue of a lock like {@link #view(String)}, but only its first entries.
 	 * @param lock the name of the lock
-	 * @param most how many of the holders, and how many of the waiters
+	 * @param most the maximum number of holders, and the maximum number of waiters
 	 * @return the queue
 	 */
 	public CompletableFuture<LockView> view(String lock, int most) {
@@ -378,11 +397,12 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Lists the locks that somebody holds or waits for.
-	 * @param owner a part of the name of an owner or a principal, {@code null} for all
-	 * locks
-	 * @param orName whether such a part in the name of the lock is enough
-	 * @param most how many; of more than that, those with the longest waits
+	 * Lists the locks that have holders or waiters.
+	 * @param owner text that an owner or a principal must contain, or {@code null} for
+	 * all locks
+	 * @param orName whether a lock also matches if its name contains the text
+	 * @param most the maximum number of locks. If more match, those with the longest
+	 * waits are returned
 	 * @return the locks, ordered by name
 	 */
 	public CompletableFuture<LockList> locks(@Nullable String owner, boolean orName, int most) {
@@ -390,7 +410,8 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Counts what this replica sees, without a read, also while the ensemble is away.
+	 * Returns the counts for the queues that this replica knows. Does not read from
+	 * ZooKeeper, and also works while the ensemble is unreachable.
 	 * @return the counts
 	 */
 	public LockCounts counts() {
@@ -412,23 +433,25 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Counts the deadlocks that this replica has seen last, without a read.
-	 * @return how many there are
+	 * Returns the number of deadlocks that the last search has found. Does not read from
+	 * ZooKeeper.
+	 * @return the number of deadlocks
 	 */
 	public int deadlockCount() {
 		return this.replica.deadlocks.found().deadlocks().size();
 	}
 
 	/**
-	 * Tells a listener what happens to the places of a lock, or of all locks, as this
-	 * replica sees it, in order. It begins with a snapshot, which is repeated where it is
-	 * not known what has happened in between. Places are read while somebody watches
-	 * them, once each and after each write by another replica.
-	 * @param lock the name of the lock, or {@code null} for all
-	 * @param seen the revision of the state that the listener has; if it is the present
-	 * one, no snapshot is told
-	 * @param listener must not block: one thread tells all listeners
-	 * @return ends it when it is closed
+	 * Subscribes to the changes in the queue of one lock or of all locks, in the order in
+	 * which this replica sees them. The listener first receives a snapshot, and receives
+	 * another whenever changes may have been missed. While a queue is watched, each of
+	 * its nodes is read once, and again after each write by another replica.
+	 * @param lock the name of the lock, or {@code null} for all locks
+	 * @param seen the revision that the listener already has. If it is current, the
+	 * initial snapshot is omitted
+	 * @param listener the listener, which must not block, because one thread notifies all
+	 * listeners
+	 * @return the subscription, to be closed when it is no longer needed
 	 * @throws LocksUnavailableException if this replica has never been in sync with the
 	 * ensemble
 	 */
@@ -443,17 +466,17 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * How long ago the ensemble was last heard of: how old what this replica shows may
-	 * be.
-	 * @return the age, on this machine's monotonic clock
+	 * Returns the time since the last contact with the ensemble, which is how stale the
+	 * views of this replica may be.
+	 * @return the age, measured on this machine's monotonic clock
 	 */
 	public Duration age() {
 		return this.mirror.age();
 	}
 
 	/**
-	 * Ends all calls as unavailable and stops. The leases stay what they are. Closing
-	 * twice does nothing.
+	 * Fails all pending calls as unavailable, and stops this replica. The stored leases
+	 * are not affected. Further calls of this method have no effect.
 	 */
 	@Override
 	public void close() {

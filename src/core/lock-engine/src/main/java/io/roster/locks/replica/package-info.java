@@ -1,15 +1,16 @@
 /**
- * One replica of the locks: the serial executor that joins the queues, the protocol and
- * the ensemble. {@link io.roster.locks.replica.ZooKeeperLocks} is the door.
+ * One replica of the lock service, which connects the queues, the protocol and the
+ * ensemble through a serial executor. {@link io.roster.locks.replica.ZooKeeperLocks} is
+ * the entry point.
  * <p>
- * The way of a request: {@code ZooKeeperLocks} submits it to the {@code LeaseDriver}.
- * That asks the {@link io.roster.locks.lease.LeaseProtocol} for the next step, and sends
- * it to the {@link io.roster.locks.store.LockStore}. The
- * {@link io.roster.locks.lease.StateUpdates} take the events and the reply into the
- * state, which wakes the lease: the driver asks for the next step again, until that is
- * the answer.
+ * {@code ZooKeeperLocks} submits each request to the {@code LeaseDriver}. The driver asks
+ * the {@link io.roster.locks.lease.LeaseProtocol} for the next step, and sends that step
+ * to the {@link io.roster.locks.store.LockStore}.
+ * {@link io.roster.locks.lease.StateUpdates} applies the events and the reply to the
+ * state, which wakes the lease. The driver then asks for the next step again, until that
+ * step is the answer.
  * <p>
- * The way of an expiry is the same, but a timer wakes the lease.
+ * An expiry takes the same path, except that a timer wakes the lease.
  */
 @NullMarked
 package io.roster.locks.replica;
