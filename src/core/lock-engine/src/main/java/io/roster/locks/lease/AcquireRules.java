@@ -73,15 +73,28 @@ final class AcquireRules {
 			if (leaseNodes == null) {
 				return Step.Answer.ended(request);
 			}
-			boolean isDeleted = request.owns(leaseNodes) && request.equals(lease.refused());
-			if (lease.releases.isEmpty() && !isDeleted) {
-				boolean mayWait = request.decided instanceof AcquireResult.Refused
-						|| (request.decided instanceof AcquireResult.WrongKind
-								&& !(KindRules.checkKinds(input, leaseNodes, request) instanceof Step.Refuse));
-				return mayWait ? stillWaiting(request, input, leaseNodes) : Step.Answer.ended(request);
+			boolean awaitsDelete = request.owns(leaseNodes) && request.equals(lease.refused());
+			if (lease.releases.isEmpty() && !awaitsDelete) {
+				if (mayKeepWaiting(request, input, leaseNodes)) {
+					return stillWaiting(request, input, leaseNodes);
+				}
+				return Step.Answer.ended(request);
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Returns whether the lease of a refused request may be reported as waiting. This is
+	 * the case if the lock was merely held by others, or if a refusal for the wrong kind
+	 * of lock no longer applies.
+	 */
+	private static boolean mayKeepWaiting(PendingRequest.Acquire request, RuleInput input, LeaseNodes leaseNodes) {
+		if (request.decided instanceof AcquireResult.WrongKind) {
+			Step kindCheck = KindRules.checkKinds(input, leaseNodes, request);
+			return !(kindCheck instanceof Step.Refuse);
+		}
+		return request.decided instanceof AcquireResult.Refused;
 	}
 
 	/**
@@ -100,8 +113,10 @@ final class AcquireRules {
 	 */
 	static @Nullable Step deleteRefused(RuleInput input, LeaseNodes leaseNodes) {
 		PendingRequest.Acquire request = input.lease().refused();
-		return (request != null)
-				? new Step.Delete(leaseNodes.nodes(), request.ownVersion, Step.Reason.REFUSED, List.of()) : null;
+		if (request == null) {
+			return null;
+		}
+		return new Step.Delete(leaseNodes.nodes(), request.ownVersion, Step.Reason.REFUSED, List.of());
 	}
 
 	/**
@@ -111,19 +126,35 @@ final class AcquireRules {
 	 * the lease would be waiting with a single permit.
 	 */
 	static @Nullable Step readLocks(RuleInput input) {
-		TrackedLease lease = input.lease();
 		LeaseNodes leaseNodes = input.leaseNodes();
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
-		boolean isAsked = !lease.renewals.isEmpty() || !lease.finds.isEmpty();
 		List<String> outdated = List.of();
 		if (!acquires.isEmpty()) {
 			outdated = input.outdatedLocks(acquires.get(0).locks());
 		}
-		else if (isAsked && leaseNodes != null && (!input.holds(leaseNodes) || !lease.finds.isEmpty()
-				|| lease.renewals.stream().anyMatch((renewal) -> renewal.token == null))) {
+		else if (leaseNodes != null && needsLockConfig(input, leaseNodes)) {
 			outdated = input.outdatedLocks(leaseNodes.locks());
 		}
-		return outdated.isEmpty() ? null : new Step.Read(List.of(), outdated, null);
+		if (outdated.isEmpty()) {
+			return null;
+		}
+		return new Step.Read(List.of(), outdated, null);
+	}
+
+	/**
+	 * Returns whether the answer to a pending find or renewal depends on the
+	 * configuration of the locks. Only a renewal with a token, for a lease that is known
+	 * to hold its locks, can do without.
+	 */
+	private static boolean needsLockConfig(RuleInput input, LeaseNodes leaseNodes) {
+		TrackedLease lease = input.lease();
+		if (lease.renewals.isEmpty() && lease.finds.isEmpty()) {
+			return false;
+		}
+		if (!input.holds(leaseNodes) || !lease.finds.isEmpty()) {
+			return true;
+		}
+		return lease.renewals.stream().anyMatch((renewal) -> renewal.token == null);
 	}
 
 	/**
@@ -165,7 +196,10 @@ final class AcquireRules {
 				return new Step.Answer<>(first, limit);
 			}
 			if (!kind.has(mode)) {
-				return first.isSynced ? new Step.Answer<>(first, new AcquireResult.WrongKind(kind)) : input.sync();
+				if (!first.isSynced) {
+					return input.sync();
+				}
+				return new Step.Answer<>(first, new AcquireResult.WrongKind(kind));
 			}
 			if (first.isOnlyIfFree && queue != null && !queue.isFree(mode)) {
 				return new Step.Answer<>(first, new AcquireResult.Refused(List.of(), 0));
@@ -195,8 +229,14 @@ final class AcquireRules {
 	 */
 	static @Nullable Step answerRevoked(RuleInput input, LeaseNodes leaseNodes) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
-		String reason = acquires.isEmpty() ? null : leaseNodes.data().revoked();
-		return (reason != null) ? new Step.Answer<>(acquires.get(0), new AcquireResult.Revoked(reason)) : null;
+		if (acquires.isEmpty()) {
+			return null;
+		}
+		String reason = leaseNodes.data().revoked();
+		if (reason == null) {
+			return null;
+		}
+		return new Step.Answer<>(acquires.get(0), new AcquireResult.Revoked(reason));
 	}
 
 	/**
@@ -231,8 +271,8 @@ final class AcquireRules {
 			return null;
 		}
 		TrackedLease lease = input.lease();
-		if (leaseNodes.first().version() != lease.lastOwnWrite.version()
-				|| input.hasElapsed(lease.lastOwnWrite.repliedAt(), RENEW_FRACTION)) {
+		boolean isLastWriteOwn = leaseNodes.first().version() == lease.lastOwnWrite.version();
+		if (!isLastWriteOwn || input.hasElapsed(lease.lastOwnWrite.repliedAt(), RENEW_FRACTION)) {
 			return RenewalRules.stepToRenew(input, leaseNodes);
 		}
 		PendingRequest.Acquire request = acquires.get(0);
@@ -253,7 +293,10 @@ final class AcquireRules {
 	static @Nullable Step refuseToWait(RuleInput input, LeaseNodes leaseNodes) {
 		PendingRequest.Acquire request = null;
 		for (PendingRequest.Acquire acquire : input.openAcquires()) {
-			request = (request == null && acquire.request().maxWait().isZero()) ? acquire : request;
+			if (acquire.request().maxWait().isZero()) {
+				request = acquire;
+				break;
+			}
 		}
 		if (request == null) {
 			return null;
@@ -262,13 +305,14 @@ final class AcquireRules {
 		List<QueueNode> holders = new ArrayList<>();
 		int count = 0;
 		for (QueueNode node : input.blocked(leaseNodes)) {
-			LockQueue queue = input.conditions().isPast(end) ? input.queue(node) : withoutRefused(input, node);
+			LockQueue queue = input.queue(node);
+			if (!input.conditions().isPast(end)) {
+				queue = withoutRefused(input, node);
+			}
 			if (!queue.holds(node.name())) {
 				count += queue.holding().size();
-				queue.holding()
-					.stream()
-					.limit(AcquireResult.Refused.MOST_HOLDERS - holders.size())
-					.forEach(holders::add);
+				int remaining = AcquireResult.Refused.MOST_HOLDERS - holders.size();
+				holders.addAll(queue.holding().stream().limit(remaining).toList());
 			}
 		}
 		if (count == 0) {
@@ -318,8 +362,8 @@ final class AcquireRules {
 			if (request.cycle != null) {
 				return new Step.Refuse(request, new AcquireResult.Deadlocked(request.cycle));
 			}
-			if (!request.isSearched && request.waitBegunAtResync != input.conditions().resyncs()
-					&& !input.conditions().isPast(request.waitEnd())) {
+			boolean mustBegin = !request.isSearched && request.waitBegunAtResync != input.conditions().resyncs();
+			if (mustBegin && !input.conditions().isPast(request.waitEnd())) {
 				return new Step.BeginWait(request, input.blocked(leaseNodes));
 			}
 		}
@@ -334,8 +378,11 @@ final class AcquireRules {
 	static @Nullable Step endWait(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
 			if (input.conditions().isPast(request.waitEnd())) {
-				return (input.lease().lastOwnWrite.sentAt() - request.waitEnd() >= 0)
-						? stillWaiting(request, input, leaseNodes) : RenewalRules.stepToRenew(input, leaseNodes);
+				boolean isRenewedSinceWaitEnd = input.lease().lastOwnWrite.sentAt() - request.waitEnd() >= 0;
+				if (isRenewedSinceWaitEnd) {
+					return stillWaiting(request, input, leaseNodes);
+				}
+				return RenewalRules.stepToRenew(input, leaseNodes);
 			}
 		}
 		return null;
@@ -346,9 +393,11 @@ final class AcquireRules {
 	 * replica, so that the nodes do not expire.
 	 */
 	static @Nullable Step keepWaiting(RuleInput input, LeaseNodes leaseNodes) {
-		return (!input.openAcquires().isEmpty()
-				&& input.hasElapsed(input.lease().lastOwnWrite.sentAt(), RENEW_FRACTION))
-						? RenewalRules.stepToRenew(input, leaseNodes) : null;
+		boolean isWaiting = !input.openAcquires().isEmpty();
+		if (isWaiting && input.hasElapsed(input.lease().lastOwnWrite.sentAt(), RENEW_FRACTION)) {
+			return RenewalRules.stepToRenew(input, leaseNodes);
+		}
+		return null;
 	}
 
 	/**

@@ -97,8 +97,10 @@ final class EndingNodes {
 		if (step instanceof Step.EndByOperator end) {
 			return end.nodes();
 		}
-		return (step instanceof Step.Delete delete && delete.reason() == Step.Reason.EXPIRED) ? delete.nodes()
-				: List.of();
+		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.EXPIRED) {
+			return delete.nodes();
+		}
+		return List.of();
 	}
 
 }

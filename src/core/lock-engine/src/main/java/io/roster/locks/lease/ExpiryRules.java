@@ -80,11 +80,15 @@ final class ExpiryRules {
 	 * and only after a sync, because the event of the missing node may be late.
 	 */
 	static @Nullable Step expire(RuleInput input) {
-		for (LeaseNodes nodes : isPaused(input) ? List.<LeaseNodes>of() : input.nodesByTransaction()) {
+		if (isPaused(input)) {
+			return null;
+		}
+		for (LeaseNodes nodes : input.nodesByTransaction()) {
 			if (mayExpire(input, nodes) && input.conditions().isPast(expiresAt(input, nodes))) {
-				return (nodes.isComplete() || input.lease().czxidSynced == nodes.czxid())
-						? new Step.Delete(nodes.nodes(), nodes.first().version(), Step.Reason.EXPIRED, List.of())
-						: new Step.Sync(List.of(), nodes.czxid());
+				if (nodes.isComplete() || input.lease().czxidSynced == nodes.czxid()) {
+					return new Step.Delete(nodes.nodes(), nodes.first().version(), Step.Reason.EXPIRED, List.of());
+				}
+				return new Step.Sync(List.of(), nodes.czxid());
 			}
 		}
 		return null;
@@ -106,8 +110,11 @@ final class ExpiryRules {
 	private static long expiresAt(RuleInput input, LeaseNodes nodes) {
 		long from = nodes.first().ttlStart();
 		long nodeGoneAt = input.lease().nodeGoneAt;
-		boolean isBroken = !nodes.isComplete() && nodeGoneAt != TrackedLease.NEVER && nodeGoneAt - from > 0;
-		return (isBroken ? nodeGoneAt : from) + nodes.data().ttlNanos();
+		boolean hasLostNode = !nodes.isComplete() && nodeGoneAt != TrackedLease.NEVER;
+		if (hasLostNode && nodeGoneAt - from > 0) {
+			from = nodeGoneAt;
+		}
+		return from + nodes.data().ttlNanos();
 	}
 
 	/**
@@ -120,10 +127,14 @@ final class ExpiryRules {
 		}
 		Long first = null;
 		for (QueueNode node : input.nodes()) {
-			first = node.isDataCurrent() ? first : LeaseProtocol.first(first, node.ttlStart() + READ_AFTER);
+			if (!node.isDataCurrent()) {
+				first = LeaseProtocol.first(first, node.ttlStart() + READ_AFTER);
+			}
 		}
 		for (LeaseNodes nodes : input.nodesByTransaction()) {
-			first = mayExpire(input, nodes) ? LeaseProtocol.first(first, expiresAt(input, nodes)) : first;
+			if (mayExpire(input, nodes)) {
+				first = LeaseProtocol.first(first, expiresAt(input, nodes));
+			}
 		}
 		return first;
 	}

@@ -62,7 +62,10 @@ final class KindRules {
 	 * ZooKeeper client uses the lock as a different kind.
 	 */
 	static @Nullable Step refuseWrongKind(RuleInput input, LeaseNodes leaseNodes) {
-		return input.openAcquires().isEmpty() ? null : checkKinds(input, leaseNodes, input.openAcquires().get(0));
+		if (input.openAcquires().isEmpty()) {
+			return null;
+		}
+		return checkKinds(input, leaseNodes, input.openAcquires().get(0));
 	}
 
 	/**
@@ -97,7 +100,8 @@ final class KindRules {
 		if (older.lease() == null || (older.isHidden() && request.holdersRead)) {
 			return new Step.Refuse(request, new AcquireResult.WrongKind(older.name().kind()));
 		}
-		return new Step.Read(List.of(older), List.of(), older.isHidden() ? request : null);
+		PendingRequest.Acquire refused = older.isHidden() ? request : null;
+		return new Step.Read(List.of(older), List.of(), refused);
 	}
 
 }

@@ -3,7 +3,7 @@ package io.roster.locks.lease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
 
 import io.roster.locks.AcquireResult;
 import io.roster.locks.ClaimedTask;
@@ -45,9 +45,11 @@ public final class LeaseEvents {
 		// so heldSince may be set for a node that is waiting.
 		boolean waits = queue != null && queue.line().containsKey(node.name()) && !queue.holds(node.name());
 		Long since = waits ? null : node.heldSince();
-		return end.request().isForced ? ended(node, LockEvent.Cause.FORCED, since, end.request(), now, revision)
-				: new LockEvent.Revoked(node.lock(), node.name().text(), String.valueOf(node.lease()), node.owner(),
-						node.principal(), end.request().reason, end.request().by);
+		if (end.request().isForced) {
+			return ended(node, LockEvent.Cause.FORCED, since, end.request(), now, revision);
+		}
+		return new LockEvent.Revoked(node.lock(), node.name().text(), String.valueOf(node.lease()), node.owner(),
+				node.principal(), end.request().reason, end.request().by);
 	}
 
 	/**
@@ -71,16 +73,20 @@ public final class LeaseEvents {
 			if (acquired instanceof AcquireResult.Held held) {
 				events.addAll(granted(lease, acquire, held.lease(), queues, now));
 			}
-			LockEvent.Outcome failure = request.future().isCancelled() ? LockEvent.Outcome.ABANDONED
-					: LockEvent.Outcome.UNAVAILABLE;
-			events.addAll(acquireEnded(request,
-					request.future().isCompletedExceptionally() ? failure : acquired.outcome(), now));
+			boolean isCancelled = request.future().isCancelled();
+			LockEvent.Outcome outcome = acquired.outcome();
+			if (request.future().isCompletedExceptionally()) {
+				outcome = isCancelled ? LockEvent.Outcome.ABANDONED : LockEvent.Outcome.UNAVAILABLE;
+			}
+			events.addAll(acquireEnded(request, outcome, now));
 			return events;
 		}
 		boolean isRefused = result instanceof RenewResult && !(result instanceof RenewResult.Renewed);
 		String lock = request.locks().stream().findFirst().orElse("");
-		return (isRefused && !lock.isEmpty()) ? List.of(new LockEvent.RenewalRefused(lock, String.valueOf(lease.id())))
-				: List.of();
+		if (isRefused && !lock.isEmpty()) {
+			return List.of(new LockEvent.RenewalRefused(lock, String.valueOf(lease.id())));
+		}
+		return List.of();
 	}
 
 	/**
@@ -116,9 +122,11 @@ public final class LeaseEvents {
 	 */
 	private static List<LockEvent> granted(TrackedLease lease, PendingRequest.Acquire request, Lease held,
 			Queues queues, long now) {
-		LeaseNodes nodes = LeaseNodes
-			.of(lease.nodes.stream().map(queues::find).filter((node) -> node != null && node.lease() != null).toList())
-			.get(0);
+		List<QueueNode> existing = lease.nodes.stream()
+			.map(queues::find)
+			.filter((node) -> node != null && node.lease() != null)
+			.toList();
+		LeaseNodes nodes = LeaseNodes.of(existing).get(0);
 		if (lease.czxidOfToldGrant == nodes.czxid()) {
 			return List.of();
 		}
@@ -156,10 +164,11 @@ public final class LeaseEvents {
 	 * @return a list with the event, or an empty list if the request is not an acquire
 	 */
 	public static List<LockEvent> acquireEnded(PendingRequest<?> request, LockEvent.Outcome outcome, long now) {
-		return (request instanceof PendingRequest.Acquire)
-				? List.of(new LockEvent.Answered(request.locks().iterator().next(), outcome,
-						Duration.ofNanos(now - request.arrival())))
-				: List.of();
+		if (!(request instanceof PendingRequest.Acquire)) {
+			return List.of();
+		}
+		String firstLock = request.locks().iterator().next();
+		return List.of(new LockEvent.Answered(firstLock, outcome, Duration.ofNanos(now - request.arrival())));
 	}
 
 	/**
@@ -170,10 +179,12 @@ public final class LeaseEvents {
 	 */
 	static LockEvent.Ended ended(QueueNode node, LockEvent.Cause cause, @Nullable Long since,
 			PendingRequest.@Nullable End order, long now, long revision) {
-		UUID lease = node.lease();
-		return new LockEvent.Ended(node.lock(), node.name().text(), (lease != null) ? lease.toString() : null,
-				node.owner(), node.principal(), cause, (since != null) ? Duration.ofNanos(now - since) : null,
-				(order != null) ? order.reason : null, (order != null) ? order.by : null, revision);
+		String leaseId = Objects.toString(node.lease(), null);
+		Duration heldFor = (since != null) ? Duration.ofNanos(now - since) : null;
+		String reason = (order != null) ? order.reason : null;
+		String operator = (order != null) ? order.by : null;
+		return new LockEvent.Ended(node.lock(), node.name().text(), leaseId, node.owner(), node.principal(), cause,
+				heldFor, reason, operator, revision);
 	}
 
 }

@@ -25,8 +25,11 @@ record LeaseNodes(List<QueueNode> nodes) {
 	 * created nodes before seeing those of the other
 	 */
 	static List<LeaseNodes> of(List<QueueNode> nodes) {
-		if (nodes.size() < 2) {
-			return nodes.isEmpty() ? List.of() : List.of(new LeaseNodes(nodes));
+		if (nodes.isEmpty()) {
+			return List.of();
+		}
+		if (nodes.size() == 1) {
+			return List.of(new LeaseNodes(nodes));
 		}
 		List<LeaseNodes> all = new ArrayList<>();
 		List<QueueNode> left = new ArrayList<>(nodes);

@@ -168,7 +168,13 @@ public final class LeaseProtocol {
 	 * difference, because a monotonic clock may overflow.
 	 */
 	static @Nullable Long first(@Nullable Long one, @Nullable Long other) {
-		return (one == null || (other != null && other - one < 0)) ? other : one;
+		if (one == null) {
+			return other;
+		}
+		if (other == null) {
+			return one;
+		}
+		return (other - one < 0) ? other : one;
 	}
 
 	/**
@@ -382,8 +388,11 @@ public final class LeaseProtocol {
 			@Override
 			public StoreRequest toStore(Queues queues) {
 				List<Change> deletes = new ArrayList<>();
-				this.nodes.forEach((node) -> deletes
-					.add(new Change.Remove(queues.path(node), deletes.isEmpty() ? this.version : StoreRequest.ANY)));
+				for (QueueNode node : this.nodes) {
+					boolean isFirst = deletes.isEmpty();
+					int expectedVersion = isFirst ? this.version : StoreRequest.ANY;
+					deletes.add(new Change.Remove(queues.path(node), expectedVersion));
+				}
 				// All replicas try to delete an expired node, and one of them succeeds.
 				return new StoreRequest.Commit(deletes, this.reason == Reason.EXPIRED);
 			}
@@ -415,9 +424,11 @@ public final class LeaseProtocol {
 				if (this.request.isForced || data == null) {
 					return new Change.Remove(path, StoreRequest.ANY);
 				}
-				// The first reason stays. Another write would restart the TTL.
-				return (data.revoked() != null) ? new Change.Check(path, node.version())
-						: new Change.Update(path, data.revoked(this.request.reason).bytes(), node.version());
+				if (data.revoked() != null) {
+					// Keep the first reason, because another write would restart the TTL.
+					return new Change.Check(path, node.version());
+				}
+				return new Change.Update(path, data.revoked(this.request.reason).bytes(), node.version());
 			}
 
 		}

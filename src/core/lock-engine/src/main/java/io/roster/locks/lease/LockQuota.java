@@ -80,8 +80,13 @@ public final class LockQuota {
 			return new AcquireResult.QueueFull(this.maxWaiters);
 		}
 		Creates others = this.underway.get(lock);
-		int nodes = ((queue != null) ? queue.line().size() + queue.released().size() : 0)
-				+ ((others != null) ? others.count : 0);
+		int nodes = 0;
+		if (queue != null) {
+			nodes += queue.line().size() + queue.released().size();
+		}
+		if (others != null) {
+			nodes += others.count;
+		}
 		if (nodes >= MAX_BYTES / NODE) {
 			return new AcquireResult.QueueFull(MAX_BYTES / NODE);
 		}
@@ -93,7 +98,10 @@ public final class LockQuota {
 		if (queue == null && all.plus(lock).bytes() > MAX_BYTES) {
 			return new AcquireResult.TooManyLocks(all.count());
 		}
-		LockNamesSize own = (principal != null) ? queues.share(principal).plus(addedBy(principal)) : LockNamesSize.NONE;
+		LockNamesSize own = LockNamesSize.NONE;
+		if (principal != null) {
+			own = queues.share(principal).plus(addedBy(principal));
+		}
 		boolean isOverShare = own.count() >= this.maxOwnLocks || own.plus(lock).bytes() > MAX_BYTES / 4 * 3;
 		return isOverShare ? new AcquireResult.TooManyOwnLocks(own.count()) : null;
 	}
@@ -113,7 +121,8 @@ public final class LockQuota {
 			LockQueue queue = queues.find(lock);
 			Creates creates = this.underway.computeIfAbsent(lock,
 					(name) -> new Creates(step.data().principal(), queue == null || !queue.isUsed()));
-			if (++creates.count == 1 && creates.isNew) {
+			creates.count++;
+			if (creates.count == 1 && creates.isNew) {
 				this.added = this.added.plus(lock);
 				if (creates.principal != null) {
 					this.addedBy.put(creates.principal, addedBy(creates.principal).plus(lock));
@@ -129,16 +138,31 @@ public final class LockQuota {
 	public void end(Step.Create step) {
 		for (String lock : step.prefixes().keySet()) {
 			Creates creates = this.underway.get(lock);
-			if (creates != null && --creates.count == 0) {
+			if (creates == null) {
+				continue;
+			}
+			creates.count--;
+			if (creates.count == 0) {
 				this.underway.remove(lock);
 				if (creates.isNew) {
-					this.added = this.added.minus(lock);
-					if (creates.principal != null) {
-						this.addedBy.computeIfPresent(creates.principal,
-								(principal, size) -> (size.count() > 1) ? size.minus(lock) : null);
-					}
+					subtractPendingLock(lock, creates.principal);
 				}
 			}
+		}
+	}
+
+	/** Subtracts a new lock from the pending total and from its principal's share. */
+	private void subtractPendingLock(String lock, @Nullable String principal) {
+		this.added = this.added.minus(lock);
+		if (principal == null) {
+			return;
+		}
+		LockNamesSize share = addedBy(principal);
+		if (share.count() > 1) {
+			this.addedBy.put(principal, share.minus(lock));
+		}
+		else {
+			this.addedBy.remove(principal);
 		}
 	}
 

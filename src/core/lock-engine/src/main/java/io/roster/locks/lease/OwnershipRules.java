@@ -70,8 +70,10 @@ final class OwnershipRules {
 				if (!request.isSynced) {
 					return input.sync();
 				}
-				return isRefused ? new Step.Fail(request, otherLocks(input.lease().id(), leaseNodes))
-						: Step.Answer.ended(request);
+				if (isRefused) {
+					return new Step.Fail(request, otherLocks(input.lease().id(), leaseNodes));
+				}
+				return Step.Answer.ended(request);
 			}
 		}
 		return null;
@@ -91,14 +93,17 @@ final class OwnershipRules {
 	static @Nullable Step refuseStrangers(RuleInput input, LeaseNodes leaseNodes) {
 		if (leaseNodes.first().principal() != null) {
 			for (PendingRequest<?> request : input.lease().requests()) {
-				if (!(request instanceof PendingRequest.End)
-						&& (Claim.isStranger(leaseNodes.first().principal(), request.principal)
-								|| Claim.isStranger(leaseNodes.first().principalType(), request.principalType))) {
+				if (!(request instanceof PendingRequest.End) && isFromOtherPrincipal(request, leaseNodes.first())) {
 					return Step.Answer.notYours(request);
 				}
 			}
 		}
 		return null;
+	}
+
+	private static boolean isFromOtherPrincipal(PendingRequest<?> request, QueueNode node) {
+		return Claim.isStranger(node.principal(), request.principal)
+				|| Claim.isStranger(node.principalType(), request.principalType);
 	}
 
 	/**
@@ -112,9 +117,10 @@ final class OwnershipRules {
 		if (leaseNodes.isComplete() || !input.lease().hasRequests()) {
 			return null;
 		}
-		return (input.lease().czxidSynced != leaseNodes.czxid())
-				? new Step.Sync(input.lease().requests(), leaseNodes.czxid())
-				: new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY, Step.Reason.INCOMPLETE, List.of());
+		if (input.lease().czxidSynced != leaseNodes.czxid()) {
+			return new Step.Sync(input.lease().requests(), leaseNodes.czxid());
+		}
+		return new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY, Step.Reason.INCOMPLETE, List.of());
 	}
 
 }

@@ -88,8 +88,11 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	private PendingRequest(Claim claim, R gone, R notYours) {
-		this((claim.lock() != null) ? List.of(claim.lock()) : List.of(), claim.principal(), claim.principalType(),
-				Duration.ZERO, gone, notYours);
+		this(locksOf(claim), claim.principal(), claim.principalType(), Duration.ZERO, gone, notYours);
+	}
+
+	private static List<String> locksOf(Claim claim) {
+		return (claim.lock() != null) ? List.of(claim.lock()) : List.of();
 	}
 
 	/**
@@ -335,7 +338,8 @@ public abstract sealed class PendingRequest<R> {
 			if (super.writtenCzxid != czxid) {
 				beginAnew(true);
 			}
-			this.ownVersion = (isOnlyCall && this.ownVersion == before) ? version : NOT_OWN;
+			boolean isStillOwn = isOnlyCall && this.ownVersion == before;
+			this.ownVersion = isStillOwn ? version : NOT_OWN;
 			super.renewed(czxid, before, version, isOnlyCall);
 		}
 
@@ -369,9 +373,14 @@ public abstract sealed class PendingRequest<R> {
 		 * @return {@code true} if this request counts as the later one
 		 */
 		public boolean follows(QueueNode own, QueueNode other) {
-			return this.joined || other.czxid() < own.czxid()
-					|| Objects.equals(other.name().lease(), own.name().lease())
-					|| (other.czxid() == own.czxid() && other.toString().compareTo(own.toString()) <= 0);
+			if (this.joined || other.czxid() < own.czxid()) {
+				return true;
+			}
+			if (Objects.equals(other.name().lease(), own.name().lease())) {
+				return true;
+			}
+			// Nodes with the same czxid are ordered by name.
+			return other.czxid() == own.czxid() && other.toString().compareTo(own.toString()) <= 0;
 		}
 
 	}
@@ -422,7 +431,10 @@ public abstract sealed class PendingRequest<R> {
 			if (this.endAfter != null) {
 				return node.endingAfter(this.endAfter);
 			}
-			return (this.request != null) ? LeaseData.of(this.request).mergedInto(node) : node;
+			if (this.request != null) {
+				return LeaseData.of(this.request).mergedInto(node);
+			}
+			return node;
 		}
 
 		boolean asksForOtherMode(LeaseData node) {

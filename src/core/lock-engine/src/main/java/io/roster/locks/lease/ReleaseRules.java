@@ -40,7 +40,10 @@ final class ReleaseRules {
 			return Step.Answer.ended(request);
 		}
 		List<QueueNode> outdated = nodes.stream().filter((node) -> !node.isDataCurrent()).toList();
-		return outdated.isEmpty() ? new Step.EndByOperator(request, nodes) : input.read(outdated);
+		if (!outdated.isEmpty()) {
+			return input.read(outdated);
+		}
+		return new Step.EndByOperator(request, nodes);
 	}
 
 	/**
@@ -49,8 +52,10 @@ final class ReleaseRules {
 	 */
 	static @Nullable Step release(RuleInput input, LeaseNodes leaseNodes) {
 		List<PendingRequest.Release> releases = input.lease().releases;
-		return releases.isEmpty() ? null
-				: new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY, Step.Reason.RELEASED, List.copyOf(releases));
+		if (releases.isEmpty()) {
+			return null;
+		}
+		return new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY, Step.Reason.RELEASED, List.copyOf(releases));
 	}
 
 	/**
@@ -66,12 +71,12 @@ final class ReleaseRules {
 		if (lease.releases.stream().anyMatch((release) -> release.decided == null && !release.isSynced)) {
 			return input.sync();
 		}
-		return lease.requests()
-			.stream()
-			.filter((request) -> !(request instanceof PendingRequest.Release))
-			.findFirst()
-			.map(Step.Answer::ended)
-			.orElseGet(() -> Step.Answer.ended(lease.releases.get(0)));
+		for (PendingRequest<?> request : lease.requests()) {
+			if (!(request instanceof PendingRequest.Release)) {
+				return Step.Answer.ended(request);
+			}
+		}
+		return Step.Answer.ended(lease.releases.get(0));
 	}
 
 }

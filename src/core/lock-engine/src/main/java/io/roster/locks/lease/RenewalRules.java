@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.roster.locks.AcquireResult;
 import io.roster.locks.FindResult;
+import io.roster.locks.Lease;
 import io.roster.locks.RenewResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
@@ -28,7 +29,10 @@ final class RenewalRules {
 			return null;
 		}
 		PendingRequest<?> request = input.lease().requests().get(0);
-		return request.isSynced ? Step.Answer.ended(request) : input.sync();
+		if (!request.isSynced) {
+			return input.sync();
+		}
+		return Step.Answer.ended(request);
 	}
 
 	/**
@@ -40,7 +44,9 @@ final class RenewalRules {
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		boolean isAsked = !input.lease().finds.isEmpty();
 		for (PendingRequest.Renew request : input.lease().renewals) {
-			isAsked |= request.token == null;
+			if (request.token == null) {
+				isAsked = true;
+			}
 		}
 		return isAsked ? input.listNames(leaseNodes) : null;
 	}
@@ -60,9 +66,10 @@ final class RenewalRules {
 		if (!leaseNodes.isComplete()) {
 			return Step.Answer.ended(request);
 		}
-		return leaseNodes.first().isDataCurrent()
-				? new Step.Answer<>(request, new FindResult.Found(input.found(leaseNodes)))
-				: input.read(List.of(leaseNodes.first()));
+		if (!leaseNodes.first().isDataCurrent()) {
+			return input.read(List.of(leaseNodes.first()));
+		}
+		return new Step.Answer<>(request, new FindResult.Found(input.found(leaseNodes)));
 	}
 
 	/**
@@ -75,7 +82,10 @@ final class RenewalRules {
 		for (PendingRequest.Renew request : input.lease().renewals) {
 			Long token = request.token;
 			if (token != null && !input.conditions().tokens().isOf(token, leaseNodes.czxid())) {
-				return request.isSynced ? Step.Answer.ended(request) : input.sync();
+				if (!request.isSynced) {
+					return input.sync();
+				}
+				return Step.Answer.ended(request);
 			}
 			if (request.asksForOtherMode(leaseNodes.data())) {
 				// AcquireResult.of turns a lease of another mode into the refusal.
@@ -111,11 +121,16 @@ final class RenewalRules {
 		}
 		LeaseData data = nodes.data();
 		if (data.revoked() != null) {
-			return renewals.isEmpty() ? new Step.Answer<>(acquires.get(0), new AcquireResult.Revoked(data.revoked()))
-					: new Step.Answer<>(renewals.get(0), new RenewResult.Revoked(data.revoked()));
+			if (renewals.isEmpty()) {
+				return new Step.Answer<>(acquires.get(0), new AcquireResult.Revoked(data.revoked()));
+			}
+			return new Step.Answer<>(renewals.get(0), new RenewResult.Revoked(data.revoked()));
 		}
 		if (data.ends()) {
-			return renewals.isEmpty() ? Step.Answer.ended(acquires.get(0)) : Step.Answer.ended(renewals.get(0));
+			if (renewals.isEmpty()) {
+				return Step.Answer.ended(acquires.get(0));
+			}
+			return Step.Answer.ended(renewals.get(0));
 		}
 		List<PendingRequest<?>> requests = new ArrayList<>(acquires);
 		requests.addAll(renewals);
@@ -148,12 +163,17 @@ final class RenewalRules {
 	 */
 	private static Step renewed(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
 		Long token = request.token;
+		Lease lease;
 		if (token != null) {
-			return new Step.Answer<>(request,
-					new RenewResult.Renewed(input.heldWith(token, leaseNodes, request.arrival())));
+			lease = input.heldWith(token, leaseNodes, request.arrival());
 		}
-		return new Step.Answer<>(request, new RenewResult.Renewed(input.holds(leaseNodes)
-				? input.held(leaseNodes, request.arrival()) : input.waiting(leaseNodes, request.arrival())));
+		else if (input.holds(leaseNodes)) {
+			lease = input.held(leaseNodes, request.arrival());
+		}
+		else {
+			lease = input.waiting(leaseNodes, request.arrival());
+		}
+		return new Step.Answer<>(request, new RenewResult.Renewed(lease));
 	}
 
 }

@@ -184,10 +184,11 @@ public final class ReplicaState {
 	 */
 	private void listAgainIfHidden(String lock) {
 		LockQueue queue = this.queues.find(lock);
-		if (queue != null && queue.holding()
-			.stream()
-			.limit(1)
-			.anyMatch((node) -> node.isHidden() && node.name().lease() == null)) {
+		if (queue == null) {
+			return;
+		}
+		QueueNode firstHolder = queue.holding().stream().findFirst().orElse(null);
+		if (firstHolder != null && firstHolder.isHidden() && firstHolder.name().lease() == null) {
 			this.queues = this.queues.with(queue.withNumbering(queue.numbering().listed(false)));
 		}
 	}
@@ -265,7 +266,9 @@ public final class ReplicaState {
 			}
 			lease.nodes.clear();
 		}
-		queues.locks().values().forEach((queue) -> queue.line().values().forEach(this::join));
+		for (LockQueue queue : queues.locks().values()) {
+			queue.line().values().forEach(this::join);
+		}
 		all().forEach(this::wake);
 	}
 
@@ -326,9 +329,14 @@ public final class ReplicaState {
 	 * sets the queue's numbering unless it is {@code null}.
 	 */
 	private void put(QueueNode node, @Nullable Numbering numbering) {
-		LockQueue known = this.queues.find(node.lock());
-		LockQueue queue = (known != null) ? known : LockQueue.empty(node.lock(), QueueNode.UNKNOWN_CZXID, now());
-		replaceAndWakeHolders(((numbering != null) ? queue.withNumbering(numbering) : queue).with(node, now()));
+		LockQueue queue = this.queues.find(node.lock());
+		if (queue == null) {
+			queue = LockQueue.empty(node.lock(), QueueNode.UNKNOWN_CZXID, now());
+		}
+		if (numbering != null) {
+			queue = queue.withNumbering(numbering);
+		}
+		replaceAndWakeHolders(queue.with(node, now()));
 		wakeLeaseOf(node);
 		this.changed.accept(node);
 	}
@@ -375,7 +383,8 @@ public final class ReplicaState {
 			lease.nodeGoneAt = now();
 			wakeLeaseOf(node);
 		}
-		if (lease != null && lease.id() != null && there.data() != null && there.data().ends()) {
+		boolean wasEndScheduled = there.data() != null && there.data().ends();
+		if (lease != null && lease.id() != null && wasEndScheduled) {
 			String lock = (there.locks().size() == 1) ? there.lock() : null;
 			released(new Claim(lock, lease.id(), there.principal(), there.principalType()));
 			if (lease.nodes.stream().anyMatch((key) -> key.lock().equals(there.lock()))) {
@@ -385,8 +394,11 @@ public final class ReplicaState {
 		}
 		this.changed.accept(there);
 		LockQueue rest = queue.without(node.name(), now());
-		// The client of a hidden node may have made another one in front of the others.
-		replaceAndWakeHolders(there.isHidden() ? rest.withNumbering(rest.numbering().listed(false)) : rest);
+		if (there.isHidden()) {
+			// Its client may have created another hidden node in front of the others.
+			rest = rest.withNumbering(rest.numbering().listed(false));
+		}
+		replaceAndWakeHolders(rest);
 	}
 
 	/**
@@ -448,8 +460,8 @@ public final class ReplicaState {
 		for (String lock : locks) {
 			StoredZnode znode = found.get(this.queues.path(lock));
 			if (znode != null) {
-				takeLockConfig(lock, znode.isMissing() ? QueueNode.UNKNOWN_CZXID : znode.czxid(),
-						LockConfig.parse(znode.data()));
+				long czxid = znode.isMissing() ? QueueNode.UNKNOWN_CZXID : znode.czxid();
+				takeLockConfig(lock, czxid, LockConfig.parse(znode.data()));
 			}
 		}
 	}

@@ -40,8 +40,13 @@ final class Resync {
 			}
 			else if (name != null) {
 				QueueNode old = known.find(new NodeKey(znode.lock(), name));
-				QueueNode node = (old != null && old.isSame(znode.czxid())) ? old.reconnected(lastContactAt, now)
-						: QueueNode.created(znode.lock(), name, znode.czxid(), now);
+				QueueNode node;
+				if (old != null && old.isSame(znode.czxid())) {
+					node = old.reconnected(lastContactAt, now);
+				}
+				else {
+					node = QueueNode.created(znode.lock(), name, znode.czxid(), now);
+				}
 				locks.computeIfPresent(znode.lock(), (lock, queue) -> queue.with(node, now));
 			}
 		}
@@ -60,14 +65,19 @@ final class Resync {
 	private static LockQueue lock(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
 		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now)
 			.withNumbering(new Numbering(znode.created(), znode.created() != null));
-		boolean isSame = known != null && known.czxid() == znode.czxid() && znode.czxid() != QueueNode.UNKNOWN_CZXID;
-		LockConfig config = (known != null && isSame) ? known.config() : null;
+		if (known == null) {
+			return queue;
+		}
+		boolean isSameZnode = known.czxid() == znode.czxid() && znode.czxid() != QueueNode.UNKNOWN_CZXID;
+		LockConfig config = isSameZnode ? known.config() : null;
 		if (config == null) {
 			return queue;
 		}
 		LockQueue declared = queue.withConfig(znode.czxid(), config, now);
-		boolean isConfigCurrent = known != null && known.isConfigCurrent() && !config.semaphore();
-		return !isConfigCurrent ? declared.withOutdatedConfig(znode.czxid()) : declared;
+		if (known.isConfigCurrent() && !config.semaphore()) {
+			return declared;
+		}
+		return declared.withOutdatedConfig(znode.czxid());
 	}
 
 }

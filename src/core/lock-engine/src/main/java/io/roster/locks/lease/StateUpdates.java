@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import io.roster.coordination.znode.Outcome;
 import io.roster.locks.LockEvent;
@@ -115,9 +114,13 @@ public final class StateUpdates {
 	private void created(StoreEvent.Znode znode) {
 		LockQueue queue = queues().find(znode.lock());
 		if (znode.node() == null) {
-			this.state.replaceAndWakeHolders(((queue != null) ? queue.withOutdatedConfig(znode.czxid())
-					: LockQueue.empty(znode.lock(), znode.czxid(), this.state.now()))
-				.withNumbering(Numbering.NEW));
+			if (queue != null) {
+				queue = queue.withOutdatedConfig(znode.czxid());
+			}
+			else {
+				queue = LockQueue.empty(znode.lock(), znode.czxid(), this.state.now());
+			}
+			this.state.replaceAndWakeHolders(queue.withNumbering(Numbering.NEW));
 			return;
 		}
 		NodeName name = NodeName.parse(znode.node());
@@ -148,9 +151,14 @@ public final class StateUpdates {
 		if (node == null) {
 			return;
 		}
-		QueueNode known = (node.czxid() == QueueNode.UNKNOWN_CZXID) ? node.identified(znode.czxid()) : node;
-		boolean isKnown = version != null && known.version() == version;
-		this.state.put(isKnown ? known : known.outdated(this.state.now()));
+		if (node.czxid() == QueueNode.UNKNOWN_CZXID) {
+			node = node.identified(znode.czxid());
+		}
+		boolean isVersionKnown = version != null && node.version() == version;
+		if (!isVersionKnown) {
+			node = node.outdated(this.state.now());
+		}
+		this.state.put(node);
 	}
 
 	/**
@@ -179,9 +187,12 @@ public final class StateUpdates {
 	 * Returns the nodes of a lock that this replica is not permitted to read. No event
 	 * reports their deletion.
 	 */
-	private Stream<QueueNode> hiddenNodes(String lock) {
+	private List<QueueNode> hiddenNodes(String lock) {
 		LockQueue queue = queues().find(lock);
-		return (queue != null) ? queue.line().values().stream().filter(QueueNode::isHidden) : Stream.empty();
+		if (queue == null) {
+			return List.of();
+		}
+		return queue.line().values().stream().filter(QueueNode::isHidden).toList();
 	}
 
 	/**
@@ -190,8 +201,14 @@ public final class StateUpdates {
 	 */
 	private @Nullable QueueNode find(StoreEvent.Znode znode) {
 		NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
-		QueueNode node = (name != null) ? queues().find(new NodeKey(znode.lock(), name)) : null;
-		return (node != null && node.isSame(znode.czxid())) ? node : null;
+		if (name == null) {
+			return null;
+		}
+		QueueNode node = queues().find(new NodeKey(znode.lock(), name));
+		if (node == null || !node.isSame(znode.czxid())) {
+			return null;
+		}
+		return node;
 	}
 
 	/**
@@ -265,11 +282,15 @@ public final class StateUpdates {
 		}
 		if (step instanceof Step.Sync sync && reply.isDone()) {
 			sync.requests().forEach((request) -> request.isSynced = true);
-			lease.czxidSynced = (sync.czxid() != TrackedLease.NEVER) ? sync.czxid() : lease.czxidSynced;
+			if (sync.czxid() != TrackedLease.NEVER) {
+				lease.czxidSynced = sync.czxid();
+			}
 		}
 		else if (step instanceof Step.Read read) {
 			this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
-			lease.isInDoubt &= !reply.isDone();
+			if (reply.isDone()) {
+				lease.isInDoubt = false;
+			}
 			if (read.refused() != null && !reply.isLost()) {
 				read.refused().holdersRead = true;
 				return null;
@@ -296,7 +317,8 @@ public final class StateUpdates {
 			afterEnd(lease, end, reply);
 		}
 		this.ending.answered(step, reply.isLost());
-		return pauseIfRefused(lease, step, reply) ? reply.failure() : null;
+		boolean isRefused = pauseIfRefused(lease, step, reply);
+		return isRefused ? reply.failure() : null;
 	}
 
 	/**
@@ -313,10 +335,12 @@ public final class StateUpdates {
 			return false;
 		}
 		lease.pausedUntil = this.state.now() + RETRY_AFTER;
-		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.EXPIRED
-				&& this.undeletable.addAll(locks(delete.nodes()))) {
-			log.warn("Lease {} of {} has expired and cannot be deleted. Further tries are not logged. {}", lease.id(),
-					locks(delete.nodes()), reason(reply));
+		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.EXPIRED) {
+			boolean isFirstRefusal = this.undeletable.addAll(locks(delete.nodes()));
+			if (isFirstRefusal) {
+				log.warn("Lease {} of {} has expired and cannot be deleted. Further tries are not logged. {}",
+						lease.id(), locks(delete.nodes()), reason(reply));
+			}
 		}
 		return true;
 	}
@@ -374,7 +398,11 @@ public final class StateUpdates {
 			return;
 		}
 		this.state.replaceAndWakeHolders(queue.withNumbering(queue.numbering().listed(true)));
-		hiddenNodes(lock).filter((node) -> !names.contains(node.name().text())).forEach(this.state::remove);
+		for (QueueNode node : hiddenNodes(lock)) {
+			if (!names.contains(node.name().text())) {
+				this.state.remove(node);
+			}
+		}
 		for (String text : names) {
 			NodeName name = NodeName.parse(text);
 			if (name != null && queue.find(name) == null) {
@@ -416,8 +444,11 @@ public final class StateUpdates {
 		// The event of the create came before this reply, and has added the nodes.
 		boolean isShown = false;
 		for (QueueNode node : lease.nodes.stream().map(queues::find).toList()) {
-			String path = (node != null) ? queues.path(node) : "";
-			if (node != null && reply.znodes().stream().anyMatch((made) -> made.path().equals(path))) {
+			if (node == null) {
+				continue;
+			}
+			String path = queues.path(node);
+			if (reply.znodes().stream().anyMatch((created) -> created.path().equals(path))) {
 				isShown = true;
 				this.state.put(node.withData(czxid, 0, false, step.data(), this.state.now()));
 			}
@@ -458,9 +489,9 @@ public final class StateUpdates {
 			lease.lastOwnWrite = new OwnWrite(znode.czxid(), latestArrival(step.requests()), sent, this.state.now(),
 					znode.version(), step.data().ttlNanos());
 			boolean isOnlyCall = step.requests().size() == 1;
-			step.requests()
-				.forEach((request) -> request.renewed(znode.czxid(), step.node().version(), znode.version(),
-						isOnlyCall));
+			for (PendingRequest<?> request : step.requests()) {
+				request.renewed(znode.czxid(), step.node().version(), znode.version(), isOnlyCall);
+			}
 		}
 		else if (reply.isDone() || reply.outcome() == Outcome.NO_NODE) {
 			this.state.remove(node);
@@ -487,7 +518,8 @@ public final class StateUpdates {
 		}
 		if (reply.isDone()) {
 			tell(step);
-			if (!this.undeletable.isEmpty() && this.undeletable.removeAll(locks(step.nodes()))) {
+			boolean wasUndeletable = !this.undeletable.isEmpty() && this.undeletable.removeAll(locks(step.nodes()));
+			if (wasUndeletable) {
 				log.info("Leases of {} can be deleted again", locks(step.nodes()));
 			}
 		}
@@ -510,9 +542,18 @@ public final class StateUpdates {
 			// Another replica has adopted the nodes.
 			lease.czxidMadeHere = TrackedLease.NEVER;
 		}
-		lease.isInDoubt |= !isOne;
+		if (!isOne) {
+			lease.isInDoubt = true;
+		}
 		if (reply.outcome() == Outcome.BAD_VERSION || !isOne) {
-			this.state.nodes(step.nodes()).forEach((node) -> this.state.put(node.outdated(this.state.now())));
+			markOutdated(step.nodes());
+		}
+	}
+
+	/** Marks the data of those nodes that still exist as outdated. */
+	private void markOutdated(List<QueueNode> nodes) {
+		for (QueueNode node : this.state.nodes(nodes)) {
+			this.state.put(node.outdated(this.state.now()));
 		}
 	}
 
@@ -527,11 +568,12 @@ public final class StateUpdates {
 			boolean isReleased = !isExpired || (data != null && data.ends());
 			LockEvent.Cause cause = isReleased ? LockEvent.Cause.RELEASED : LockEvent.Cause.EXPIRED;
 			long revision = this.state.queues().revision();
-			step.nodes()
-				.stream()
-				.filter(LeaseEvents::reportsEndOf)
-				.forEach((node) -> this.events
-					.accept(LeaseEvents.ended(node, cause, node.heldSince(), null, this.state.now(), revision)));
+			for (QueueNode node : step.nodes()) {
+				if (LeaseEvents.reportsEndOf(node)) {
+					this.events
+						.accept(LeaseEvents.ended(node, cause, node.heldSince(), null, this.state.now(), revision));
+				}
+			}
 		}
 	}
 
@@ -549,7 +591,7 @@ public final class StateUpdates {
 		}
 		else if (!reply.isLost()) {
 			lease.isInDoubt = true;
-			this.state.nodes(step.nodes()).forEach((node) -> this.state.put(node.outdated(this.state.now())));
+			markOutdated(step.nodes());
 		}
 	}
 

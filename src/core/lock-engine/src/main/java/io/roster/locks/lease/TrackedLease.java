@@ -168,8 +168,12 @@ public final class TrackedLease {
 	 * last.
 	 */
 	PendingRequest.@Nullable Acquire refused() {
-		PendingRequest.Acquire last = this.acquires.isEmpty() ? null : this.acquires.get(this.acquires.size() - 1);
-		return (last != null && last.isRefused() && this.renewals.isEmpty() && mayDelete(last)) ? last : null;
+		if (this.acquires.isEmpty()) {
+			return null;
+		}
+		PendingRequest.Acquire last = this.acquires.get(this.acquires.size() - 1);
+		boolean mustDeleteNodes = last.isRefused() && this.renewals.isEmpty() && mayDelete(last);
+		return mustDeleteNodes ? last : null;
 	}
 
 	/**
@@ -216,13 +220,19 @@ public final class TrackedLease {
 	 * remove it
 	 */
 	public boolean abandon(PendingRequest<?> request) {
-		boolean isMadeForIt = request instanceof PendingRequest.Acquire acquire && acquire.request().maxWait().isZero()
-				&& !acquire.isAbandoned && this.acquires.equals(List.of(acquire)) && mayDelete(acquire);
-		if (isMadeForIt) {
-			this.acquires.get(0).refuse(new AcquireResult.Gone());
-			request.abandon();
+		if (!(request instanceof PendingRequest.Acquire acquire)) {
+			return false;
 		}
-		return isMadeForIt;
+		if (!acquire.request().maxWait().isZero() || acquire.isAbandoned) {
+			return false;
+		}
+		boolean isOnlyAcquire = this.acquires.equals(List.of(acquire));
+		if (!isOnlyAcquire || !mayDelete(acquire)) {
+			return false;
+		}
+		acquire.refuse(new AcquireResult.Gone());
+		acquire.abandon();
+		return true;
 	}
 
 	void add(PendingRequest<?> request) {

@@ -87,10 +87,13 @@ final class Declarations {
 	 * call has already completed.
 	 */
 	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries) {
-		if (!call.isDone()) {
-			this.replica.store.send(new StoreRequest.Sync(), (synced) -> this.replica.store
-				.send(new StoreRequest.Read(List.of(path(lock))), (read) -> declare(lock, wanted, call, tries, read)));
+		if (call.isDone()) {
+			return;
 		}
+		this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
+			StoreRequest request = new StoreRequest.Read(List.of(path(lock)));
+			this.replica.store.send(request, (read) -> declare(lock, wanted, call, tries, read));
+		});
 	}
 
 	/**
@@ -143,7 +146,10 @@ final class Declarations {
 	 */
 	private List<Change> declaration(String lock, LockConfig config) {
 		Change create = new Change.CreateLock(path(lock), config.bytes());
-		return config.declared() ? List.of(create, new Change.Update(path(lock), config.bytes(), 0)) : List.of(create);
+		if (!config.declared()) {
+			return List.of(create);
+		}
+		return List.of(create, new Change.Update(path(lock), config.bytes(), 0));
 	}
 
 	/**
@@ -196,7 +202,11 @@ final class Declarations {
 	 */
 	void resynced() {
 		Queues queues = this.replica.queues();
-		List.copyOf(this.replaced.keySet()).stream().filter((lock) -> queues.find(lock) == null).forEach(this::deleted);
+		for (String lock : List.copyOf(this.replaced.keySet())) {
+			if (queues.find(lock) == null) {
+				deleted(lock);
+			}
+		}
 	}
 
 	/**
@@ -205,7 +215,10 @@ final class Declarations {
 	 */
 	private @Nullable QueueNode witness(String lock) {
 		LockQueue queue = this.replica.queues().find(lock);
-		return (queue != null && !queue.line().isEmpty()) ? queue.line().get(queue.line().lastKey()) : null;
+		if (queue == null || queue.line().isEmpty()) {
+			return null;
+		}
+		return queue.line().get(queue.line().lastKey());
 	}
 
 	/**
@@ -237,8 +250,12 @@ final class Declarations {
 		else if (reply.outcome() == Outcome.NOT_EMPTY && !mayBeUsed) {
 			this.replica.reader.read(List.of(), List.of(lock), (answered) -> {
 				LockQueue queue = this.replica.queues().find(lock);
-				call.complete((queue != null) ? new DeclareResult.InUse(queue.kind(), queue.permits())
-						: new DeclareResult.InUse(LockKind.MUTEX, 1));
+				if (queue != null) {
+					call.complete(new DeclareResult.InUse(queue.kind(), queue.permits()));
+				}
+				else {
+					call.complete(new DeclareResult.InUse(LockKind.MUTEX, 1));
+				}
 			});
 		}
 		else if (!reply.isLost() && tries > 1) {
@@ -259,8 +276,12 @@ final class Declarations {
 	 * or has no exception.
 	 */
 	private static void fail(CompletableFuture<?> call, StoreReply reply) {
-		call.completeExceptionally((reply.failure() != null && !reply.isLost()) ? reply.failure()
-				: LocksUnavailableException.because("the ensemble could not be asked"));
+		if (reply.failure() != null && !reply.isLost()) {
+			call.completeExceptionally(reply.failure());
+		}
+		else {
+			call.completeExceptionally(LocksUnavailableException.because("the ensemble could not be asked"));
+		}
 	}
 
 	/**
@@ -279,7 +300,10 @@ final class Declarations {
 	 * queue that is no longer empty is left alone.
 	 */
 	void startOver() {
-		for (String lock : this.high.isEmpty() ? List.<String>of() : List.copyOf(this.high)) {
+		if (this.high.isEmpty()) {
+			return;
+		}
+		for (String lock : List.copyOf(this.high)) {
 			LockQueue queue = this.replica.queues().find(lock);
 			if (queue == null || queue.isEmpty()) {
 				this.high.remove(lock);

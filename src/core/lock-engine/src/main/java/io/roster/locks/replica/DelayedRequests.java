@@ -36,7 +36,8 @@ final class DelayedRequests {
 	 * @param answerWithin a further upper bound for the delay
 	 */
 	void begin(Duration answerWithin) {
-		this.end = this.replica.after((answerWithin.compareTo(LONGEST) < 0) ? answerWithin : LONGEST, this::end);
+		Duration delay = (answerWithin.compareTo(LONGEST) < 0) ? answerWithin : LONGEST;
+		this.end = this.replica.after(delay, this::end);
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.FencingTokens;
@@ -138,9 +139,12 @@ final class FloorKeeper {
 		}
 		this.tokens = this.tokens.with(history, this.replica.queues());
 		FencingFloor stored = history.highest();
-		this.isLossKnown |= event.isRebuilt() || !stored.equals(this.tokens.floor());
+		if (event.isRebuilt() || !stored.equals(this.tokens.floor())) {
+			this.isLossKnown = true;
+		}
 		if (this.isLossKnown || stored.base() > 0 || event.isUnused()) {
-			this.zxidBefore = Math.max(this.zxid, this.isOwed ? this.zxidBefore : 0);
+			long zxidOfPendingRaise = this.isOwed ? this.zxidBefore : 0;
+			this.zxidBefore = Math.max(this.zxid, zxidOfPendingRaise);
 			this.isOwed = true;
 		}
 		else if (!this.isOwed && !this.hasWarnedOfNoFloor) {
@@ -205,12 +209,15 @@ final class FloorKeeper {
 		}
 		List<String> paths = raised.paths(this.replica.store.root());
 		List<StoreReply> replies = new ArrayList<>();
-		paths.forEach((path) -> this.replica.store.ensure(path, FencingFloor.data(), (reply) -> {
-			replies.add(reply);
-			if (replies.size() == paths.size()) {
-				written(replies.stream().filter((each) -> !each.isDone()).findFirst().orElse(reply));
-			}
-		}));
+		for (String path : paths) {
+			this.replica.store.ensure(path, FencingFloor.data(), (reply) -> {
+				replies.add(reply);
+				if (replies.size() == paths.size()) {
+					Optional<StoreReply> firstFailure = replies.stream().filter((each) -> !each.isDone()).findFirst();
+					written(firstFailure.orElse(reply));
+				}
+			});
+		}
 	}
 
 	/**

@@ -1,13 +1,13 @@
 package io.roster.locks.replica;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 import io.roster.locks.lease.LockQuota;
 import io.roster.locks.queue.LockConfig;
@@ -81,18 +81,27 @@ final class IdleLocks {
 			.filter(this::isIdle)
 			.sorted(Comparator.comparingLong((queue) -> queue.idleSince() - now))
 			.toList();
-		int tooMany = (queues.listed().bytes() > LockQuota.MAX_BYTES / 2) ? idle.size() : idle.size() - MOST;
-		remove(IntStream.range(0, idle.size())
-			.filter((i) -> i < tooMany || now - idle.get(i).idleSince() >= KEPT)
-			.mapToObj(idle::get)
-			.toList());
+		boolean isShortOfSpace = queues.listed().bytes() > LockQuota.MAX_BYTES / 2;
+		int excess = isShortOfSpace ? idle.size() : idle.size() - MOST;
+		List<LockQueue> candidates = new ArrayList<>();
+		for (int i = 0; i < idle.size(); i++) {
+			LockQueue candidate = idle.get(i);
+			if (i < excess || now - candidate.idleSince() >= KEPT) {
+				candidates.add(candidate);
+			}
+		}
+		remove(List.copyOf(candidates));
 	}
 
 	/**
 	 * Returns whether the lock exists, is unused, and is not exempt from deletion.
 	 */
 	private boolean isIdle(@Nullable LockQueue queue) {
-		return queue != null && !queue.isUsed() && !Long.valueOf(queue.idleSince()).equals(this.kept.get(queue.lock()));
+		if (queue == null || queue.isUsed()) {
+			return false;
+		}
+		Long exemptIdleSince = this.kept.get(queue.lock());
+		return exemptIdleSince == null || exemptIdleSince != queue.idleSince();
 	}
 
 	/**
@@ -111,20 +120,23 @@ final class IdleLocks {
 		List<LockQueue> some = idle.subList(0, Math.min(TOGETHER, idle.size()));
 		int[] left = { some.size() };
 		Runnable ended = () -> {
-			if (--left[0] == 0) {
+			left[0]--;
+			if (left[0] == 0) {
 				remove(idle.subList(some.size(), idle.size()));
 			}
 		};
 		// Read each znode separately. Other clients may store so much data in their
 		// znodes that a combined response would break the connection.
-		some.forEach((queue) -> this.replica.store.send(new StoreRequest.Read(List.of(path(queue))), (reply) -> {
-			if (isRemovable(queue, reply)) {
-				delete(queue, ended);
-			}
-			else {
-				ended.run();
-			}
-		}));
+		for (LockQueue queue : some) {
+			this.replica.store.send(new StoreRequest.Read(List.of(path(queue))), (reply) -> {
+				if (isRemovable(queue, reply)) {
+					delete(queue, ended);
+				}
+				else {
+					ended.run();
+				}
+			});
+		}
 	}
 
 	/**

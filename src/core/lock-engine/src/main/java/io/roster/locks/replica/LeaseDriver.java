@@ -141,10 +141,16 @@ final class LeaseDriver {
 	 */
 	private void abandon(UUID id, PendingRequest<?> request) {
 		TrackedLease lease = this.state.find(id);
-		if (lease != null && lease.abandon(request)) {
-			this.state.wake(lease);
+		if (lease == null) {
+			return;
 		}
-		else if (lease != null && this.state.remove(lease, request)) {
+		boolean staysPending = lease.abandon(request);
+		if (staysPending) {
+			this.state.wake(lease);
+			return;
+		}
+		boolean wasPending = this.state.remove(lease, request);
+		if (wasPending) {
 			tell(LeaseEvents.acquireEnded(request, LockEvent.Outcome.ABANDONED, this.replica.now()));
 		}
 	}
@@ -277,10 +283,7 @@ final class LeaseDriver {
 	 * the step was refused.
 	 */
 	private void send(TrackedLease lease, Step.StoreStep step) {
-		StoreRequest request = (step instanceof Step.EndByOperator end)
-				? end.toStore(this.state.queues())
-					.with(this.records.toChange(LeaseEvents.of(end, this.state.queues(), this.replica.now(), 0)))
-				: step.toStore(this.state.queues());
+		StoreRequest request = createStoreRequest(step);
 		if (step instanceof Step.Create create) {
 			this.quota.begin(this.state.queues(), create);
 		}
@@ -300,6 +303,20 @@ final class LeaseDriver {
 			}
 		});
 		handOverIfReleased(lease, step);
+	}
+
+	/**
+	 * Creates the store request for a step, including the audit record if an operator
+	 * ends the lease.
+	 */
+	private StoreRequest createStoreRequest(Step.StoreStep step) {
+		Queues queues = this.state.queues();
+		if (step instanceof Step.EndByOperator end) {
+			StoreRequest.Commit commit = end.toStore(queues);
+			LockEvent event = LeaseEvents.of(end, queues, this.replica.now(), 0);
+			return commit.with(this.records.toChange(event));
+		}
+		return step.toStore(queues);
 	}
 
 	/**
@@ -345,9 +362,11 @@ final class LeaseDriver {
 	 * and X would then receive a lower token.
 	 */
 	private void handOverIfReleased(TrackedLease lease, Step.StoreStep step) {
-		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.RELEASED && this.options.handToHand()
-				&& this.replica.isInSync() && this.replica.store.connected()
-				&& delete.nodes().stream().allMatch(lease::wasGrantedHere)) {
+		if (!(step instanceof Step.Delete delete) || delete.reason() != Step.Reason.RELEASED) {
+			return;
+		}
+		boolean mayHandOver = this.options.handToHand() && this.replica.isInSync() && this.replica.store.connected();
+		if (mayHandOver && delete.nodes().stream().allMatch(lease::wasGrantedHere)) {
 			this.state.handOver(delete.nodes());
 		}
 	}

@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
+import io.roster.locks.queue.LockQueue;
+import io.roster.locks.queue.NodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
 
@@ -65,12 +67,17 @@ final class LeaseEnds {
 	 * their delete events may have been missed.
 	 */
 	void resynced(Queues queues, SerialExecutor executor) {
-		Set<UUID> there = new HashSet<>();
-		queues.locks().values().forEach((queue) -> queue.line().keySet().forEach((name) -> there.add(name.lease())));
-		this.listeners.keySet()
-			.stream()
-			.filter((lease) -> !there.contains(lease))
-			.forEach((lease) -> end(lease, executor));
+		Set<UUID> existing = new HashSet<>();
+		for (LockQueue queue : queues.locks().values()) {
+			for (NodeName name : queue.line().keySet()) {
+				existing.add(name.lease());
+			}
+		}
+		for (UUID lease : this.listeners.keySet()) {
+			if (!existing.contains(lease)) {
+				end(lease, executor);
+			}
+		}
 	}
 
 	/**

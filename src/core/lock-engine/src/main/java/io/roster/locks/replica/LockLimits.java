@@ -44,11 +44,12 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	 */
 	public LockLimits {
 		if (minTtl.compareTo(Duration.ofMillis(1)) < 0 || maxTtl.compareTo(minTtl) < 0 || maxWait.isNegative()) {
-			throw new IllegalArgumentException("TTLs are from 1 ms up and waits from 0 up, not %s to %s and %s"
-				.formatted(minTtl, maxTtl, maxWait));
+			throw new IllegalArgumentException(
+					"the TTL range must be ascending and start at 1 ms or more, and the wait must not be negative, "
+							+ "but they are %s to %s and %s".formatted(minTtl, maxTtl, maxWait));
 		}
 		if (maxTtl.compareTo(LeaseData.LONGEST_TTL) > 0 || maxWait.compareTo(LeaseData.LONGEST_TTL) > 0) {
-			throw new IllegalArgumentException("TTLs and waits end at %d days, before %s and %s"
+			throw new IllegalArgumentException("TTLs and waits must not exceed %d days, but the limits are %s and %s"
 				.formatted(LeaseData.LONGEST_TTL.toDays(), maxTtl, maxWait));
 		}
 		if (maxNameChars > LockNames.MAX_LENGTH) {
@@ -99,8 +100,8 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	 */
 	private void checkSeveral(List<String> locks) {
 		if (locks.isEmpty() || locks.size() > AcquireRequest.MAX_LOCKS) {
-			throw new InvalidLockRequestException("locks",
-					"several locks are from 1 to " + AcquireRequest.MAX_LOCKS + ", these are " + locks.size());
+			throw new InvalidLockRequestException("locks", "a request must name from 1 to " + AcquireRequest.MAX_LOCKS
+					+ " locks, this one names " + locks.size());
 		}
 		for (String lock : locks) {
 			if (Collections.frequency(locks, lock) > 1) {

@@ -54,13 +54,15 @@ final class QueueReader implements NodeReader {
 				then.accept(true);
 			}
 			List<Outcome> outcomes = new ArrayList<>();
-			reads.forEach((read) -> this.replica.store.send(read.toStore(this.state.queues()), (reply) -> {
-				this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
-				outcomes.add(reply.outcome());
-				if (outcomes.size() == reads.size()) {
-					then.accept(!outcomes.contains(Outcome.LOST));
-				}
-			}));
+			for (Step.Read read : reads) {
+				this.replica.store.send(read.toStore(this.state.queues()), (reply) -> {
+					this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
+					outcomes.add(reply.outcome());
+					if (outcomes.size() == reads.size()) {
+						then.accept(!outcomes.contains(Outcome.LOST));
+					}
+				});
+			}
 		});
 	}
 
@@ -126,8 +128,10 @@ final class QueueReader implements NodeReader {
 			Function<QueueViews, T> view) {
 		RuntimeException reason = this.replica.whyUnavailable();
 		if (reason != null) {
-			return this.replica.isLoaded() ? CompletableFuture.completedFuture(view.apply(this.replica.views()))
-					: CompletableFuture.failedFuture(reason);
+			if (!this.replica.isLoaded()) {
+				return CompletableFuture.failedFuture(reason);
+			}
+			return CompletableFuture.completedFuture(view.apply(this.replica.views()));
 		}
 		QueueViews views = this.replica.views();
 		List<QueueNode> nodes = outdated.apply(views);

@@ -124,8 +124,11 @@ final class Replica {
 	 * failing listener does not affect the others.
 	 */
 	void tell(LockEvent event) {
-		this.executor.afterUnlock(
-				() -> this.listeners.forEach((listener) -> SerialExecutor.isolated(() -> listener.accept(event))));
+		this.executor.afterUnlock(() -> {
+			for (Consumer<LockEvent> listener : this.listeners) {
+				SerialExecutor.isolated(() -> listener.accept(event));
+			}
+		});
 	}
 
 	/**
@@ -223,8 +226,11 @@ final class Replica {
 	 */
 	@Nullable RuntimeException whyUnavailable() {
 		String refusal = this.store.refusal();
-		return (this.isInSync && !this.isClosed) ? null
-				: LocksUnavailableException.because((refusal != null) ? refusal : "the ensemble cannot be reached");
+		if (this.isInSync && !this.isClosed) {
+			return null;
+		}
+		String reason = (refusal != null) ? refusal : "the ensemble cannot be reached";
+		return LocksUnavailableException.because(reason);
 	}
 
 	/**

@@ -159,8 +159,10 @@ public final class ZooKeeperLocks implements Locks {
 	 * required
 	 */
 	public @Nullable String refusal() {
-		return this.timer.runs() ? this.store.refusal()
-				: "the timers of this replica have stopped; restart it, and look for the error in its log";
+		if (!this.timer.runs()) {
+			return "the timers of this replica have stopped; restart it, and look for the error in its log";
+		}
+		return this.store.refusal();
 	}
 
 	/**
@@ -199,8 +201,10 @@ public final class ZooKeeperLocks implements Locks {
 	 */
 	public CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request) {
 		this.limits.check(request);
-		return (request.fencingToken() != null) ? acquire(request)
-				: submit(request.lease(), new PendingRequest.Acquire(request.withoutWait(), true));
+		if (request.fencingToken() != null) {
+			return acquire(request);
+		}
+		return submit(request.lease(), new PendingRequest.Acquire(request.withoutWait(), true));
 	}
 
 	private <R> CompletableFuture<R> submit(UUID lease, PendingRequest<R> request) {
@@ -307,8 +311,10 @@ public final class ZooKeeperLocks implements Locks {
 	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String by) {
 		PendingRequest.End end = end(lock, reason, by, true);
 		NodeName name = NodeName.parse(node);
-		return (name != null) ? this.replica.driver.submit(new NodeKey(LockNames.stored(lock), name), end)
-				: CompletableFuture.completedFuture(EndResult.GONE);
+		if (name == null) {
+			return CompletableFuture.completedFuture(EndResult.GONE);
+		}
+		return this.replica.driver.submit(new NodeKey(LockNames.stored(lock), name), end);
 	}
 
 	/**
@@ -328,9 +334,12 @@ public final class ZooKeeperLocks implements Locks {
 					if (failure == null) {
 						call.complete(this.trail.page(stored, before, name, after, limit));
 					}
+					else if (failure.getCause() instanceof LocksUnavailableException reason) {
+						call.completeExceptionally(reason);
+					}
 					else {
-						call.completeExceptionally((failure.getCause() instanceof LocksUnavailableException reason)
-								? reason : LocksUnavailableException.because("the ensemble could not be asked"));
+						call.completeExceptionally(
+								LocksUnavailableException.because("the ensemble could not be asked"));
 					}
 				}));
 		});
