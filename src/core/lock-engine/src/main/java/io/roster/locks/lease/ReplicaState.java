@@ -31,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * An event leads to the grant of a waiting lease as follows:
  * <ol>
- * <li>The {@code Replica} passes the event to {@link StateUpdates}.
- * <li>That class calls {@link #remove(QueueNode)} for a deleted node. For one of the
- * {@link EndingNodes}, the call is deferred until the reply to the delete.
+ * <li>The {@code Replica} passes the event to the {@link StoreEventHandler}.
+ * <li>The handler calls {@link #remove(QueueNode)} for a deleted node. For one of the
+ * {@link EndingNodes}, the {@link StoreReplyHandler} does so after the reply to the
+ * delete.
  * <li>The removal updates the queue, and wakes the leases that have become holders.
  * <li>After the current task of the serial executor, {@code LeaseDriver.driveAllAwake}
  * chooses the next steps of all leases that are awake. For a new holder, that step is the
@@ -492,6 +493,18 @@ public final class ReplicaState {
 			}
 		}
 		return there;
+	}
+
+	/**
+	 * Returns the nodes of a lock that this replica is not permitted to read. No event
+	 * reports their deletion.
+	 */
+	List<QueueNode> hiddenNodes(String lock) {
+		LockQueue queue = this.queues.find(lock);
+		if (queue == null) {
+			return List.of();
+		}
+		return queue.line().values().stream().filter(QueueNode::isHidden).toList();
 	}
 
 }

@@ -18,8 +18,8 @@
  * tries to delete the node, unless an acquire of the same lease is waiting there. One
  * replica succeeds.</li>
  * <li>A replica that has tried to delete the node keeps it in the queue until the reply
- * to its own delete arrives. {@code EndingNodes} explains why. {@code StateUpdates}
- * applies the delete event, and then the reply.</li>
+ * to its own delete arrives. {@code EndingNodes} explains why. {@code StoreEventHandler}
+ * applies the delete event, and {@code StoreReplyHandler} then applies the reply.</li>
  * <li>{@code ReplicaState} removes the node from the {@code LockQueue}, and wakes the
  * leases that have become holders.</li>
  * <li>If the client of such a lease is waiting at this replica, {@code grant} in

@@ -17,7 +17,7 @@ import io.roster.locks.lease.TrackedLease;
 import io.roster.locks.lease.LeaseProtocol;
 import io.roster.locks.lease.PendingRequest;
 import io.roster.locks.lease.ReplicaState;
-import io.roster.locks.lease.StateUpdates;
+import io.roster.locks.lease.StoreReplyHandler;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.QueueNode;
@@ -61,14 +61,15 @@ final class LeaseDriver {
 
 	private final LockQuota quota;
 
-	private final StateUpdates updates;
+	private final StoreReplyHandler replyHandler;
 
 	/**
 	 * The timers that wake the sleeping leases.
 	 */
 	private final Map<TrackedLease, SerialExecutor.Timer> alarms = new HashMap<>();
 
-	LeaseDriver(Replica replica, StateUpdates updates, LockOptions options, AuditRecords records, Protocol protocol) {
+	LeaseDriver(Replica replica, StoreReplyHandler replyHandler, LockOptions options, AuditRecords records,
+			Protocol protocol) {
 		this.replica = replica;
 		this.executor = replica.executor;
 		this.state = replica.state;
@@ -76,7 +77,7 @@ final class LeaseDriver {
 		this.records = records;
 		this.protocol = protocol;
 		this.quota = new LockQuota(options.limits().maxLocks(), options.limits().maxWaiters());
-		this.updates = updates;
+		this.replyHandler = replyHandler;
 	}
 
 	/**
@@ -288,13 +289,13 @@ final class LeaseDriver {
 			this.quota.begin(this.state.queues(), create);
 		}
 		int resyncs = this.replica.resyncs();
-		this.updates.sending(lease, step, resyncs);
+		this.replyHandler.beforeSend(lease, step, resyncs);
 		this.replica.store.send(request, (reply) -> {
 			if (step instanceof Step.Create create) {
 				this.quota.end(create);
 			}
 			boolean wasDisconnected = !this.replica.isInSync() || this.replica.resyncs() != resyncs;
-			RuntimeException failure = this.updates.takeReply(lease, reply, wasDisconnected);
+			RuntimeException failure = this.replyHandler.handle(lease, reply, wasDisconnected);
 			if (failure != null) {
 				failAll(lease, failure);
 			}

@@ -14,7 +14,8 @@ import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.audit.AuditRecords;
 import io.roster.locks.deadlock.DeadlockSearch;
 import io.roster.locks.lease.ReplicaState;
-import io.roster.locks.lease.StateUpdates;
+import io.roster.locks.lease.StoreEventHandler;
+import io.roster.locks.lease.StoreReplyHandler;
 import io.roster.locks.queue.FencingTokens;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.QueueNode;
@@ -55,7 +56,7 @@ final class Replica {
 
 	final ReplicaState state;
 
-	private final StateUpdates updates;
+	private final StoreEventHandler eventHandler;
 
 	final LeaseDriver driver;
 
@@ -85,10 +86,11 @@ final class Replica {
 		this.floor = new FloorKeeper(this, options.fencingEpoch(), clock);
 		this.declarations = new Declarations(this, highCounter);
 		this.state = new ReplicaState(store.root(), ticker, this::changed);
-		this.updates = new StateUpdates(this.state, this::tell);
+		StoreReplyHandler replyHandler = new StoreReplyHandler(this.state, this::tell);
+		this.eventHandler = new StoreEventHandler(this.state, replyHandler);
 		this.reader = new QueueReader(this);
 		this.deadlocks = new DeadlockSearch(this.state::queues, this.reader, ticker);
-		this.driver = new LeaseDriver(this, this.updates, options, records, protocol);
+		this.driver = new LeaseDriver(this, replyHandler, options, records, protocol);
 		this.watches = new QueueWatches(this.state::queues, this.reader, this::views, this.state::awaitsReply);
 	}
 
@@ -138,7 +140,7 @@ final class Replica {
 	 */
 	private void take(StoreEvent found) {
 		StoreEvent event = this.floor.take(found);
-		this.updates.takeEvent(event);
+		this.eventHandler.handle(event);
 		if (event instanceof StoreEvent.Disconnected) {
 			if (this.isInSync) {
 				this.delayed.begin(this.options.answerWithin());

@@ -6,9 +6,10 @@
  * {@code ZooKeeperLocks} submits each request to the {@code LeaseDriver}. The driver asks
  * the {@link io.roster.locks.lease.LeaseProtocol} for the next step, and sends that step
  * to the {@link io.roster.locks.store.LockStore}.
- * {@link io.roster.locks.lease.StateUpdates} applies the events and the reply to the
- * state, which wakes the lease. The driver then asks for the next step again, until that
- * step is the answer.
+ * {@link io.roster.locks.lease.StoreEventHandler} applies the resulting events to the
+ * state, and {@link io.roster.locks.lease.StoreReplyHandler} applies the reply, which
+ * wakes the lease. The driver then asks for the next step again, until that step is the
+ * answer.
  * <p>
  * An expiry takes the same path, except that a timer wakes the lease.
  */

@@ -50,7 +50,9 @@ abstract class AbstractOneLeaseTests {
 
 	final List<Object> events = new ArrayList<>();
 
-	final StateUpdates updates = new StateUpdates(this.state, this.events::add);
+	final StoreReplyHandler replyHandler = new StoreReplyHandler(this.state, this.events::add);
+
+	final StoreEventHandler eventHandler = new StoreEventHandler(this.state, this.replyHandler);
 
 	private final LockQuota quota = new LockQuota(2, 2);
 
@@ -65,7 +67,7 @@ abstract class AbstractOneLeaseTests {
 	@BeforeEach
 	void knowTheLocks() {
 		for (String lock : List.of("a", "b")) {
-			this.updates.takeEvent(new StoreEvent.Created(++this.zxid, new StoreEvent.Znode(lock, null, this.zxid)));
+			this.eventHandler.handle(new StoreEvent.Created(++this.zxid, new StoreEvent.Znode(lock, null, this.zxid)));
 			declare(lock, LockConfig.NONE);
 		}
 	}
@@ -91,8 +93,8 @@ abstract class AbstractOneLeaseTests {
 	}
 
 	void reply(Step.StoreStep step, StoreReply reply) {
-		this.updates.sending(this.lease, step, this.resyncs);
-		this.updates.takeReply(this.lease, reply, false);
+		this.replyHandler.beforeSend(this.lease, step, this.resyncs);
+		this.replyHandler.handle(this.lease, reply, false);
 	}
 
 	void synced() {
@@ -104,14 +106,14 @@ abstract class AbstractOneLeaseTests {
 		this.zxid++;
 		step.prefixes().forEach((lock, prefix) -> {
 			String name = "%s%010d".formatted(prefix, number(lock));
-			this.updates.takeEvent(new StoreEvent.Created(this.zxid, new StoreEvent.Znode(lock, name, this.zxid)));
+			this.eventHandler.handle(new StoreEvent.Created(this.zxid, new StoreEvent.Znode(lock, name, this.zxid)));
 			made.add(new StoredZnode("/locks/" + lock + "/" + name, this.zxid, 0, false, null));
 		});
 		reply(step, StoreReply.done(made));
 	}
 
 	void written(Step.Renew step) {
-		this.updates.takeEvent(new StoreEvent.Written(++this.zxid, znode(step.node()), null));
+		this.eventHandler.handle(new StoreEvent.Written(++this.zxid, znode(step.node()), null));
 		String path = this.state.queues().path(step.node());
 		reply(step, StoreReply
 			.done(List.of(new StoredZnode(path, step.node().czxid(), step.node().version() + 1, false, null))));
@@ -138,7 +140,7 @@ abstract class AbstractOneLeaseTests {
 	 */
 	void reconnectAfter(long nanos, String... emptied) {
 		this.now += nanos / 2;
-		this.updates.takeEvent(new StoreEvent.Disconnected(this.zxid, Duration.ofNanos(nanos / 2)));
+		this.eventHandler.handle(new StoreEvent.Disconnected(this.zxid, Duration.ofNanos(nanos / 2)));
 		this.now += nanos - nanos / 2;
 		resync(false, emptied);
 	}
@@ -157,12 +159,12 @@ abstract class AbstractOneLeaseTests {
 				queue.line().values().forEach((node) -> znodes.add(znode(node)));
 			}
 		}
-		this.updates.takeEvent(new StoreEvent.Resynced(this.zxid, znodes, isRebuilt, false));
+		this.eventHandler.handle(new StoreEvent.Resynced(this.zxid, znodes, isRebuilt, false));
 	}
 
 	/** Somebody else writes to a node. */
 	void write(QueueNode node) {
-		this.updates.takeEvent(new StoreEvent.Written(++this.zxid, znode(node), null));
+		this.eventHandler.handle(new StoreEvent.Written(++this.zxid, znode(node), null));
 	}
 
 	static StoreEvent.Znode znode(QueueNode node) {
@@ -186,7 +188,7 @@ abstract class AbstractOneLeaseTests {
 		this.zxid++;
 		for (String lock : locks) {
 			String name = NodeName.prefix(id, LockKind.MUTEX, Mode.EXCLUSIVE) + "%010d".formatted(number(lock));
-			this.updates.takeEvent(new StoreEvent.Created(this.zxid, new StoreEvent.Znode(lock, name, this.zxid)));
+			this.eventHandler.handle(new StoreEvent.Created(this.zxid, new StoreEvent.Znode(lock, name, this.zxid)));
 			if (data != null) {
 				QueueNode node = lastOf(lock);
 				this.state.put(node.withData(this.zxid, 0, false, data, this.now));

@@ -130,8 +130,8 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		node(new UUID(0, 8), List.of("a"), LeaseData.of(request(Duration.ZERO, "a")));
 		PendingRequest.Acquire refused = refuse();
 		Step.Delete delete = ask(Step.Delete.class);
-		this.updates.sending(this.lease, delete, this.resyncs);
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.replyHandler.beforeSend(this.lease, delete, this.resyncs);
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		held(List.of("a"));
 		reply(delete, new StoreReply(Outcome.NO_NODE, null));
 		assertStillWaits(refused);
@@ -140,7 +140,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	@Test
 	void nodesThatSomebodyHasRemovedAreNotCreatedAgainUnlessTheyMayHaveExpired() {
 		PendingRequest.Acquire acquire = waiting();
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		assertThat(next()).isEqualTo(new Step.Answer<>(acquire, new AcquireResult.Gone()));
 		this.now += TTL.toNanos();
 		assertThat(next()).isInstanceOf(Step.Create.class);
@@ -152,7 +152,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		PendingRequest.Acquire acquire = waiting();
 		StoreEvent.Znode own = znode(last());
 		node(this.id, "a", data("a"));
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, own));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, own));
 		assertThat(next()).isEqualTo(new Step.Answer<>(acquire, new AcquireResult.Gone()));
 	}
 
@@ -160,7 +160,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	void aWaitThatEndsDoesNotLetAReleasedNodeBeCreatedAgain() {
 		PendingRequest.Acquire acquire = waiting();
 		this.now += 20 * SECOND;
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		assertThat(next()).isEqualTo(new Step.Answer<>(acquire, new AcquireResult.Gone()));
 	}
 
@@ -218,10 +218,10 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	@Test
 	void aQueueOfAnotherKindIsNotJoined() {
-		this.updates.takeEvent(new StoreEvent.Created(++this.zxid,
+		this.eventHandler.handle(new StoreEvent.Created(++this.zxid,
 				new StoreEvent.Znode("a", "__READ__%010d".formatted(number("a")), this.zxid)));
 		acquire(Duration.ofSeconds(1), "a");
-		this.updates.takeEvent(new StoreEvent.Created(++this.zxid,
+		this.eventHandler.handle(new StoreEvent.Created(++this.zxid,
 				new StoreEvent.Znode("a", "lock-%010d".formatted(number("a")), this.zxid)));
 		created(ask(Step.Create.class));
 		assertThat(((Step.Refuse) next()).refusal()).isEqualTo(new AcquireResult.WrongKind(LockKind.MUTEX));
@@ -261,7 +261,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		waiting();
 		QueueNode holder = Objects.requireNonNull(this.state.queues().find("a")).first(1).get(0);
 		write(last());
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(holder)));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(holder)));
 		read(ask(Step.Read.class));
 		written(ask(Step.Renew.class));
 		assertThat(((Step.Answer<?>) next()).result()).isInstanceOf(AcquireResult.Held.class);
@@ -356,7 +356,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		created(ask(Step.Create.class));
 		assertThat(next()).as("a writer").isInstanceOf(Step.Read.class);
 		this.state.remove(this.lease, writer);
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		add(new PendingRequest.Acquire(
 				new AcquireRequest("a", this.id, null, Mode.SHARED, TTL, Duration.ZERO, Map.of(), null)));
 		created(ask(Step.Create.class));
@@ -383,7 +383,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	private QueueNode foreign(String prefix) {
 		String name = "%s%010d".formatted(prefix, number("a"));
-		this.updates.takeEvent(new StoreEvent.Created(++this.zxid, new StoreEvent.Znode("a", name, this.zxid)));
+		this.eventHandler.handle(new StoreEvent.Created(++this.zxid, new StoreEvent.Znode("a", name, this.zxid)));
 		return Objects.requireNonNull(this.state.queues().find("a")).line().lastEntry().getValue();
 	}
 
@@ -401,8 +401,8 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	private void answerDelete(TrackedLease refused, StoreReply reply) {
 		List<QueueNode> nodes = refused.nodes.stream().map(this.state.queues()::find).toList();
-		this.updates.sending(refused, new Step.Delete(nodes, 0, Step.Reason.REFUSED, List.of()), this.resyncs);
-		this.updates.takeReply(refused, reply, false);
+		this.replyHandler.beforeSend(refused, new Step.Delete(nodes, 0, Step.Reason.REFUSED, List.of()), this.resyncs);
+		this.replyHandler.handle(refused, reply, false);
 	}
 
 	private List<TrackedLease> awake() {
@@ -442,7 +442,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		this.now += TTL.toNanos();
 		written(ask(Step.Renew.class));
 		this.now += TTL.toNanos();
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		created(ask(Step.Create.class));
 		QueueNode own = last();
 		assertThat(next()).isInstanceOf(Step.BeginWait.class);
@@ -467,12 +467,12 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		acquire(Duration.ZERO, "a");
 		Step.Create create = ask(Step.Create.class);
 		String name = create.prefixes().get("a") + "0000000000";
-		this.updates.sending(this.lease, create, this.resyncs);
+		this.replyHandler.beforeSend(this.lease, create, this.resyncs);
 		this.isInSync = false;
 		StoredZnode unseen = new StoredZnode("/locks/a/" + name, 999, 0, false, null);
-		assertThat(this.updates.takeReply(this.lease, StoreReply.done(List.of(unseen)), true)).isNull();
+		assertThat(this.replyHandler.handle(this.lease, StoreReply.done(List.of(unseen)), true)).isNull();
 		assertThat(next()).isInstanceOf(Step.Sleep.class);
-		this.updates.takeEvent(new StoreEvent.Created(999, new StoreEvent.Znode("a", name, 999)));
+		this.eventHandler.handle(new StoreEvent.Created(999, new StoreEvent.Znode("a", name, 999)));
 		this.resyncs++;
 		this.isInSync = true;
 		assertThat(next()).isInstanceOf(Step.Read.class);
@@ -482,9 +482,9 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	void aCreatedNodeThatIsNotShownIsNotCreatedAgain() {
 		acquire(Duration.ZERO, "a");
 		Step.Create create = ask(Step.Create.class);
-		this.updates.sending(this.lease, create, this.resyncs);
+		this.replyHandler.beforeSend(this.lease, create, this.resyncs);
 		StoredZnode unseen = new StoredZnode("/locks/a/lock-0000000001", 999, 0, false, null);
-		assertThat(this.updates.takeReply(this.lease, StoreReply.done(List.of(unseen)), false))
+		assertThat(this.replyHandler.handle(this.lease, StoreReply.done(List.of(unseen)), false))
 			.hasMessageContaining("/locks/a/lock-0000000001");
 	}
 

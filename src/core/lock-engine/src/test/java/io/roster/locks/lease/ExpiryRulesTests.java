@@ -26,7 +26,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 
 	private static final StoreReply REFUSED = new StoreReply(Outcome.REFUSED, new IllegalStateException("an ACL"));
 
-	private final Logger logger = Loggers.of(StateUpdates.class);
+	private final Logger logger = Loggers.of(StoreReplyHandler.class);
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 

@@ -35,7 +35,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	void oneRequestOfALeaseIsOnItsWayAtATimeAndNoneOutOfSync() {
 		acquire(Duration.ZERO, "a");
 		Step.StoreStep create = ask(Step.Create.class);
-		this.updates.sending(this.lease, create, this.resyncs);
+		this.replyHandler.beforeSend(this.lease, create, this.resyncs);
 		assertThat(next()).isInstanceOf(Step.Sleep.class);
 		reply(create, new StoreReply(Outcome.LOST, null));
 		assertThat(next()).isInstanceOf(Step.Sleep.class);
@@ -130,7 +130,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 
 	@Test
 	void whatALockWasDeclaredAsIsReadBeforeItMatters() {
-		this.updates.takeEvent(new StoreEvent.Written(++this.zxid, new StoreEvent.Znode("a", null, 101), null));
+		this.eventHandler.handle(new StoreEvent.Written(++this.zxid, new StoreEvent.Znode("a", null, 101), null));
 		acquire(Duration.ZERO, "a");
 		assertThat(ask(Step.Read.class).locks()).containsExactly("a");
 	}
@@ -145,7 +145,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	@Test
 	void aNodeOfSeveralThatIsMissingAfterALookIsTheEndOfTheLease() {
 		held(List.of("a", "b"));
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		renew(null);
 		synced();
 		assertThat(ask(Step.Delete.class).reason()).isEqualTo(Step.Reason.INCOMPLETE);
@@ -157,7 +157,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 		long lock = Objects.requireNonNull(this.state.queues().find("a")).czxid();
 		NodeName hidden = Objects.requireNonNull(NodeName.parse("hidden-0000000000"));
 		this.state.add(QueueNode.created("a", hidden, QueueNode.UNKNOWN_CZXID, this.now));
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, new StoreEvent.Znode("a", null, lock)));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, new StoreEvent.Znode("a", null, lock)));
 		assertThat(this.state.queues().find("a")).isNull();
 	}
 
@@ -168,10 +168,10 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 		long lock = Objects.requireNonNull(this.state.queues().find("a")).czxid();
 		this.now += TTL.toNanos();
 		Step.Delete expiry = ask(Step.Delete.class);
-		this.updates.sending(this.lease, expiry, this.resyncs);
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, znode(last())));
-		this.updates.takeEvent(new StoreEvent.Deleted(++this.zxid, new StoreEvent.Znode("a", null, lock)));
-		this.updates.takeReply(this.lease, new StoreReply(Outcome.NO_NODE, null), false);
+		this.replyHandler.beforeSend(this.lease, expiry, this.resyncs);
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
+		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, new StoreEvent.Znode("a", null, lock)));
+		this.replyHandler.handle(this.lease, new StoreReply(Outcome.NO_NODE, null), false);
 		assertThat(this.state.queues().find("a")).isNull();
 		assertThat(this.lease.isIdle()).isTrue();
 	}

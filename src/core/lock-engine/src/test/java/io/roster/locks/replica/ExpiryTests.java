@@ -21,7 +21,7 @@ import io.roster.locks.Loggers;
 import io.roster.locks.Place;
 import io.roster.locks.RenewResult;
 import io.roster.locks.contract.Results;
-import io.roster.locks.lease.StateUpdates;
+import io.roster.locks.lease.StoreReplyHandler;
 import io.roster.locks.store.LockStore;
 import io.roster.locks.store.StoreEvent;
 import org.apache.zookeeper.CreateMode;
@@ -127,7 +127,7 @@ class ExpiryTests extends AbstractReplicasTests {
 
 	@Test
 	void anExpiryThatTheEnsembleRefusesIsTriedAgainAndLoggedOnce() throws Exception {
-		Logger logger = Loggers.of(StateUpdates.class);
+		Logger logger = Loggers.of(StoreReplyHandler.class);
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
 		logger.addAppender(log);

@@ -16,12 +16,9 @@ import io.roster.locks.lease.TrackedLease.SentStep;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
-import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.NodeName;
-import io.roster.locks.queue.Numbering;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
-import io.roster.locks.store.StoreEvent;
 import io.roster.locks.store.StoreReply;
 import io.roster.locks.store.StoreReply.StoredZnode;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +26,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the ensemble's events, and its replies to the steps that the
- * {@code LeaseDriver} has sent, to the {@link ReplicaState}. Makes no protocol decisions.
- * Confined to the serial executor.
+ * Tracks the steps that the {@code LeaseDriver} sends, and applies the ensemble's replies
+ * to the {@link ReplicaState}. Makes no protocol decisions. Confined to the serial
+ * executor.
  * <p>
- * A reply arrives after the events of its own transaction. It is therefore the event that
- * adds a node to its queue or removes it. The reply adds what only this replica knows:
- * which requests the change was made for. {@link EndingNodes} stay in their queues until
- * the reply arrives.
+ * A reply arrives after the events of its own transaction. The {@link StoreEventHandler}
+ * has therefore already added a new node to its queue, or removed a deleted one. The
+ * reply adds what only this replica knows: which requests the change was made for.
+ * {@link EndingNodes} stay in their queues until the reply arrives.
  */
-public final class StateUpdates {
+public final class StoreReplyHandler {
 
-	private static final Logger log = LoggerFactory.getLogger(StateUpdates.class);
+	private static final Logger log = LoggerFactory.getLogger(StoreReplyHandler.class);
 
 	/**
 	 * The time for which expiry is paused after the ensemble has refused a step, in
@@ -53,11 +50,6 @@ public final class StateUpdates {
 	private final Consumer<LockEvent> events;
 
 	private final EndingNodes ending;
-
-	/**
-	 * The time of the last contact with the ensemble before the connection was lost.
-	 */
-	private long lastContactAt;
 
 	/**
 	 * The steps whose replies were lost. The next resync shows whether they took effect.
@@ -77,178 +69,10 @@ public final class StateUpdates {
 	 * @param state the state to update
 	 * @param events receives an event for each lease that this replica ends
 	 */
-	public StateUpdates(ReplicaState state, Consumer<LockEvent> events) {
+	public StoreReplyHandler(ReplicaState state, Consumer<LockEvent> events) {
 		this.state = state;
 		this.events = events;
 		this.ending = new EndingNodes(state);
-	}
-
-	/**
-	 * Applies an event of the ensemble to the state, regardless of which client caused
-	 * it.
-	 * @param event the event
-	 */
-	public void takeEvent(StoreEvent event) {
-		this.state.setRevision(event.revision());
-		if (event instanceof StoreEvent.Created created) {
-			created(created.znode());
-		}
-		else if (event instanceof StoreEvent.Written written) {
-			written(written.znode(), written.version());
-		}
-		else if (event instanceof StoreEvent.Deleted deleted) {
-			deleted(deleted.znode());
-		}
-		else if (event instanceof StoreEvent.Disconnected disconnected) {
-			this.lastContactAt = this.state.now() - disconnected.age().toNanos();
-		}
-		else if (event instanceof StoreEvent.Resynced resynced) {
-			resynced(resynced);
-		}
-	}
-
-	/**
-	 * Adds the queue of a new lock, or adds a new node to its queue. A child znode whose
-	 * name is not that of a node only advances the queue's numbering.
-	 */
-	private void created(StoreEvent.Znode znode) {
-		LockQueue queue = queues().find(znode.lock());
-		if (znode.node() == null) {
-			if (queue != null) {
-				queue = queue.withOutdatedConfig(znode.czxid());
-			}
-			else {
-				queue = LockQueue.empty(znode.lock(), znode.czxid(), this.state.now());
-			}
-			this.state.replaceAndWakeHolders(queue.withNumbering(Numbering.NEW));
-			return;
-		}
-		NodeName name = NodeName.parse(znode.node());
-		Numbering numbering = (queue != null) ? queue.numbering().created(name) : null;
-		if (name != null) {
-			this.state.add(QueueNode.created(znode.lock(), name, znode.czxid(), this.state.now()), numbering);
-		}
-		else if (queue != null && numbering != null) {
-			this.state.replaceAndWakeHolders(queue.withNumbering(numbering));
-		}
-	}
-
-	/**
-	 * Marks the configuration of a lock or the data of a node as outdated after a write.
-	 * For a node this restarts the TTL, unless the written version is already known.
-	 * @param version the new version, or {@code null} with ZooKeeper 3.9 and later. With
-	 * older servers a write is reported twice, the second time with the version
-	 */
-	private void written(StoreEvent.Znode znode, @Nullable Integer version) {
-		if (znode.node() == null) {
-			LockQueue queue = queues().find(znode.lock());
-			if (queue != null) {
-				this.state.replaceAndWakeHolders(queue.withOutdatedConfig(znode.czxid()));
-			}
-			return;
-		}
-		QueueNode node = find(znode);
-		if (node == null) {
-			return;
-		}
-		if (node.czxid() == QueueNode.UNKNOWN_CZXID) {
-			node = node.identified(znode.czxid());
-		}
-		boolean isVersionKnown = version != null && node.version() == version;
-		if (!isVersionKnown) {
-			node = node.outdated(this.state.now());
-		}
-		this.state.put(node);
-	}
-
-	/**
-	 * Removes a deleted node from its queue, unless it must stay until a reply arrives.
-	 * For a deleted lock, removes its retained and hidden nodes, and then the queue if it
-	 * is empty.
-	 */
-	private void deleted(StoreEvent.Znode znode) {
-		QueueNode node = find(znode);
-		if (node != null && !this.ending.holdsBack(node)) {
-			this.state.remove(node);
-		}
-		else if (znode.node() == null) {
-			this.ending.deletedLock(znode.lock());
-			this.undeletable.remove(znode.lock());
-			this.withHiddenNodes.remove(znode.lock());
-			hiddenNodes(znode.lock()).forEach(this.state::remove);
-			LockQueue queue = queues().find(znode.lock());
-			if (queue != null && queue.isEmpty()) {
-				this.state.remove(znode.lock());
-			}
-		}
-	}
-
-	/**
-	 * Returns the nodes of a lock that this replica is not permitted to read. No event
-	 * reports their deletion.
-	 */
-	private List<QueueNode> hiddenNodes(String lock) {
-		LockQueue queue = queues().find(lock);
-		if (queue == null) {
-			return List.of();
-		}
-		return queue.line().values().stream().filter(QueueNode::isHidden).toList();
-	}
-
-	/**
-	 * Returns the node that matches both the path and the czxid of the given znode, or
-	 * {@code null} if there is none.
-	 */
-	private @Nullable QueueNode find(StoreEvent.Znode znode) {
-		NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
-		if (name == null) {
-			return null;
-		}
-		QueueNode node = queues().find(new NodeKey(znode.lock(), name));
-		if (node == null || !node.isSame(znode.czxid())) {
-			return null;
-		}
-		return node;
-	}
-
-	/**
-	 * Rebuilds the queues after events may have been missed, marks all pending requests
-	 * as synced, and reports the steps that took effect although their replies were lost.
-	 */
-	private void resynced(StoreEvent.Resynced event) {
-		this.state.replace(Resync.of(queues(), event, this.lastContactAt, this.state.now()));
-		this.state.all().forEach((lease) -> resynced(lease, event.isRebuilt()));
-		this.lost.forEach(this::tellIfDone);
-		this.lost.clear();
-	}
-
-	/**
-	 * Reports a delete or a forced removal whose reply was lost, if its nodes are gone.
-	 * As far as can be determined, this replica has then deleted them.
-	 */
-	private void tellIfDone(Step.StoreStep step) {
-		if (step instanceof Step.Delete delete && this.state.nodes(delete.nodes()).isEmpty()) {
-			tell(delete);
-		}
-		else if (step instanceof Step.EndByOperator end && end.request().isForced
-				&& this.state.nodes(end.nodes()).isEmpty()) {
-			tell(end);
-		}
-	}
-
-	/**
-	 * Marks the requests of a lease as synced. If the ensemble was rebuilt, also discards
-	 * all recorded writes and czxids of the lease.
-	 */
-	private static void resynced(TrackedLease lease, boolean isRebuilt) {
-		lease.requests().forEach((request) -> request.isSynced = true);
-		if (isRebuilt) {
-			lease.requests().forEach(PendingRequest::forgetWrite);
-			lease.czxidMadeHere = TrackedLease.NEVER;
-			lease.czxidSynced = TrackedLease.NEVER;
-			lease.czxidOfToldGrant = TrackedLease.NEVER;
-			lease.lastOwnWrite = TrackedLease.OwnWrite.NONE;
-		}
 	}
 
 	/**
@@ -257,7 +81,7 @@ public final class StateUpdates {
 	 * @param step the step that is about to be sent
 	 * @param resyncs the current resync count
 	 */
-	public void sending(TrackedLease lease, Step.StoreStep step, int resyncs) {
+	public void beforeSend(TrackedLease lease, Step.StoreStep step, int resyncs) {
 		lease.onItsWay = new SentStep(step, this.state.now(), resyncs);
 		this.ending.sending(step);
 	}
@@ -271,7 +95,7 @@ public final class StateUpdates {
 	 * @return the exception with which all requests of the lease must fail, or
 	 * {@code null} if they can proceed
 	 */
-	public @Nullable RuntimeException takeReply(TrackedLease lease, StoreReply reply, boolean wasDisconnected) {
+	public @Nullable RuntimeException handle(TrackedLease lease, StoreReply reply, boolean wasDisconnected) {
 		SentStep sent = Objects.requireNonNull(lease.onItsWay);
 		Step.StoreStep step = sent.step();
 		lease.onItsWay = null;
@@ -398,7 +222,7 @@ public final class StateUpdates {
 			return;
 		}
 		this.state.replaceAndWakeHolders(queue.withNumbering(queue.numbering().listed(true)));
-		for (QueueNode node : hiddenNodes(lock)) {
+		for (QueueNode node : this.state.hiddenNodes(lock)) {
 			if (!names.contains(node.name().text())) {
 				this.state.remove(node);
 			}
@@ -601,6 +425,47 @@ public final class StateUpdates {
 	private void tell(Step.EndByOperator step) {
 		step.request().isDone = true;
 		this.events.accept(LeaseEvents.of(step, queues(), this.state.now(), queues().revision()));
+	}
+
+	/**
+	 * Records the delete event of a node if it is one of the {@link EndingNodes}.
+	 * @return {@code true} if the node must stay in its queue until the reply arrives
+	 */
+	boolean retainUntilReply(QueueNode node) {
+		return this.ending.holdsBack(node);
+	}
+
+	/**
+	 * Removes the retained nodes of a deleted lock, and allows the warnings about that
+	 * lock to be logged again.
+	 */
+	void onLockDeleted(String lock) {
+		this.ending.deletedLock(lock);
+		this.undeletable.remove(lock);
+		this.withHiddenNodes.remove(lock);
+	}
+
+	/**
+	 * Reports the deletes that took effect although their replies were lost, and discards
+	 * all lost steps. Must be called after a resync has replaced the queues.
+	 */
+	void resolveLostSteps() {
+		this.lost.forEach(this::tellIfDone);
+		this.lost.clear();
+	}
+
+	/**
+	 * Reports a delete or a forced removal whose reply was lost, if its nodes are gone.
+	 * As far as can be determined, this replica has then deleted them.
+	 */
+	private void tellIfDone(Step.StoreStep step) {
+		if (step instanceof Step.Delete delete && this.state.nodes(delete.nodes()).isEmpty()) {
+			tell(delete);
+		}
+		else if (step instanceof Step.EndByOperator end && end.request().isForced
+				&& this.state.nodes(end.nodes()).isEmpty()) {
+			tell(end);
+		}
 	}
 
 	private Queues queues() {

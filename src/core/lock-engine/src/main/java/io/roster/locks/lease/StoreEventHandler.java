@@ -1,0 +1,184 @@
+package io.roster.locks.lease;
+
+import io.roster.locks.queue.LockQueue;
+import io.roster.locks.queue.NodeKey;
+import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.Numbering;
+import io.roster.locks.queue.QueueNode;
+import io.roster.locks.queue.Queues;
+import io.roster.locks.store.StoreEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the events of the ensemble to the {@link ReplicaState}: adds and removes nodes
+ * and queues, marks modified data as outdated, and rebuilds the queues after a resync.
+ * Makes no protocol decisions. Confined to the serial executor.
+ * <p>
+ * An event does not reveal which client caused it. The {@link StoreReplyHandler} tracks
+ * this replica's own steps, and is notified of the events that affect them.
+ */
+public final class StoreEventHandler {
+
+	private final ReplicaState state;
+
+	private final StoreReplyHandler replyHandler;
+
+	/**
+	 * The time of the last contact with the ensemble before the connection was lost.
+	 */
+	private long lastContactAt;
+
+	/**
+	 * Creates a handler for one replica.
+	 * @param state the state to update
+	 * @param replyHandler the handler that applies replies to the same state
+	 */
+	public StoreEventHandler(ReplicaState state, StoreReplyHandler replyHandler) {
+		this.state = state;
+		this.replyHandler = replyHandler;
+	}
+
+	/**
+	 * Applies an event of the ensemble to the state, regardless of which client caused
+	 * it.
+	 * @param event the event
+	 */
+	public void handle(StoreEvent event) {
+		this.state.setRevision(event.revision());
+		if (event instanceof StoreEvent.Created created) {
+			onCreated(created.znode());
+		}
+		else if (event instanceof StoreEvent.Written written) {
+			onWritten(written.znode(), written.version());
+		}
+		else if (event instanceof StoreEvent.Deleted deleted) {
+			onDeleted(deleted.znode());
+		}
+		else if (event instanceof StoreEvent.Disconnected disconnected) {
+			this.lastContactAt = this.state.now() - disconnected.age().toNanos();
+		}
+		else if (event instanceof StoreEvent.Resynced resynced) {
+			onResynced(resynced);
+		}
+	}
+
+	/**
+	 * Adds the queue of a new lock, or adds a new node to its queue. A child znode whose
+	 * name is not that of a node only advances the queue's numbering.
+	 */
+	private void onCreated(StoreEvent.Znode znode) {
+		LockQueue queue = queues().find(znode.lock());
+		if (znode.node() == null) {
+			if (queue != null) {
+				queue = queue.withOutdatedConfig(znode.czxid());
+			}
+			else {
+				queue = LockQueue.empty(znode.lock(), znode.czxid(), this.state.now());
+			}
+			this.state.replaceAndWakeHolders(queue.withNumbering(Numbering.NEW));
+			return;
+		}
+		NodeName name = NodeName.parse(znode.node());
+		Numbering numbering = (queue != null) ? queue.numbering().created(name) : null;
+		if (name != null) {
+			this.state.add(QueueNode.created(znode.lock(), name, znode.czxid(), this.state.now()), numbering);
+		}
+		else if (queue != null && numbering != null) {
+			this.state.replaceAndWakeHolders(queue.withNumbering(numbering));
+		}
+	}
+
+	/**
+	 * Marks the configuration of a lock or the data of a node as outdated after a write.
+	 * For a node this restarts the TTL, unless the written version is already known.
+	 * @param version the new version, or {@code null} with ZooKeeper 3.9 and later. With
+	 * older servers a write is reported twice, the second time with the version
+	 */
+	private void onWritten(StoreEvent.Znode znode, @Nullable Integer version) {
+		if (znode.node() == null) {
+			LockQueue queue = queues().find(znode.lock());
+			if (queue != null) {
+				this.state.replaceAndWakeHolders(queue.withOutdatedConfig(znode.czxid()));
+			}
+			return;
+		}
+		QueueNode node = find(znode);
+		if (node == null) {
+			return;
+		}
+		if (node.czxid() == QueueNode.UNKNOWN_CZXID) {
+			node = node.identified(znode.czxid());
+		}
+		boolean isVersionKnown = version != null && node.version() == version;
+		if (!isVersionKnown) {
+			node = node.outdated(this.state.now());
+		}
+		this.state.put(node);
+	}
+
+	/**
+	 * Removes a deleted node from its queue, unless it must stay until a reply arrives.
+	 * For a deleted lock, removes its retained and hidden nodes, and then the queue if it
+	 * is empty.
+	 */
+	private void onDeleted(StoreEvent.Znode znode) {
+		QueueNode node = find(znode);
+		if (node != null && !this.replyHandler.retainUntilReply(node)) {
+			this.state.remove(node);
+		}
+		else if (znode.node() == null) {
+			this.replyHandler.onLockDeleted(znode.lock());
+			this.state.hiddenNodes(znode.lock()).forEach(this.state::remove);
+			LockQueue queue = queues().find(znode.lock());
+			if (queue != null && queue.isEmpty()) {
+				this.state.remove(znode.lock());
+			}
+		}
+	}
+
+	/**
+	 * Returns the node that matches both the path and the czxid of the given znode, or
+	 * {@code null} if there is none.
+	 */
+	private @Nullable QueueNode find(StoreEvent.Znode znode) {
+		NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
+		if (name == null) {
+			return null;
+		}
+		QueueNode node = queues().find(new NodeKey(znode.lock(), name));
+		if (node == null || !node.isSame(znode.czxid())) {
+			return null;
+		}
+		return node;
+	}
+
+	/**
+	 * Rebuilds the queues after events may have been missed, marks all pending requests
+	 * as synced, and reports the steps that took effect although their replies were lost.
+	 */
+	private void onResynced(StoreEvent.Resynced event) {
+		this.state.replace(Resync.of(queues(), event, this.lastContactAt, this.state.now()));
+		this.state.all().forEach((lease) -> markSynced(lease, event.isRebuilt()));
+		this.replyHandler.resolveLostSteps();
+	}
+
+	/**
+	 * Marks the requests of a lease as synced. If the ensemble was rebuilt, also discards
+	 * all recorded writes and czxids of the lease.
+	 */
+	private static void markSynced(TrackedLease lease, boolean isRebuilt) {
+		lease.requests().forEach((request) -> request.isSynced = true);
+		if (isRebuilt) {
+			lease.requests().forEach(PendingRequest::forgetWrite);
+			lease.czxidMadeHere = TrackedLease.NEVER;
+			lease.czxidSynced = TrackedLease.NEVER;
+			lease.czxidOfToldGrant = TrackedLease.NEVER;
+			lease.lastOwnWrite = TrackedLease.OwnWrite.NONE;
+		}
+	}
+
+	private Queues queues() {
+		return this.state.queues();
+	}
+
+}
