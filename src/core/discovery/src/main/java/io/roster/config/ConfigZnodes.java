@@ -1,12 +1,18 @@
 package io.roster.config;
 
-/** The names of the znodes that store configuration. For Roster's own use. */
+/**
+ * Maps between property names and the names of the znodes that store configuration. For
+ * internal use only.
+ */
 public final class ConfigZnodes {
 
 	/** The root of the recorded versions of all values. */
 	public static final String HISTORY = "/roster/config";
 
-	/** Replaces a slash in the name of a znode. A key must not contain this text. */
+	/**
+	 * The escape sequence for a slash in a znode name. A property name must not contain
+	 * this sequence.
+	 */
 	public static final String ESCAPED_SLASH = "%2F";
 
 	private ConfigZnodes() {

@@ -5,13 +5,15 @@ import java.util.List;
 import org.apache.zookeeper.Op;
 
 /**
- * Tells a normal stop from a loss: whoever deregisters an instance writes to its znode
- * once more, in the transaction that deletes the znode.
+ * Marker that distinguishes a graceful deregistration from the loss of an instance. The
+ * marker is a final write to the instance's znode, in the same transaction that deletes
+ * the znode.
  * <p>
- * The write is empty, because nobody can read it. A mirror reports it with the deletion,
- * see {@link io.roster.coordination.NodeChange.Deleted#finalWrite()}. A directory then
- * removes the instance at once, and does not keep it as a suspect. The history shows a
- * normal stop.
+ * The written data is empty because it can never be read. A mirror reports the write
+ * together with the deletion, see
+ * {@link io.roster.coordination.NodeChange.Deleted#finalWrite()}. A directory then
+ * removes the instance immediately instead of keeping it as a suspect, and the history
+ * records a normal stop.
  */
 public final class DeregistrationMarker {
 
@@ -21,10 +23,11 @@ public final class DeregistrationMarker {
 	}
 
 	/**
-	 * Writes to the znode of an instance and deletes it.
-	 * @param path the znode
-	 * @param version the version of its data, -1 for any
-	 * @return the operations, for one transaction
+	 * Returns the operations that write the marker to the znode of an instance and then
+	 * delete the znode.
+	 * @param path the path of the znode
+	 * @param version the expected data version, or -1 to match any version
+	 * @return the operations, to be committed in a single transaction
 	 */
 	public static List<Op> andDelete(String path, int version) {
 		return List.of(Op.setData(path, NOTHING, version), Op.delete(path, (version < 0) ? version : version + 1));

@@ -7,28 +7,43 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address and a port, as any program may have written them.
+ * The network address and port of an instance, which may have been registered by any
+ * program.
+ *
+ * @param address the host name or IP address
+ * @param port the port number
  */
 public record Endpoint(String address, int port) {
 
-	/** RFC 1035: a host name has at most 253 characters. */
+	/**
+	 * The maximum length of a host name, according to RFC 1035.
+	 */
 	private static final int LONGEST_HOST = 253;
 
-	/** Longer text is no endpoint: host, brackets, colon and five digits. */
+	/**
+	 * The maximum length of an endpoint in text form: host, brackets, colon and five
+	 * digits.
+	 */
 	static final int LONGEST = LONGEST_HOST + 8;
 
-	/** A host name (RFC 1123, and the underscore that is used all the same) or IPv4. */
+	/**
+	 * Matches an IPv4 address or an RFC 1123 host name. Also accepts underscores, which
+	 * occur in practice.
+	 */
 	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9._-]*[A-Za-z0-9_])?\\.?");
 
-	/** Loose on purpose: it keeps out what would change the meaning of a URI. */
+	/**
+	 * Matches an IPv6 address. Deliberately lenient: only rejects characters that would
+	 * change the meaning of a URI.
+	 */
 	private static final Pattern IPV6 = Pattern.compile("(?=[^:]*:[^:]*:)[0-9A-Fa-f:.]+(%[A-Za-z0-9._-]+)?");
 
 	private static final Pattern TEXT = Pattern.compile("(?:\\[([^\\]]+)\\]|([^:\\[\\]]+)):(\\d{1,5})");
 
 	/**
-	 * Reads {@code host:port} or {@code [IPv6]:port}.
-	 * @param text any text
-	 * @return the endpoint, if the text is one
+	 * Parses an endpoint of the form {@code host:port} or {@code [IPv6]:port}.
+	 * @param text the text to parse
+	 * @return the endpoint, or empty if the text is not a valid endpoint
 	 */
 	static Optional<Endpoint> parse(String text) {
 		Matcher matcher = TEXT.matcher(text);
@@ -43,10 +58,11 @@ public record Endpoint(String address, int port) {
 	}
 
 	/**
-	 * Checks the two parts of an endpoint.
-	 * @param address an address, an IPv6 address with or without brackets
-	 * @param port a number
-	 * @return the endpoint, if both are good
+	 * Creates an endpoint if the given address and port are valid.
+	 * @param address the host name or IP address; brackets around an IPv6 address are
+	 * removed
+	 * @param port the port number
+	 * @return the endpoint, or empty if the address or the port is invalid
 	 */
 	static Optional<Endpoint> of(@Nullable String address, int port) {
 		if (address == null) {
@@ -57,6 +73,10 @@ public record Endpoint(String address, int port) {
 		return (isHost(host) && isPort(port)) ? Optional.of(new Endpoint(host, port)) : Optional.empty();
 	}
 
+	/**
+	 * Returns whether the text is a valid host name, IPv4 address or IPv6 address without
+	 * brackets.
+	 */
 	static boolean isHost(String text) {
 		return text.length() <= LONGEST_HOST && (NAME.matcher(text).matches() || IPV6.matcher(text).matches());
 	}

@@ -6,32 +6,32 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A registered instance of a service, as its znode describes it. Immutable.
+ * A registered instance of a service, as described by its znode. Immutable.
  *
  * @param id the name of the znode, for example {@code bikesvc0000000010}
  * @param name the name of the service
- * @param sequence the number that ZooKeeper appended to the name of the znode;
+ * @param sequence the sequence number that ZooKeeper appended to the znode name, or
  * {@code null} if there is none
  * @param path the absolute path of the znode
- * @param address a host name or an IP address, IPv6 without brackets; {@code null} if the
- * instance has no address
- * @param port from 1 to 65535; {@code null} if the instance has no address
+ * @param address the host name or IP address (IPv6 without brackets), or {@code null} if
+ * the instance has no address
+ * @param port the port, from 1 to 65535, or {@code null} if the instance has no address
  * @param secure whether the instance uses TLS
- * @param status whether the instance takes new requests
- * @param metadata further details, for example the zone. Unmodifiable
- * @param registeredAt when the znode was created, by ZooKeeper's clock; {@code null} if
- * the znode is too large to be read
+ * @param status the status, which determines whether the instance accepts new requests
+ * @param metadata an unmodifiable map of additional details, such as the zone
+ * @param registeredAt the creation time of the znode according to ZooKeeper's clock, or
+ * {@code null} if the znode is too large to be read
  * @param layout the layout in which the instance was found
- * @param czxid the number of the transaction that created the znode; -1 if unknown. The
- * path and this number together identify the instance
- * @param registrationId identifies the registration that wrote the znode; {@code null} if
- * the data has no such id. If an instance has several znodes, all have the same id
- * @param registrationTime when the application began this registration, by its own clock;
- * {@code null} if unknown. The time stays the same after a lost session, and is another
- * one after a restart of the process
- * @param suspect whether the znode has disappeared together with most of its service, see
- * {@link io.roster.discovery.directory.Directory}. A suspect can get requests. Skip it
- * after the first refused connection
+ * @param czxid the id of the transaction that created the znode, or -1 if unknown. The
+ * path and the czxid together identify the instance
+ * @param registrationId the id of the registration that wrote the znode, or {@code null}
+ * if the data contains no such id. All znodes of an instance share this id
+ * @param registrationTime the time at which the application started this registration
+ * according to its own clock, or {@code null} if unknown. The time is preserved after a
+ * lost session, and changes when the process restarts
+ * @param suspect whether the znode disappeared together with those of most instances of
+ * the service, see {@link io.roster.discovery.directory.Directory}. A suspect may still
+ * receive requests, but should be skipped after the first refused connection
  */
 public record Instance(String id, String name, @Nullable Integer sequence, String path, @Nullable String address,
 		@Nullable Integer port, boolean secure, InstanceStatus status, Map<String, String> metadata,
@@ -49,16 +49,20 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	public static final String WEIGHT_KEY = "weight";
 
 	/**
-	 * The metadata key of the time after its registration in which the share of an
-	 * instance grows, for example {@code PT1M} or {@code 60s}.
+	 * The metadata key of the warm-up period, for example {@code PT1M} or {@code 60s}.
+	 * During this period after its registration, an instance receives a gradually
+	 * increasing share of the requests.
 	 */
 	public static final String WARM_UP_KEY = "warm-up";
 
-	/** The metadata with the port of a gRPC server beside the web server. */
+	/**
+	 * The metadata key of the port of a gRPC server that runs alongside the web server.
+	 */
 	public static final String GRPC_PORT_KEY = "gRPC_port";
 
 	/**
-	 * The metadata with the name in the certificate of a gRPC server, if not its address.
+	 * The metadata key of the name in a gRPC server's certificate, if that name differs
+	 * from the server's address.
 	 */
 	public static final String GRPC_AUTHORITY_KEY = "gRPC_authority";
 
@@ -95,8 +99,8 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	}
 
 	/**
-	 * Whether the instance can get new requests.
-	 * @return {@code true} if the instance has an address and is UP
+	 * Returns whether new requests can be routed to this instance.
+	 * @return {@code true} if the instance has an address and its status is {@code UP}
 	 */
 	public boolean routable() {
 		return this.address != null && this.port != null && this.status == InstanceStatus.UP;
@@ -112,10 +116,10 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	}
 
 	/**
-	 * Returns the weight of the instance. An instance with the weight 3 gets three times
-	 * as many requests as one with the weight 1.
-	 * @return the metadata {@value #WEIGHT_KEY}; 1 if there is none, or if it is not a
-	 * number from 0 on
+	 * Returns the weight of the instance. An instance with weight 3 receives three times
+	 * as many requests as an instance with weight 1.
+	 * @return the metadata entry {@value #WEIGHT_KEY}, or 1 if the entry is missing or is
+	 * not a non-negative integer
 	 */
 	public int weight() {
 		return weightOf(this.metadata);
@@ -136,21 +140,29 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 			return (number >= 0) ? number : USUAL_WEIGHT;
 		}
 		catch (NumberFormatException ex) {
-			// Any program may have written it.
+			// Any program may have written the metadata, so tolerate invalid values.
 			return USUAL_WEIGHT;
 		}
 	}
 
+	/**
+	 * Returns a copy of this instance that is marked as a suspect.
+	 */
 	Instance asSuspect() {
 		return copy(data(), true);
 	}
 
-	/** The same instance, with other data. */
+	/**
+	 * Returns a copy of this instance with the given data.
+	 */
 	Instance withData(InstanceData data) {
 		return copy(data, this.suspect);
 	}
 
-	/** Creates every copy, so that a new component is passed on in one place. */
+	/**
+	 * Returns a copy with the given data and suspect flag. All copies are created here,
+	 * so that a new record component only needs to be added in one place.
+	 */
 	private Instance copy(InstanceData data, boolean suspect) {
 		return of(this.id, this.name, this.sequence, this.path, data, this.registeredAt, this.layout, this.czxid,
 				this.registrationId, this.registrationTime, suspect);

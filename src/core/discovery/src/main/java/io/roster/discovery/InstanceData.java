@@ -8,17 +8,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that an instance registers. Immutable. Begin with {@link #at}, and change
- * single values by the {@code with} methods.
+ * The data that an instance registers. Immutable. Create it with {@link #at}, and use the
+ * {@code with} methods to change individual values.
  *
- * @param address a host name or an IP address. The brackets of an IPv6 address are
- * removed. {@code null} for an instance without an address
- * @param port from 1 to 65535; {@code null} if there is no address
+ * @param address the host name or IP address, or {@code null} for an instance without an
+ * address. Brackets around an IPv6 address are removed
+ * @param port the port, from 1 to 65535, or {@code null} if there is no address
  * @param secure whether the instance uses TLS
- * @param status whether the instance takes new requests
- * @param metadata further details, for example the zone. The key {@value #STATUS_KEY} is
- * reserved for the status, and is left out. So are entries with the value {@code null}.
- * Half a surrogate pair becomes U+FFFD, because UTF-8 cannot represent it
+ * @param status the status, which determines whether the instance accepts new requests
+ * @param metadata additional details, such as the zone. Entries with a {@code null} value
+ * or with the reserved key {@value #STATUS_KEY} are dropped. Unpaired surrogates are
+ * replaced with U+FFFD because UTF-8 cannot represent them
  */
 public record InstanceData(@Nullable String address, @Nullable Integer port, boolean secure, InstanceStatus status,
 		Map<String, String> metadata) {
@@ -29,15 +29,20 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	public static final String STATUS_KEY = "instance_status";
 
 	/**
-	 * The metadata key that says: an operator has set the status, though it may be the
-	 * same as before. An application never writes it.
+	 * The metadata key that marks the status as set by an operator, even if the value of
+	 * the status has not changed. Applications never write this key.
 	 */
 	static final String STATUS_SET_KEY = "instance_status_set";
 
-	/** By characters, so that this finds no half of a whole pair. */
+	/**
+	 * Matches an unpaired surrogate. Patterns match by code point, so the halves of a
+	 * valid pair do not match.
+	 */
 	private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
-	/** An instance without an endpoint. */
+	/**
+	 * The data of an instance without an endpoint.
+	 */
 	static final InstanceData NONE = new InstanceData(null, null, false, InstanceStatus.UP, Map.of());
 
 	/**
@@ -60,7 +65,7 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 		}
 		Map<String, String> copy = new LinkedHashMap<>();
 		metadata.forEach((key, value) -> {
-			// A map of an application may have null, whatever its type says.
+			// An application's map may contain null values despite its declared type.
 			if (value != null) {
 				copy.put(repair(key), repair(value));
 			}
@@ -70,13 +75,19 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 		metadata = Collections.unmodifiableMap(copy);
 	}
 
-	/** An IPv6 address has them in a URL. */
+	/**
+	 * Removes the brackets that enclose an IPv6 address in a URL. Returns any other
+	 * address unchanged.
+	 */
 	private static @Nullable String withoutBrackets(@Nullable String address) {
 		return (address != null && address.startsWith("[") && address.endsWith("]") && address.contains(":"))
 				? address.substring(1, address.length() - 1) : address;
 	}
 
-	/** Mirrors do so for every instance: the pattern is only for the rare text. */
+	/**
+	 * Replaces unpaired surrogates with U+FFFD. This runs for every mirrored instance, so
+	 * the regular expression is only applied to the rare text that contains a surrogate.
+	 */
 	private static String repair(String text) {
 		for (int i = 0; i < text.length(); i++) {
 			if (Character.isSurrogate(text.charAt(i))) {
@@ -97,18 +108,19 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	}
 
 	/**
-	 * Returns the same data with another address.
-	 * @param address a host name or an IP address; {@code null} only if there is no port
+	 * Returns a copy of this data with the given address.
+	 * @param address the host name or IP address; may be {@code null} only if there is no
+	 * port
 	 * @return the new data
-	 * @throws IllegalArgumentException if the address is not a host, or if the new data
-	 * would have only an address or only a port
+	 * @throws IllegalArgumentException if the address is not a valid host, or if the new
+	 * data would have only an address or only a port
 	 */
 	public InstanceData withAddress(@Nullable String address) {
 		return copy(address, this.secure, this.status, this.metadata);
 	}
 
 	/**
-	 * Returns the same data with or without TLS.
+	 * Returns a copy of this data with the given TLS flag.
 	 * @param secure whether the instance uses TLS
 	 * @return the new data
 	 */
@@ -117,8 +129,8 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	}
 
 	/**
-	 * Returns the same data with another status.
-	 * @param status the status
+	 * Returns a copy of this data with the given status.
+	 * @param status the new status
 	 * @return the new data
 	 */
 	public InstanceData withStatus(InstanceStatus status) {
@@ -126,15 +138,18 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	}
 
 	/**
-	 * Returns the same data with other metadata.
-	 * @param metadata all metadata, also the entries that stay the same
+	 * Returns a copy of this data with the given metadata.
+	 * @param metadata the complete metadata, including unchanged entries
 	 * @return the new data
 	 */
 	public InstanceData withMetadata(Map<String, String> metadata) {
 		return copy(this.address, this.secure, this.status, metadata);
 	}
 
-	/** Creates every copy, so that a new component is passed on in one place. */
+	/**
+	 * Returns a copy with the given values and the current port. All copies are created
+	 * here, so that a new record component only needs to be added in one place.
+	 */
 	private InstanceData copy(@Nullable String address, boolean secure, InstanceStatus status,
 			Map<String, String> metadata) {
 		return new InstanceData(address, this.port, secure, status, metadata);

@@ -6,18 +6,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator wants to be different about an instance. It stands above what the
- * application says of itself, and outlives the application's own writes, until UP is set.
+ * A change that an operator makes to an instance. The change takes precedence over the
+ * application's own data and survives the application's later writes. A status applies
+ * until an operator sets {@code UP}.
  *
- * @param status the status, {@code null} to leave it as it is
- * @param metadata entries to be set, and with the value {@code null} removed; the others
- * stay
+ * @param status the new status, or {@code null} to leave the status unchanged
+ * @param metadata the entries to set; a {@code null} value removes the entry. All other
+ * entries are retained
  */
 public record InstanceEdit(@Nullable InstanceStatus status, Map<String, @Nullable String> metadata) {
 
 	/**
-	 * Checks that the status is not set twice.
-	 * @throws IllegalArgumentException if the metadata has a key of the status
+	 * Validates that the metadata does not set the status.
+	 * @throws IllegalArgumentException if the metadata contains a key that is reserved
+	 * for the status
 	 */
 	public InstanceEdit {
 		for (String key : List.of(InstanceData.STATUS_KEY, InstanceData.STATUS_SET_KEY)) {

@@ -17,56 +17,67 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Writes what an operator says into the znodes of instances. If a client of Eureka or
- * Consul, or a check, writes the status of an instance again, registry-server does not
- * use this class for the status.
+ * Writes an operator's changes to the znodes of instances. registry-server does not use
+ * this class for a status that a Eureka client, a Consul client or a health check would
+ * overwrite.
  * <p>
- * The status goes into {@code payload.metadata.instance_status}, see
- * {@link InstanceFormat}, together with {@code instance_status_set}: by that, an
- * application recognizes the status of an operator. All other data stays. If somebody
- * else writes at the same time, the editor reads the znode again. Thread-safe, and does
- * not block. Do not call it on ZooKeeper's event thread.
+ * The status is stored in {@code payload.metadata.instance_status} (see
+ * {@link InstanceFormat}) together with {@code instance_status_set}, which lets the
+ * application recognize that an operator has set it. All other data is preserved. After a
+ * concurrent write, the editor reads the znode again and retries.
+ * <p>
+ * This class is thread-safe and non-blocking. It must not be called on ZooKeeper's event
+ * thread.
  */
 public final class InstanceEditor {
 
-	/** How often somebody else may be first with a write. */
+	/**
+	 * The maximum number of attempts when an edit conflicts with concurrent writes.
+	 */
 	private static final int TRIES = 10;
 
 	private final Coordination coordination;
 
 	/**
-	 * Writes over a connection.
-	 * @param coordination the connection
+	 * Creates an editor that uses the given connection.
+	 * @param coordination the connection to ZooKeeper
 	 */
 	public InstanceEditor(Coordination coordination) {
 		this.coordination = coordination;
 	}
 
 	/**
-	 * Changes an instance.
-	 * @param instance the instance, as a directory shows it
-	 * @param edit what is to be different
-	 * @return the instance as it stands then, when the ensemble has committed it;
-	 * exceptionally with an {@link IllegalArgumentException} if its data is not what
-	 * Roster or Spring Cloud ZooKeeper write, or would become too large, and with a
-	 * {@link KeeperException}, such as {@code NoNode} when the instance is gone
+	 * Applies a change to the znode of an instance.
+	 * @param instance the instance, as listed by a directory
+	 * @param edit the change to apply
+	 * @return a future that completes with the updated instance once the ensemble has
+	 * committed the change. It fails with an {@link IllegalArgumentException} if the
+	 * stored data is not in the format of Roster or Spring Cloud ZooKeeper or would
+	 * become too large, or with a {@link KeeperException}, such as {@code NoNode} if the
+	 * instance no longer exists
 	 */
 	public CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit) {
 		return edit(instance, edit, List.of());
 	}
 
 	/**
-	 * Changes an instance, in one transaction with something else.
-	 * @param instance the instance, as a directory shows it
-	 * @param edit what is to be different
-	 * @param otherOperations further operations: all are done, or none
-	 * @return as {@link #edit(Instance, InstanceEdit)}; the {@link KeeperException} has
-	 * the path of the operation that failed
+	 * Applies a change to the znode of an instance, in one transaction with other
+	 * operations.
+	 * @param instance the instance, as listed by a directory
+	 * @param edit the change to apply
+	 * @param otherOperations the operations to commit atomically with the change
+	 * @return a future as for {@link #edit(Instance, InstanceEdit)}; a
+	 * {@link KeeperException} contains the path of the operation that failed
 	 */
 	public CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, List<Op> otherOperations) {
 		return Tasks.withCause(edit(Znodes.of(this.coordination), instance, edit, otherOperations, TRIES));
 	}
 
+	/**
+	 * Reads the znode, applies the change and commits it with a version check. Retries
+	 * after a version conflict while attempts remain. Fails with {@code NoNode} if the
+	 * znode has been deleted or recreated.
+	 */
 	private static CompletableFuture<Instance> edit(Znodes znodes, Instance instance, InstanceEdit edit,
 			List<Op> otherOperations, int tries) {
 		return znodes.read(instance.path()).thenCompose((read) -> {

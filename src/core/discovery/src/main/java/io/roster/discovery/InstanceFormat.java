@@ -16,22 +16,28 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of an instance's znode. What is written is the JSON of Curator's
- * {@code JsonInstanceSerializer} (in its compatible mode) with the payload class of
- * Spring Cloud ZooKeeper. What is read may be that, {@code host:port}, or anything at
- * all. An example, without the fields that are always the same: <pre>{@code
+ * Reads and writes the data of an instance's znode.
+ * <p>
+ * Data is written as the JSON of Curator's {@code JsonInstanceSerializer} (in its
+ * compatible mode), with the payload class of Spring Cloud ZooKeeper. Reading understands
+ * this JSON and plain {@code host:port}, and tolerates any other content. The following
+ * example omits the constant fields: <pre>{@code
  * {"name":"bikesvc","id":"5f0c7c2e","address":"10.0.0.7","port":8080,
  *  "payload":{"name":"bikesvc","metadata":{"instance_status":"UP","zone":"a"}}}
  * }</pre>
  */
 public final class InstanceFormat {
 
-	/** Named, not linked: nothing in here depends on Spring. */
+	/**
+	 * The name of the payload class, as a string because this module does not depend on
+	 * Spring.
+	 */
 	private static final String PAYLOAD_CLASS = "org.springframework.cloud.zookeeper.discovery.ZookeeperInstance";
 
 	/**
-	 * What one instance may write, in bytes. More than 1 MB ({@code jute.maxbuffer})
-	 * would close the connection each time; this leaves room for reading several at once.
+	 * The maximum size of an instance's data, in bytes. Every packet over 1 MB
+	 * ({@code jute.maxbuffer}) closes the connection, and this limit leaves room for
+	 * reading several instances at once.
 	 */
 	public static final int LARGEST = 100_000;
 
@@ -43,26 +49,35 @@ public final class InstanceFormat {
 	}
 
 	/**
-	 * Writes an instance.
-	 * @param service the service
-	 * @param registrationId tells this registration from all others
-	 * @param since when it was asked for
-	 * @param data what the instance says
-	 * @return JSON in UTF-8
-	 * @throws IllegalArgumentException if it would be larger than {@link #LARGEST}
+	 * Serializes an instance with the default URI template.
+	 * @param service the name of the service
+	 * @param registrationId the unique id of the registration
+	 * @param since the time at which the registration was requested
+	 * @param data the data of the instance
+	 * @return the JSON, encoded as UTF-8
+	 * @throws IllegalArgumentException if the result is larger than {@link #LARGEST}
 	 */
 	public static byte[] write(String service, String registrationId, Instant since, InstanceData data) {
 		return write(service, registrationId, since, data, UriSpec.parse(UriSpec.DEFAULT));
 	}
 
-	/** The same with another way to build the address. */
+	/**
+	 * Serializes an instance with the given URI template.
+	 * @param service the name of the service
+	 * @param registrationId the unique id of the registration
+	 * @param since the time at which the registration was requested
+	 * @param data the data of the instance
+	 * @param uriSpec the template from which clients build the URI of the instance
+	 * @return the JSON, encoded as UTF-8
+	 * @throws IllegalArgumentException if the result is larger than {@link #LARGEST}
+	 */
 	public static byte[] write(String service, String registrationId, Instant since, InstanceData data,
 			UriSpec uriSpec) {
 		ObjectNode root = MAPPER.createObjectNode();
 		root.put("name", service).put("id", registrationId);
 		root.put("address", data.address()).put("port", data.port());
-		// Spring Cloud ZooKeeper takes an instance with an sslPort for a secure one, and
-		// builds its URI from the port all the same.
+		// Spring Cloud ZooKeeper considers an instance secure if it has an sslPort, but
+		// still builds the URI from the regular port.
 		root.put("sslPort", data.secure() ? data.port() : null);
 		ObjectNode payload = root.putObject("payload");
 		payload.put("@class", PAYLOAD_CLASS).put("id", registrationId).put("name", service);
@@ -82,12 +97,12 @@ public final class InstanceFormat {
 	}
 
 	/**
-	 * Changes what stands in a node, and nothing else in it.
-	 * @param bytes what stands there
-	 * @param edit what is to be different
-	 * @return what is to be written instead
-	 * @throws IllegalArgumentException if nothing of that form stands there, or it would
-	 * be larger than {@link #LARGEST}
+	 * Applies an operator's change to the data of a znode, preserving all other fields.
+	 * @param bytes the current data of the znode
+	 * @param edit the change to apply
+	 * @return the new data of the znode
+	 * @throws IllegalArgumentException if the data is not in the expected JSON format, or
+	 * if the result is larger than {@link #LARGEST}
 	 */
 	static byte[] edit(byte[] bytes, InstanceEdit edit) {
 		ObjectNode root = json(bytes)
@@ -102,7 +117,8 @@ public final class InstanceFormat {
 			}
 		});
 		if (edit.status() != null) {
-			// UP too: it ends the status that an operator has set (OperatorOverride).
+			// Mark UP as well, because it clears an earlier override (see
+			// OperatorOverride).
 			metadata.put(InstanceData.STATUS_KEY, edit.status().name());
 			metadata.put(InstanceData.STATUS_SET_KEY, "true");
 		}
@@ -114,6 +130,11 @@ public final class InstanceFormat {
 		return after;
 	}
 
+	/**
+	 * Returns the child object with the given name, creating it if the field is missing
+	 * or null.
+	 * @throws IllegalArgumentException if the field has another type
+	 */
 	private static ObjectNode object(ObjectNode parent, String name) {
 		JsonNode child = parent.path(name);
 		if (child.isObject()) {
@@ -135,18 +156,21 @@ public final class InstanceFormat {
 	}
 
 	/**
-	 * Reads what any program may have written.
-	 * @param bytes any bytes
-	 * @return what could be understood; never an exception
+	 * Parses the data of a znode, which any program may have written. Never throws an
+	 * exception for malformed data.
+	 * @param bytes the data of the znode
+	 * @return the values that could be parsed, with defaults for the rest
 	 */
 	public static InstanceData read(byte[] bytes) {
 		return content(bytes).data();
 	}
 
 	/**
-	 * Reads what any program may have written, and which registration it was.
-	 * @param bytes any bytes, {@code null} for none
-	 * @return what could be understood; never an exception
+	 * Parses the data of a znode, including the id and time of its registration. Tries
+	 * JSON first and then {@code host:port}. Never throws an exception for malformed
+	 * data.
+	 * @param bytes the data of the znode, or {@code null} if there is none
+	 * @return the values that could be parsed, with defaults for the rest
 	 */
 	static Content content(byte @Nullable [] bytes) {
 		if (bytes == null) {
@@ -157,36 +181,46 @@ public final class InstanceFormat {
 			.orElse(Content.NONE);
 	}
 
+	/**
+	 * Returns the registration id, or {@code null} if it is missing or blank.
+	 */
 	private static @Nullable String id(JsonNode root) {
 		String id = root.path("id").textValue();
 		return (id != null && !id.isBlank()) ? id : null;
 	}
 
+	/**
+	 * Returns the registration time, or {@code null} if it is missing or invalid.
+	 */
 	private static @Nullable Instant time(JsonNode root) {
 		JsonNode time = root.path(REGISTRATION_TIME);
 		return (time.isIntegralNumber() && time.canConvertToLong()) ? Instant.ofEpochMilli(time.longValue()) : null;
 	}
 
 	/**
-	 * Reads which registration wrote a node.
-	 * @param bytes any bytes
-	 * @return the id that was given to {@link #write}, if there is one
+	 * Returns the id of the registration that wrote the given data.
+	 * @param bytes the data of a znode
+	 * @return the id that was passed to {@link #write}, or empty if the data contains
+	 * none
 	 */
 	public static Optional<String> registrationId(byte[] bytes) {
 		return json(bytes).map(InstanceFormat::id);
 	}
 
 	/**
-	 * Whether an edit has set the status. The status alone does not tell, if it was the
-	 * same before.
-	 * @param bytes any bytes
-	 * @return {@code true} until the application writes its own data again
+	 * Returns whether the status has been set by an {@link InstanceEdit}. The status
+	 * alone does not reveal this if the edit did not change its value.
+	 * @param bytes the data of a znode
+	 * @return {@code true} from the edit until the application writes its own data again
 	 */
 	public static boolean isStatusSet(byte[] bytes) {
 		return json(bytes).filter((root) -> root.path("payload").path("metadata").has(InstanceData.STATUS_SET_KEY))
 			.isPresent();
 	}
 
+	/**
+	 * Parses the data as a JSON object. Returns empty for any other content.
+	 */
 	private static Optional<ObjectNode> json(byte[] bytes) {
 		if (!startsAsObject(bytes)) {
 			return Optional.empty();
@@ -195,12 +229,15 @@ public final class InstanceFormat {
 			return (MAPPER.readTree(bytes) instanceof ObjectNode root) ? Optional.of(root) : Optional.empty();
 		}
 		catch (IOException ex) {
-			// Not JSON: an instance all the same, as text or as nothing.
+			// Not JSON. The znode is still an instance, with a plain endpoint or none.
 			return Optional.empty();
 		}
 	}
 
-	/** Cheaper than an exception of the parser. */
+	/**
+	 * Returns whether the first non-whitespace byte is an opening brace. This check is
+	 * cheaper than a parser exception.
+	 */
 	private static boolean startsAsObject(byte[] bytes) {
 		for (byte each : bytes) {
 			if (each != ' ' && each != '\t' && each != '\r' && each != '\n') {
@@ -210,12 +247,21 @@ public final class InstanceFormat {
 		return false;
 	}
 
-	/** Bytes that are not UTF-8 become U+FFFD, which no endpoint has. */
+	/**
+	 * Parses the data as {@code host:port}, returning empty if it is not a valid
+	 * endpoint. Invalid UTF-8 is decoded as U+FFFD, which is never part of a valid
+	 * endpoint.
+	 */
 	private static Optional<Endpoint> endpoint(byte[] bytes) {
 		return (bytes.length <= Endpoint.LONGEST) ? Endpoint.parse(new String(bytes, StandardCharsets.UTF_8).strip())
 				: Optional.empty();
 	}
 
+	/**
+	 * Converts Curator's JSON to instance data. A disabled instance is
+	 * {@code OUT_OF_SERVICE}, an {@code sslPort} takes precedence over the port, and an
+	 * invalid endpoint is omitted.
+	 */
 	private static InstanceData fromJson(JsonNode root) {
 		Map<String, String> metadata = metadata(root.path("payload").path("metadata"));
 		boolean enabled = root.path("enabled").asBoolean(true);
@@ -228,11 +274,18 @@ public final class InstanceFormat {
 			.orElseGet(() -> new InstanceData(null, null, secure, status, metadata));
 	}
 
-	/** A port that is no number is no port. */
+	/**
+	 * Returns the port number in the given JSON node, or the invalid port 0 if the node
+	 * is not an integer.
+	 */
 	private static int number(JsonNode node) {
 		return node.isIntegralNumber() && node.canConvertToInt() ? node.intValue() : 0;
 	}
 
+	/**
+	 * Converts a JSON object to a map of strings. Null values are skipped, and nested
+	 * values are kept as JSON text.
+	 */
 	private static Map<String, String> metadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
 		node.properties().forEach((entry) -> {
@@ -245,13 +298,13 @@ public final class InstanceFormat {
 	}
 
 	/**
-	 * What the data of a node says.
+	 * The parsed content of an instance's znode.
 	 *
-	 * @param data what the instance says about itself
-	 * @param registrationId tells the registration that wrote the data from all others,
-	 * and is the same in all of its nodes; {@code null} where the data names none
-	 * @param registrationTime when the registration began, {@code null} where the data
-	 * does not say
+	 * @param data the data of the instance
+	 * @param registrationId the unique id of the registration that wrote the data, shared
+	 * by all of its znodes, or {@code null} if the data contains none
+	 * @param registrationTime the start time of the registration, or {@code null} if the
+	 * data contains none
 	 */
 	record Content(InstanceData data, @Nullable String registrationId, @Nullable Instant registrationTime) {
 

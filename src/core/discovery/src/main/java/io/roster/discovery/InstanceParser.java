@@ -8,32 +8,40 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes instances of znodes, without asking ZooKeeper. In the sequential layout, the
- * instances are directly below the root. In Curator's layout, they are two levels below
- * the root. The roots may be the same, and one may be below the other: then each node
- * belongs to one layout at most, and the roots and their parents belong to none.
+ * Converts znodes to instances, without accessing ZooKeeper.
+ * <p>
+ * Instances are direct children of the root in the sequential layout, and two levels
+ * below the root in Curator's layout. The two roots may be identical or nested. Even
+ * then, each znode belongs to at most one layout, and the roots and their ancestors
+ * belong to neither.
  *
  * @param root the root of the sequential layout
- * @param curatorRoot the root of Curator's layout, {@code null} if that is not read
+ * @param curatorRoot the root of Curator's layout, or {@code null} if that layout is not
+ * read
  */
 public record InstanceParser(String root, @Nullable String curatorRoot) {
 
-	/** {@code EphemeralType.CONTAINER_EPHEMERAL_OWNER}: nobody's session. */
+	/**
+	 * The owner of a container znode ({@code EphemeralType.CONTAINER_EPHEMERAL_OWNER}),
+	 * which is not a session id.
+	 */
 	private static final long CONTAINER = Long.MIN_VALUE;
 
 	/**
-	 * Parses a node.
-	 * @param node a node of a mirror with data
-	 * @return the instance; empty if the node is none, such as a root
+	 * Converts a znode to an instance.
+	 * @param node a znode from a mirror that includes data
+	 * @return the instance, or empty if the znode is not an instance (for example, a
+	 * root)
 	 */
 	public Optional<Instance> parse(Node node) {
 		return Optional.ofNullable(parseVersion(node)).map(InstanceVersion::instance);
 	}
 
 	/**
-	 * Parses a node, with the revision of its state.
-	 * @param node a node of a mirror with data
-	 * @return the instance; {@code null} if the node is none
+	 * Converts a znode to an instance, together with the revision of the znode.
+	 * @param node a znode from a mirror that includes data
+	 * @return the instance and its revision, or {@code null} if the znode is not an
+	 * instance
 	 */
 	public @Nullable InstanceVersion parseVersion(Node node) {
 		Place place = place(node.path());
@@ -53,9 +61,10 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	}
 
 	/**
-	 * Parses a path without its node.
+	 * Determines the layout, service and sequence number of an instance from its path
+	 * alone.
 	 * @param path an absolute path
-	 * @return where an instance may stand, {@code null} if none may
+	 * @return the parsed path, or {@code null} if no instance can be stored at this path
 	 */
 	public @Nullable Place place(String path) {
 		if (leadsTo(path, this.root) || (this.curatorRoot != null && leadsTo(path, this.curatorRoot))) {
@@ -71,10 +80,10 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	}
 
 	/**
-	 * Parses the path of a node directly below a root: an instance, or in Curator's
-	 * layout the folder of a service.
+	 * Returns the service to which a direct child of a root belongs. Such a child is an
+	 * instance in the sequential layout, and the folder of a service in Curator's layout.
 	 * @param path an absolute path
-	 * @return the service, {@code null} for any other node
+	 * @return the name of the service, or {@code null} for any other znode
 	 */
 	public @Nullable String service(String path) {
 		if (leadsTo(path, this.root) || (this.curatorRoot != null && leadsTo(path, this.curatorRoot))) {
@@ -87,6 +96,11 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		return (this.curatorRoot != null && below(this.curatorRoot, path) == name) ? path.substring(name) : null;
 	}
 
+	/**
+	 * Parses a path of the form {@code <curatorRoot>/<service>/<id>}. Returns
+	 * {@code null} for any other path, and for the child of a sequential instance if both
+	 * layouts share a root.
+	 */
 	private @Nullable Place curatorPlace(String curatorRoot, String path) {
 		int service = below(curatorRoot, path);
 		int id = (service >= 0) ? path.indexOf('/', service) + 1 : 0;
@@ -98,20 +112,27 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		return isInstance ? null : new Place(Layout.CURATOR, name, null);
 	}
 
+	/**
+	 * Returns whether the path is the given root or one of its ancestors.
+	 */
 	private static boolean leadsTo(String path, String root) {
 		return root.equals(path) || below(path, root) >= 0;
 	}
 
-	/** Where the part of a path behind its ancestor begins, or -1 if that is none. */
+	/**
+	 * Returns the index at which the part of the path below the given ancestor starts, or
+	 * -1 if the path is not a descendant of that ancestor.
+	 */
 	private static int below(String ancestor, String path) {
 		int start = ancestor.equals("/") ? 1 : ancestor.length() + 1;
 		return (path.length() > start && path.startsWith(ancestor) && path.charAt(start - 1) == '/') ? start : -1;
 	}
 
 	/**
-	 * Whether the znode at a place may be a folder. In Curator's layout, a service whose
-	 * name has a slash has a folder where others have instances. If both layouts have one
-	 * root, the folders of all services stand among the sequential instances.
+	 * Returns whether the znode at the given place may be a folder rather than an
+	 * instance. In Curator's layout, a service whose name contains a slash has a folder
+	 * at the depth where other services have instances. If both layouts share a root, the
+	 * folders of all services are siblings of the sequential instances.
 	 */
 	private boolean mayBeFolder(Place place) {
 		return place.layout() == Layout.CURATOR || (sameRoot() && place.sequence() == null);
@@ -121,17 +142,21 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		return this.root.equals(this.curatorRoot);
 	}
 
+	/**
+	 * Returns whether the znode is known to be a persistent or container znode.
+	 */
 	private static boolean belongsToNoSession(Node node) {
 		Stat stat = node.stat();
 		return stat != null && (stat.getEphemeralOwner() == 0 || stat.getEphemeralOwner() == CONTAINER);
 	}
 
 	/**
-	 * Where an instance stands.
+	 * The information contained in the path of an instance's znode.
 	 *
-	 * @param layout the layout
-	 * @param service the service
-	 * @param sequence the number in the node's name, if it has one
+	 * @param layout the layout to which the path belongs
+	 * @param service the name of the service
+	 * @param sequence the sequence number in the znode name, or {@code null} if there is
+	 * none
 	 */
 	public record Place(Layout layout, String service, @Nullable Integer sequence) {
 	}

@@ -3,29 +3,30 @@ package io.roster.discovery;
 import java.util.Locale;
 
 /**
- * Whether an instance takes new requests.
+ * The status of an instance, which determines whether it accepts new requests.
  */
 public enum InstanceStatus {
 
 	/**
-	 * The instance takes requests.
+	 * The instance accepts requests.
 	 */
 	UP,
 
 	/**
-	 * The instance takes no new requests, finishes those that it has, and will stop soon.
+	 * The instance accepts no new requests, completes those in progress, and will stop
+	 * soon.
 	 */
 	DRAINING,
 
 	/**
-	 * The instance takes no new requests, and keeps running.
+	 * The instance accepts no new requests, but keeps running.
 	 */
 	OUT_OF_SERVICE;
 
 	/**
-	 * Reads a status as Spring Cloud ZooKeeper does. Upper and lower case are equal, and
-	 * a blank text means UP. An unknown status never means UP.
-	 * @param text the text of any program
+	 * Parses a status as Spring Cloud ZooKeeper does, ignoring case. Blank text means
+	 * {@code UP}, and an unknown status means {@code OUT_OF_SERVICE}.
+	 * @param text the stored status, which any program may have written
 	 * @return the status
 	 */
 	public static InstanceStatus read(String text) {

@@ -1,8 +1,8 @@
 package io.roster.discovery;
 
 /**
- * Thrown if the data of an instance is larger than its znode may be. The message contains
- * both sizes.
+ * Thrown if the data of an instance exceeds the size limit of its znode. The message
+ * contains the actual size and the limit.
  */
 public final class InstanceTooLargeException extends IllegalArgumentException {
 

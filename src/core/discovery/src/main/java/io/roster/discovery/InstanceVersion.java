@@ -7,10 +7,10 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance with the revision of its znode.
+ * An instance together with the revision of its znode.
  *
  * @param instance the instance
- * @param revision names the state of its node
+ * @param revision a hash that identifies the state of the znode
  */
 public record InstanceVersion(Instance instance, long revision) {
 
@@ -20,19 +20,33 @@ public record InstanceVersion(Instance instance, long revision) {
 	 */
 	private static final Pattern EUREKA_OR_CONSUL = Pattern.compile("rest-[a-z]+-[0-9a-f]{40}");
 
-	/** Sorts behind the same id without it and before any other. */
+	/**
+	 * The suffix for keys in Curator's layout. A key with this suffix sorts directly
+	 * after the same id without the suffix.
+	 */
 	private static final char CURATOR_MARK = '\0';
 
+	/**
+	 * An arbitrary value that is mixed into the revision of a suspect.
+	 */
 	private static final long SUSPECT = 0x5bd1e995L;
 
-	/** Names the state of a node without reading its data. */
+	/**
+	 * Computes a hash that identifies the state of a znode, without reading its data.
+	 * @param node the znode
+	 * @return the revision of the znode
+	 */
 	public static long revision(Node node) {
 		Stat stat = node.stat();
 		return (stat != null) ? Revision.of(node.path(), node.czxid(), stat.getMzxid(), stat.getMtime())
 				: Revision.of(node.path(), node.czxid(), 0, 0);
 	}
 
-	/** The same instance as a suspect, whose node is gone. */
+	/**
+	 * Returns a copy that is marked as a suspect, that is, as an instance that remains
+	 * listed although its znode has disappeared.
+	 * @return the suspect, with a different revision
+	 */
 	public InstanceVersion asSuspect() {
 		return new InstanceVersion(this.instance.asSuspect(),
 				Revision.of(this.instance.path(), this.instance.czxid(), this.revision, SUSPECT));
@@ -55,7 +69,10 @@ public record InstanceVersion(Instance instance, long revision) {
 	}
 
 	/**
-	 * Whether registry-server keeps the node for a client of Eureka or Consul.
+	 * Returns whether registry-server maintains the znode on behalf of a Eureka or Consul
+	 * client.
+	 * @return {@code true} if the registration id has the form that is used for such
+	 * clients
 	 */
 	public boolean isOfEurekaOrConsul() {
 		String id = registrationId();
@@ -67,23 +84,38 @@ public record InstanceVersion(Instance instance, long revision) {
 	}
 
 	/**
-	 * Names the instance in the list of its service: the name of its znode, with a mark
-	 * in Curator's layout. Without the mark, the two layouts could have the same name.
+	 * Returns the key of the instance in the list of its service.
+	 * @return the name of the znode, with a suffix in Curator's layout so that keys from
+	 * the two layouts cannot collide
 	 */
 	public String key() {
 		return (this.instance.layout() == Layout.CURATOR) ? this.instance.id() + CURATOR_MARK : this.instance.id();
 	}
 
+	/**
+	 * Returns the address and port of the instance.
+	 * @return the endpoint, or {@code null} if the instance has no address
+	 */
 	public @Nullable Endpoint endpoint() {
 		String address = this.instance.address();
 		Integer port = this.instance.port();
 		return (address != null && port != null) ? new Endpoint(address, port) : null;
 	}
 
+	/**
+	 * Returns whether both versions describe the same znode, regardless of its data.
+	 * @param other the version to compare with
+	 * @return {@code true} if the path and the czxid are equal
+	 */
 	public boolean sameNode(InstanceVersion other) {
 		return czxid() == other.czxid() && path().equals(other.path());
 	}
 
+	/**
+	 * Returns whether both instances have the same address and port.
+	 * @param other the version to compare with
+	 * @return {@code false} if the endpoints differ, or if either instance has none
+	 */
 	public boolean sameEndpoint(InstanceVersion other) {
 		Endpoint endpoint = endpoint();
 		return endpoint != null && endpoint.equals(other.endpoint());

@@ -1,7 +1,7 @@
 package io.roster.discovery;
 
 /**
- * Thrown if a service cannot have this name. The message says why.
+ * Thrown if a service name is invalid. The message contains the reason.
  */
 public final class InvalidServiceNameException extends IllegalArgumentException {
 

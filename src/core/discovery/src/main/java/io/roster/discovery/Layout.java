@@ -18,10 +18,10 @@ public enum Layout {
 	CURATOR;
 
 	/**
-	 * Returns the options of a mirror for a directory that reads only the services that
-	 * somebody asks for.
-	 * @return the options. If both layouts have the same root, use those of the
-	 * sequential layout
+	 * Returns the mirror options for a directory that reads each service only when it is
+	 * first requested.
+	 * @return the options for this layout. If both layouts share a root, use the options
+	 * of the sequential layout
 	 */
 	public MirrorOptions onDemand() {
 		return (this == CURATOR) ? MirrorOptions.subtreesOnDemand()

@@ -3,23 +3,29 @@ package io.roster.discovery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two parts of the name of a znode in the sequential layout: the service, and the
- * number that the ensemble appended.
+ * The name of a znode in the sequential layout, split into the service name and the
+ * sequence number that ZooKeeper appended.
  * <p>
- * ZooKeeper writes its signed 32-bit counter as {@code %010d}
- * ({@code PrepRequestProcessor}), so the suffix is ten digits. After 2^31 creates the
- * counter goes on at {@code -2147483648}: a minus sign belongs to the number when the ten
- * digits behind it do not start with a zero, so that {@code bike-0000000001} is number 1
- * of {@code bike-} and {@code bike-2147483648} is number -2147483648 of {@code bike}. A
- * name without such a suffix is a service as a whole.
+ * ZooKeeper formats its signed 32-bit counter as {@code %010d}
+ * ({@code PrepRequestProcessor}), so the suffix has ten digits. After 2^31 creations, the
+ * counter overflows to {@code -2147483648}. A minus sign is therefore part of the number
+ * if the ten digits after it do not start with a zero: {@code bike-0000000001} is number
+ * 1 of {@code bike-}, whereas {@code bike-2147483648} is number -2147483648 of
+ * {@code bike}.
+ *
+ * @param service the name of the service, which is the whole znode name if there is no
+ * such suffix
+ * @param sequence the sequence number, or {@code null} if there is none
  */
 public record NodeName(String service, @Nullable Integer sequence) {
 
 	private static final int DIGITS = 10;
 
 	/**
-	 * Reads a name. Mirrors do so for every node of all services, so this is no regular
-	 * expression.
+	 * Parses the name of a znode. Avoids a regular expression because mirrors call this
+	 * method for every znode of every service.
+	 * @param node the name of the znode, without its parent path
+	 * @return the parsed name
 	 */
 	public static NodeName parse(String node) {
 		int digits = node.length() - DIGITS;

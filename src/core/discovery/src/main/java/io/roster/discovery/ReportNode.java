@@ -21,17 +21,23 @@ import org.slf4j.LoggerFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Keeps a report for registry-server in an ephemeral znode. registry-server creates the
- * parent, because an application could give it an ACL that locks others out. If the
- * parent is missing or closed to this application, nothing is written, and nothing fails.
- * Thread-safe, and nothing blocks. For Roster's own use.
+ * Maintains an ephemeral znode that contains a report for registry-server.
+ * <p>
+ * The parent znode is created by registry-server, because an application could give it an
+ * ACL that locks out other applications. While the parent is missing or not writable for
+ * this application, the report is silently skipped.
+ * <p>
+ * This class is thread-safe and non-blocking. For internal use only.
  */
 public final class ReportNode {
 
 	/** The parent of the {@link #BUCKETS}. */
 	public static final String ROOT = "/roster/reports";
 
-	/** The parents of the reports. One list of all would pass ZooKeeper's 1 MB. */
+	/**
+	 * The parent znodes across which reports are spread. A single list of all reports
+	 * would exceed ZooKeeper's limit of 1 MB.
+	 */
 	public static final List<String> BUCKETS = IntStream.range(0, 16)
 		.mapToObj((digit) -> ROOT + "/" + Integer.toHexString(digit))
 		.toList();
@@ -68,9 +74,10 @@ public final class ReportNode {
 	private boolean writing;
 
 	/**
-	 * Writes nothing yet.
-	 * @param client its session owns the znode
-	 * @param fallback the parent while the buckets are missing or closed, or {@code null}
+	 * Creates a report node. Nothing is written until {@link #publish} is called.
+	 * @param client the client whose session owns the znode
+	 * @param fallback the parent to use while the buckets are missing or not writable, or
+	 * {@code null} for none
 	 */
 	public ReportNode(CuratorFramework client, @Nullable String fallback) {
 		this.client = client.usingNamespace(null);
@@ -79,17 +86,23 @@ public final class ReportNode {
 			.addListener((source, now) -> restartIf(now == ConnectionState.RECONNECTED));
 	}
 
-	/** The number of the client's present session. */
+	/**
+	 * Returns a number that identifies the client's current session.
+	 * @return Curator's instance index, which changes with each new session
+	 */
 	public long session() {
 		return this.client.getZookeeperClient().getInstanceIndex();
 	}
 
 	/**
-	 * Writes the report if the state or the session has changed.
-	 * @param now the state, which is compared by {@code equals}
-	 * @param text makes the report for each write, also on ZooKeeper's event thread
-	 * @param readIn the session that has read the state. No other one writes the report:
-	 * after a loss of data, it would cover values that nobody has read
+	 * Writes the report in the background if the state or the session has changed.
+	 * @param now the current state, which is compared with the previous state using
+	 * {@code equals}
+	 * @param text the supplier of the report, called for each write and possibly on
+	 * ZooKeeper's event thread
+	 * @param readIn the {@linkplain #session() session} in which the state was read. Only
+	 * this session writes the report, because after a data loss the report would
+	 * otherwise cover values that were never read
 	 */
 	public synchronized void publish(Object now, Supplier<String> text, long readIn) {
 		this.owed |= !now.equals(this.state) || readIn != this.session;
@@ -99,6 +112,10 @@ public final class ReportNode {
 		write();
 	}
 
+	/**
+	 * Switches back to the regular bucket and writes the report again, if the given
+	 * condition is true.
+	 */
 	private synchronized void restartIf(boolean due) {
 		if (due) {
 			this.parent = this.bucket;
@@ -107,12 +124,16 @@ public final class ReportNode {
 		}
 	}
 
+	/**
+	 * Creates or updates the znode in the background if a write is pending. Does nothing
+	 * while another write is in progress, or if the state was read in another session.
+	 */
 	private void write() {
 		if (this.writing || !this.owed || this.state == null || this.session != session()) {
 			return;
 		}
 		String below = this.parent;
-		// The znode of an earlier session can still be there.
+		// Include the session, because the znode of an earlier session may still exist.
 		String path = below + "/" + this.name + "-" + this.session;
 		BackgroundCallback done = (source, event) -> written(below, path, Code.get(event.getResultCode()));
 		try {
@@ -127,6 +148,12 @@ public final class ReportNode {
 		}
 	}
 
+	/**
+	 * Handles the result of a write, and then starts the next write if one is pending.
+	 * Switches to the fallback parent if the bucket is unusable, watches a missing
+	 * parent, schedules a retry after an ACL or quota error, and deletes an outdated
+	 * report.
+	 */
 	private synchronized void written(String below, String path, Code result) {
 		log.debug("{}: {}", path, result);
 		this.writing = false;
@@ -159,6 +186,11 @@ public final class ReportNode {
 		write();
 	}
 
+	/**
+	 * Records the given path as the current report, and deletes the previously created
+	 * znode if it has another path.
+	 * @param path the znode to keep, or {@code null} to keep none
+	 */
 	private void keepOnly(@Nullable String path) throws Exception {
 		if (this.created != null && !this.created.equals(path)) {
 			this.client.delete().inBackground().forPath(this.created);
@@ -166,6 +198,10 @@ public final class ReportNode {
 		this.created = path;
 	}
 
+	/**
+	 * Watches a missing parent znode, and writes the report again as soon as the parent
+	 * exists.
+	 */
 	private void awaitParent(String missing) throws Exception {
 		this.client.checkExists()
 			.usingWatcher(this.parentWatcher)
@@ -173,7 +209,10 @@ public final class ReportNode {
 			.forPath(missing);
 	}
 
-	/** No watch shows that an ACL or a quota has changed. */
+	/**
+	 * Schedules another write in five minutes, unless one is already scheduled. Polling
+	 * is necessary because changes to an ACL or a quota do not trigger a watch.
+	 */
 	private void retryLater() {
 		if (this.retry.isDone()) {
 			this.retry = new CompletableFuture<Boolean>().completeOnTimeout(true, RETRY_MINUTES, TimeUnit.MINUTES);

@@ -4,8 +4,8 @@ import io.roster.coordination.ReadableNames;
 import org.apache.zookeeper.common.PathUtils;
 
 /**
- * Checks the names of services. Together with a sequence number, a name must be a valid
- * name of a znode.
+ * Validates service names. A service name followed by a sequence number must be a valid
+ * znode name.
  */
 public final class ServiceName {
 
@@ -15,14 +15,16 @@ public final class ServiceName {
 	}
 
 	/**
-	 * Checks the name of a service. A valid name has no slash, no control characters and
-	 * no invisible characters, is in one spelling ({@link ReadableNames}), and is not
-	 * {@code .} or {@code ..}. These are ZooKeeper's rules for the name of a znode
-	 * ({@link PathUtils#validatePath(String)}), and some more. A name must not end with a
-	 * minus sign, because the sequence number behind it can become negative.
-	 * @param name the name of a service
-	 * @return the same name
-	 * @throws InvalidServiceNameException if the name is not valid. The message says why
+	 * Validates the name of a service. A valid name contains no slashes, control
+	 * characters or invisible characters, has an unambiguous spelling (see
+	 * {@link ReadableNames}), and is not {@code .} or {@code ..}. These rules extend
+	 * ZooKeeper's rules for znode names ({@link PathUtils#validatePath(String)}). In
+	 * addition, a name must not end with a minus sign, because the sequence number that
+	 * follows it can become negative.
+	 * @param name the name to validate
+	 * @return the given name
+	 * @throws InvalidServiceNameException if the name is invalid; the message contains
+	 * the reason
 	 */
 	public static String requireValid(String name) {
 		try {
@@ -38,7 +40,15 @@ public final class ServiceName {
 		return name;
 	}
 
-	/** The part of the rule that also holds for the id of an instance. */
+	/**
+	 * Validates a name against the rules that apply to both service names and instance
+	 * ids. These are the rules of {@link #requireValid}, except that a trailing minus
+	 * sign is allowed.
+	 * @param what a description of the name, used as the subject of the error message
+	 * @param name the name to validate
+	 * @throws IllegalArgumentException if the name is blank, too long or otherwise
+	 * invalid
+	 */
 	public static void requireNode(String what, String name) {
 		if (name.isBlank()) {
 			throw new IllegalArgumentException(what + " must not be blank");
@@ -52,11 +62,11 @@ public final class ServiceName {
 	}
 
 	/**
-	 * Checks only ZooKeeper's rule. Other programs may have registered a service under a
-	 * name that {@link #requireValid} refuses.
-	 * @param what what the name is, the subject of the refusal
-	 * @param name a name
-	 * @throws IllegalArgumentException if no znode can have it
+	 * Validates a name against ZooKeeper's rules only. Other programs may have registered
+	 * a service under a name that {@link #requireValid} rejects.
+	 * @param what a description of the name, used as the subject of the error message
+	 * @param name the name to validate
+	 * @throws IllegalArgumentException if the name is not a valid znode name
 	 */
 	public static void requirePossible(String what, String name) {
 		if (name.indexOf('/') >= 0) {

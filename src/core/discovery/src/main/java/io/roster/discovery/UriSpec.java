@@ -5,28 +5,36 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * How a reader builds the address of an instance: Curator's {@code UriSpec}, a text in
- * which braces enclose names such as {@code scheme}, {@code address}, {@code port} and
- * {@code ssl-port}.
+ * The template from which a client builds the URI of an instance, equivalent to Curator's
+ * {@code UriSpec}. Braces enclose variables such as {@code scheme}, {@code address},
+ * {@code port} and {@code ssl-port}.
  *
- * @param parts the literal texts and the names
+ * @param parts the literals and variables of the template, in order
  */
 public record UriSpec(List<Part> parts) {
 
-	/** Spring Cloud ZooKeeper's default. */
+	/**
+	 * The default template of Spring Cloud ZooKeeper.
+	 */
 	public static final String DEFAULT = "{scheme}://{address}:{port}";
 
 	private static final Pattern BALANCED = Pattern.compile("(?:[^{}]|\\{[^{}]*\\})*+");
 
 	/**
-	 * A piece of the text.
+	 * A literal or a variable in the template.
 	 *
-	 * @param value the text or the name
-	 * @param variable whether it is a name
+	 * @param value the literal text or the name of the variable
+	 * @param variable whether this part is a variable
 	 */
 	record Part(String value, boolean variable) {
 	}
 
+	/**
+	 * Parses a template.
+	 * @param text the template, such as {@link #DEFAULT}
+	 * @return the parsed template
+	 * @throws IllegalArgumentException if the braces are unbalanced or nested
+	 */
 	public static UriSpec parse(String text) {
 		if (!BALANCED.matcher(text).matches()) {
 			throw new IllegalArgumentException("the braces of a URI specification must come in pairs, as in '" + DEFAULT

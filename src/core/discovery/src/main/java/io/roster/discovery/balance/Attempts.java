@@ -8,15 +8,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts of one request: whether it gets another one, and which candidates are
- * left. The attempts follow each other, so one thread uses this object at a time.
+ * Tracks the attempts of a single request, to decide whether the request is retried and
+ * which instances remain to be tried. Attempts are sequential, so only one thread uses
+ * this object at a time.
  */
 public final class Attempts {
 
-	/** So many connections that are refused at once do not count as attempts. */
+	/**
+	 * The maximum number of immediately refused connections that do not count as
+	 * attempts.
+	 */
 	private static final int FREE_REFUSALS = 32;
 
-	/** So many failures in one zone or place suggest a common cause. */
+	/**
+	 * The number of failures in one zone or place that suggests a common cause.
+	 */
 	private static final int COMMON_CAUSE = 2;
 
 	private final int most;
@@ -25,7 +31,9 @@ public final class Attempts {
 
 	private final List<Target> failed = new ArrayList<>();
 
-	/** The refusals that did not count as attempts. */
+	/**
+	 * The targets whose refused connections did not count as attempts.
+	 */
 	private final List<Target> refused = new ArrayList<>();
 
 	/** The target of the running attempt, unless another load balancer has chosen it. */
@@ -38,9 +46,9 @@ public final class Attempts {
 	private int retryableAnswers;
 
 	/**
-	 * Begins a request.
-	 * @param most to how many instances the request is sent at most
-	 * @param idempotent whether instances may process it twice
+	 * Creates the tracker for a new request.
+	 * @param most the maximum number of instances to which the request is sent
+	 * @param idempotent whether the request may safely be processed more than once
 	 */
 	public Attempts(int most, boolean idempotent) {
 		this.most = most;
@@ -48,12 +56,13 @@ public final class Attempts {
 	}
 
 	/**
-	 * Where the next attempt looks for a usable instance. More instances may be silent
-	 * than a request has attempts, so the last attempt leaves a place of several
-	 * failures.
+	 * Returns the places in which the next attempt looks for a usable instance. A place
+	 * may have more unresponsive instances than the request has attempts, so the last
+	 * attempt moves places with several failures to the end.
 	 * @param inLane whether the lane of the request has a registered instance
-	 * @param registeredAtHome whether an instance at home is no suspect
-	 * @return the places, the best one first
+	 * @param registeredAtHome whether the local data centre has an instance that is not a
+	 * suspect; if not, the reserve is preferred
+	 * @return the places, in order of preference
 	 */
 	public List<Place> places(boolean inLane, boolean registeredAtHome) {
 		List<Place> all = registeredAtHome ? List.of(Place.LANE, Place.HOME, Place.RESERVE)
@@ -67,10 +76,10 @@ public final class Attempts {
 	}
 
 	/**
-	 * Counts a failed attempt.
-	 * @param outcome how it ended
-	 * @param nanos how long it took
-	 * @return whether the request goes to another instance
+	 * Records a failed attempt and decides whether to retry.
+	 * @param outcome the outcome of the attempt
+	 * @param nanos the duration of the attempt, in nanoseconds
+	 * @return whether the request should be retried on another instance
 	 */
 	public boolean repeatAfter(Outcome outcome, long nanos) {
 		count(outcome, nanos);
@@ -83,9 +92,10 @@ public final class Attempts {
 	}
 
 	/**
-	 * Counts an attempt whose status the application has declared retryable.
-	 * @param maxRetries how often a request may be repeated because of its status
-	 * @return whether the request goes to another instance
+	 * Records an attempt whose response status the application has declared retryable,
+	 * and decides whether to retry. Only idempotent requests are retried.
+	 * @param maxRetries the maximum number of retries because of a response status
+	 * @return whether the request should be retried on another instance
 	 */
 	public boolean repeatAfterRetryableStatus(int maxRetries) {
 		count(Outcome.FAILED, 0);
@@ -93,6 +103,11 @@ public final class Attempts {
 		return this.idempotent && this.counted < this.most && this.retryableAnswers <= maxRetries;
 	}
 
+	/**
+	 * Records the current target as tried, and counts the attempt towards the limit. If
+	 * retries are enabled, a limited number of immediately refused connections are not
+	 * counted, unless the target was a last resort.
+	 */
 	private void count(Outcome outcome, long nanos) {
 		boolean atOnce = outcome == Outcome.REFUSED && nanos < Pause.SHORTEST;
 		boolean isLastResort = this.current == null || this.current.place() == null;
@@ -107,11 +122,20 @@ public final class Attempts {
 		this.current = null;
 	}
 
+	/**
+	 * Records the target of the attempt that is about to start.
+	 * @param place the place of the instance, or {@code null} if it is a last resort
+	 * @param instance the chosen instance
+	 * @param probe whether the instance is currently ejected
+	 */
 	void chosen(@Nullable Place place, Candidate instance, boolean probe) {
 		this.current = new Target(place, instance, probe);
 	}
 
-	/** A request loses at most one attempt in each place to an ejected instance. */
+	/**
+	 * Returns whether the request may probe an ejected instance in the given place. A
+	 * request spends at most one attempt per place on a failed probe.
+	 */
 	boolean mayProbe(@Nullable Place place) {
 		return this.failed.isEmpty() || failures((each) -> each.probe() && each.place() == place) == 0;
 	}
@@ -138,7 +162,10 @@ public final class Attempts {
 		return this.failed.stream().filter(kind).count();
 	}
 
-	/** Where instances of a service run. Each place has its own {@link LeastRequests}. */
+	/**
+	 * A pool of instances of a service: the lane of the request, the local data centre,
+	 * or the reserve in other data centres. Each place has its own {@link LeastRequests}.
+	 */
 	public enum Place {
 
 		LANE, HOME, RESERVE

@@ -1,21 +1,24 @@
 package io.roster.discovery.balance;
 
-/** A request in flight, from {@link LeastRequests#begin}. Thread-safe. */
+/**
+ * A handle for a request in flight, returned by {@link LeastRequests#begin}. Thread-safe.
+ */
 public interface Call {
 
 	/**
-	 * Ends the request. Only the first end counts, so every path out of a request may
-	 * report one.
-	 * @param outcome what happened
+	 * Reports the end of the request, without a response status. Only the first report
+	 * has an effect, so every exit path of a request may call this method.
+	 * @param outcome the outcome of the request
 	 */
 	default void end(Outcome outcome) {
 		end(outcome, 0);
 	}
 
 	/**
-	 * Ends the request, and keeps its status for a {@link Symptom}.
-	 * @param outcome what happened
-	 * @param status as in HTTP; 0 without an answer
+	 * Reports the end of the request, and records its response status for a
+	 * {@link Symptom}.
+	 * @param outcome the outcome of the request
+	 * @param status the HTTP status code, or 0 if there was no response
 	 */
 	void end(Outcome outcome, int status);
 

@@ -5,17 +5,19 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the balancer must know about an instance.
+ * The properties of an instance that are relevant for load balancing.
  *
- * @param identity what its requests are counted under, with {@code equals} and
- * {@code hashCode}: it must tell an instance from a later one of the same name
- * @param zone where it runs, upper and lower case being alike; {@code null} if it does
- * not say
- * @param weight how large a share of the requests it wants, compared with the others: 0
- * for none, as long as there is another
- * @param suspect whether it may be gone already, so that other instances come first
- * @param warmUp the age at which the instance gets its full share; zero for at once
- * @param age for how long the instance has been registered
+ * @param identity the key under which requests are counted. It must implement
+ * {@code equals} and {@code hashCode}, and distinguish the instance from a later instance
+ * with the same name
+ * @param zone the zone of the instance (case-insensitive), or {@code null} if unknown
+ * @param weight the relative share of the requests. An instance with weight 0 receives no
+ * requests as long as another instance is available
+ * @param suspect whether the instance may no longer exist, in which case other instances
+ * are preferred
+ * @param warmUp the age at which the instance receives its full share, or zero for no
+ * warm-up
+ * @param age the time since the instance was registered
  */
 public record Candidate(Object identity, @Nullable String zone, int weight, boolean suspect, Duration warmUp,
 		Duration age) {
@@ -26,20 +28,26 @@ public record Candidate(Object identity, @Nullable String zone, int weight, bool
 		}
 	}
 
-	/** An instance without a warm-up. */
+	/**
+	 * Creates a candidate without a warm-up period.
+	 */
 	public Candidate(Object identity, @Nullable String zone, int weight, boolean suspect) {
 		this(identity, zone, weight, suspect, Duration.ZERO, Duration.ZERO);
 	}
 
 	/**
-	 * An instance of which nothing is known but itself.
-	 * @param identity what its requests are counted under
-	 * @return one of weight 1, without a zone
+	 * Creates a candidate of which only the identity is known.
+	 * @param identity the key under which requests are counted
+	 * @return a candidate with weight 1 and no zone
 	 */
 	public static Candidate of(Object identity) {
 		return new Candidate(identity, null, 1, false);
 	}
 
+	/**
+	 * Returns whether the instance is in the given zone, ignoring case. A {@code null}
+	 * zone never matches.
+	 */
 	boolean isIn(@Nullable String zone) {
 		return zone != null && zone.equalsIgnoreCase(this.zone);
 	}

@@ -3,23 +3,30 @@ package io.roster.discovery.balance;
 import java.time.Duration;
 
 /**
- * Why an instance gets no requests, and for how long.
+ * Describes why and for how long an instance is excluded from load balancing.
  *
- * @param cause what the instance did
- * @param reason the same for people, with figures
- * @param pauses how many pauses the instance has had for this cause since it last took
- * part, 1 or more
- * @param remaining the time until one request may try the instance; zero if it is over.
+ * @param cause the cause of the ejection
+ * @param reason a human-readable description of the cause, including figures
+ * @param pauses the number of pauses for this cause since the instance was last in use,
+ * at least 1
+ * @param remaining the time until a single request may probe the instance, or zero if a
+ * probe is due
  */
 public record Ejection(Cause cause, String reason, int pauses, Duration remaining) {
 
-	/** What an ejected instance did. */
+	/**
+	 * The cause of an ejection.
+	 */
 	public enum Cause {
 
-		/** It refused a connection, or dropped it without an answer. */
+		/**
+		 * The instance refused a connection, or dropped it without a response.
+		 */
 		CONNECTION,
 
-		/** It failed clearly more requests than the other instances. */
+		/**
+		 * The instance failed significantly more requests than the other instances.
+		 */
 		FAILURES
 
 	}

@@ -1,26 +1,27 @@
 package io.roster.discovery.balance;
 
 /**
- * Is told when an instance is ejected, and when it takes part again. Called on a thread
- * that began or ended a request, outside of all locks; it must neither block nor throw.
+ * Callback for the ejection and readmission of instances. Called outside of all locks, on
+ * a thread that began or ended a request. Implementations must neither block nor throw
+ * exceptions.
  *
- * @param <T> what stands for an instance
+ * @param <T> the type of an instance
  */
 @FunctionalInterface
 public interface EjectionListener<T> {
 
 	/**
-	 * An instance begins a pause. Told once for each pause, not for each request that
-	 * fails meanwhile.
-	 * @param instance the instance
-	 * @param ejection why, and for how long
+	 * Called when an instance is ejected for a period of time. Called once per pause, not
+	 * for each request that fails during the pause.
+	 * @param instance the ejected instance
+	 * @param ejection the cause and duration of the ejection
 	 */
 	void ejected(T instance, Ejection ejection);
 
 	/**
-	 * An ejected instance takes part again.
-	 * @param instance the instance
-	 * @param reason why, for people
+	 * Called when an ejected instance returns to load balancing.
+	 * @param instance the readmitted instance
+	 * @param reason a human-readable reason
 	 */
 	default void readmitted(T instance, String reason) {
 	}

@@ -19,10 +19,16 @@ final class Ejector<T> {
 	/** An attempt that is cancelled after this time counts as a timeout. */
 	private static final long SHORTEST_TIMEOUT = Duration.ofMillis(500).toNanos();
 
-	/** Fewer drops may be caused by a request, or by an idle connection. */
+	/**
+	 * The number of consecutive dropped connections that make an instance unreachable.
+	 * Fewer drops may be caused by a particular request or by an idle connection.
+	 */
 	private static final int DROPS_IN_A_ROW = 3;
 
-	/** After this many failures in a row, the instances in use are no better. */
+	/**
+	 * The number of consecutive failures after which the instances in use are considered
+	 * no better than those ejected for failures.
+	 */
 	private static final int FAILURES_IN_A_ROW = 10;
 
 	private final EjectionListener<? super T> listener;
@@ -33,7 +39,9 @@ final class Ejector<T> {
 
 	private boolean countsFailures = true;
 
-	/** The start of the newest attempt that has succeeded, at any instance. */
+	/**
+	 * The start time of the latest attempt that has succeeded on any instance.
+	 */
 	private long succeededAt;
 
 	/** The failures of all instances since the last success or ejection. */
@@ -48,11 +56,18 @@ final class Ejector<T> {
 		this.listed = entries;
 	}
 
+	/**
+	 * Disables ejection for failed requests. Unreachable instances are still ejected.
+	 */
 	void ignoreFailures() {
 		this.countsFailures = false;
 	}
 
-	/** Applies the outcome of an attempt to its instance. */
+	/**
+	 * Records the outcome of an attempt, and ejects or readmits its instance if
+	 * necessary. Ignores attempts that began before the current pause of the instance,
+	 * and outcomes that reveal nothing about its health.
+	 */
 	void ended(Exchange<T> exchange, Outcome outcome, int status, long now) {
 		InstanceLoad load = exchange.load();
 		if (load.pause().beganAfter(exchange.begunAt())) {
@@ -61,7 +76,7 @@ final class Ejector<T> {
 		}
 		load.pause().requestEnded(now);
 		boolean isEarly = outcome.verdict == Verdict.FAILURE_IF_LATE && now - exchange.begunAt() < SHORTEST_TIMEOUT;
-		// A request that loses its connection again and again may itself be the cause.
+		// A request that repeatedly loses its connection may itself be the cause.
 		boolean isDroppedAgain = exchange.routing() == Routing.REPEATED && outcome.isOfConnection()
 				&& outcome.verdict == Verdict.FAILURE && !load.isEjected();
 		if (outcome.verdict == Verdict.NONE || isEarly || isDroppedAgain) {
@@ -86,6 +101,10 @@ final class Ejector<T> {
 		}
 	}
 
+	/**
+	 * Records a successful attempt, and readmits the instance if it is ejected. If the
+	 * instance was unreachable, the other unreachable instances become due for a probe.
+	 */
 	private void succeeded(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
 		load.reached(exchange.begunAt());
@@ -106,8 +125,8 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ends an outage for all instances, so that the first one does not get the whole
-	 * load.
+	 * Makes all unreachable instances due for a probe, so that the first instance to
+	 * recover from an outage does not receive the entire load.
 	 */
 	private void probeUnreachable(long now) {
 		for (Entry<T> entry : this.listed) {
@@ -117,6 +136,11 @@ final class Ejector<T> {
 		}
 	}
 
+	/**
+	 * Returns whether a failed attempt shows that its instance is unreachable, which is
+	 * never the case if a later attempt got a response. Counts a dropped connection as a
+	 * side effect.
+	 */
 	private boolean isUnreachable(Exchange<T> exchange, Outcome outcome) {
 		InstanceLoad load = exchange.load();
 		if (outcome == Outcome.FAILED || load.wasReachedAfter(exchange.begunAt())) {
@@ -128,7 +152,11 @@ final class Ejector<T> {
 		return outcome == Outcome.DROPPED && load.countDrop() >= DROPS_IN_A_ROW;
 	}
 
-	/** Keeps the pause short while the caller's own network may be the cause. */
+	/**
+	 * Ejects an instance for a connection failure. The pause only grows if a request to
+	 * any instance has succeeded in the meantime, because the caller's own network may
+	 * otherwise be the cause.
+	 */
 	private void ejectAsUnreachable(Exchange<T> exchange, long now) {
 		Pause pause = exchange.load().pause();
 		long failingSince = exchange.load().isEjected() ? pause.begunAt() : exchange.begunAt();
@@ -140,6 +168,12 @@ final class Ejector<T> {
 		eject(exchange, Cause.CONNECTION, "it refused a connection, or dropped it without an answer", length, now);
 	}
 
+	/**
+	 * Records a failed request to a reachable instance, and ejects the instance if it has
+	 * failed a probe or fails significantly more often than the others. Ends an ejection
+	 * for connection failures. After many consecutive failures across the service,
+	 * readmits the instances that were ejected for failures.
+	 */
 	private void failed(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
 		if (load.isEjectedFor(Cause.FAILURES)) {
@@ -152,7 +186,8 @@ final class Ejector<T> {
 		if (++this.failuresInARow == FAILURES_IN_A_ROW) {
 			readmitFailing(now);
 		}
-		// No other instance gets the requests of a session, so they cannot be compared.
+		// The requests of a sticky session reach no other instance, so they cannot be
+		// compared.
 		if (exchange.routing() == Routing.STICKY) {
 			return;
 		}
@@ -167,9 +202,10 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Returns whether a fifth of the instances have no recent failure. The comparison
-	 * with all others misses that if most of them fail too, or get no requests. Much
-	 * lighter instances do not count, because their few requests prove little.
+	 * Returns whether at least a fifth of the instances have had no recent failure. The
+	 * comparison with all other instances misses this case if most of them also fail or
+	 * receive no requests. Instances with a much lower weight are not counted, because
+	 * their few requests prove little.
 	 */
 	private boolean hasCleanAlternatives(InstanceLoad failing, long now) {
 		long since = failing.failures().failingSince();
@@ -177,8 +213,8 @@ final class Ejector<T> {
 		for (Entry<T> entry : this.listed) {
 			InstanceLoad other = entry.load();
 			boolean isLight = other.weight() < failing.weight() / 2.0;
-			// Errors often arrive sooner than answers, so open requests prove nothing
-			// yet.
+			// Errors often arrive faster than successful responses, so requests in flight
+			// prove nothing yet.
 			boolean isUndecided = other.requests().all() > 0 && !other.wasReachedAfter(since);
 			if (!isLight && !isUndecided && !other.isEjected() && other.failures().isCleanSince(since, now)) {
 				clean++;
@@ -187,6 +223,11 @@ final class Ejector<T> {
 		return 5 * clean >= this.listed.size();
 	}
 
+	/**
+	 * Ejects an instance for failed requests, provided that at least half of the
+	 * reachable instances remain in use. Otherwise readmits the instance if it is
+	 * currently ejected.
+	 */
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {
 		InstanceLoad load = exchange.load();
 		if (staysHalfInUseWithout(load)) {
@@ -200,7 +241,8 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Returns whether half of the reachable instances are in use without the given one.
+	 * Returns whether at least half of the reachable instances would remain in use if the
+	 * given instance were ejected.
 	 */
 	private boolean staysHalfInUseWithout(InstanceLoad load) {
 		int failing = 0;
@@ -216,6 +258,9 @@ final class Ejector<T> {
 		return inUse >= failing;
 	}
 
+	/**
+	 * Readmits all instances that are ejected for failed requests.
+	 */
 	private void readmitFailing(long now) {
 		for (Entry<T> entry : this.listed) {
 			if (entry.load().isEjectedFor(Cause.FAILURES)) {
@@ -224,6 +269,10 @@ final class Ejector<T> {
 		}
 	}
 
+	/**
+	 * Starts a pause of the given length for the instance, and queues a notification for
+	 * the listener.
+	 */
 	private void eject(Exchange<T> exchange, Cause cause, String reason, long length, long now) {
 		Pause pause = exchange.load().pause();
 		pause.begin(cause, reason, length, now);
@@ -231,12 +280,18 @@ final class Ejector<T> {
 		this.notifications.add(() -> this.listener.ejected(exchange.instance(), ejection));
 	}
 
+	/**
+	 * Ends the ejection of the instance, and queues a notification for the listener.
+	 */
 	private void readmit(T instance, InstanceLoad load, String reason, long now) {
 		load.pause().end(now);
 		this.notifications.add(() -> this.listener.readmitted(instance, reason));
 	}
 
-	/** Returns the pending calls of the listener, which must run outside of the lock. */
+	/**
+	 * Removes and returns the pending listener notifications. The caller must run them
+	 * outside of the lock.
+	 */
 	List<Runnable> takeNotifications() {
 		if (this.notifications.isEmpty()) {
 			return List.of();
@@ -246,7 +301,9 @@ final class Ejector<T> {
 		return taken;
 	}
 
-	/** One attempt at one instance. */
+	/**
+	 * A single attempt to send a request to an instance.
+	 */
 	record Exchange<T>(T instance, InstanceLoad load, long begunAt, Routing routing) {
 	}
 

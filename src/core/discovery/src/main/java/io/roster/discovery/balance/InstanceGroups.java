@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of one list, grouped by preference. Instances of the own zone with a
- * weight above 0 come first, then those of all zones, then those of the weight 0, then
- * the suspects.
+ * A list of instances, grouped by preference. Instances with a positive weight in the
+ * caller's zone come first, followed by those in any zone, instances with weight 0, and
+ * finally suspects.
  *
  * @param <T> the type of an instance
  */
@@ -19,7 +19,10 @@ final class InstanceGroups<T> {
 
 	private final List<Entry<T>> entries;
 
-	/** Each group also contains the instances of the groups before it. */
+	/**
+	 * The groups in order of preference. Each group also contains the instances of the
+	 * preceding groups.
+	 */
 	private final List<Rotation<T>> groups = new ArrayList<>();
 
 	private final boolean hasRegistered;
@@ -41,11 +44,17 @@ final class InstanceGroups<T> {
 		}
 	}
 
+	/**
+	 * Returns whether at least one instance is not a suspect.
+	 */
 	boolean hasRegistered() {
 		return this.hasRegistered;
 	}
 
-	/** Returns whether a list has the very same objects as the grouped list. */
+	/**
+	 * Returns whether the given list contains the identical objects, in the same order,
+	 * as the list from which these groups were built.
+	 */
 	boolean areOf(List<T> others) {
 		if (this.instances == others) {
 			return true;
@@ -61,7 +70,10 @@ final class InstanceGroups<T> {
 		return this.entries;
 	}
 
-	/** Returns the next instance of the first group that has an eligible one. */
+	/**
+	 * Chooses the next instance from the first group that has an eligible instance.
+	 * Returns {@code null} if no instance is eligible.
+	 */
 	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
 		for (Rotation<T> group : this.groups) {
 			Entry<T> chosen = group.next(eligible, now);

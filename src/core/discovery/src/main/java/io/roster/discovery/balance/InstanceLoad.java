@@ -5,12 +5,16 @@ import java.time.Duration;
 import io.roster.discovery.balance.Ejection.Cause;
 
 /**
- * The state of one instance in one caller. Guarded by the lock of its
- * {@link LeastRequests}. All times are nanoseconds.
+ * The load balancing state that a caller keeps for one instance: requests in flight,
+ * failures, ejection and warm-up. Guarded by the lock of the owning
+ * {@link LeastRequests}. All times are in nanoseconds.
  */
 final class InstanceLoad {
 
-	/** The part of its turns with which an instance begins its warm-up, as in Envoy. */
+	/**
+	 * The fraction of its turns that an instance takes at the start of its warm-up, as in
+	 * Envoy.
+	 */
 	private static final double COLDEST = 0.1;
 
 	private static final Duration LONGEST_WARM_UP = Duration.ofDays(1);
@@ -39,13 +43,15 @@ final class InstanceLoad {
 	private long chosenAt;
 
 	/**
-	 * The start of the newest attempt that the instance has answered, with any status.
+	 * The start time of the latest attempt that received a response, with any status.
 	 */
 	private long reachedAt;
 
 	private boolean awaitsAnswer;
 
-	/** The start of the first attempt since the last answer. */
+	/**
+	 * The start time of the first attempt since the last response.
+	 */
 	private long awaitsAnswerSince;
 
 	private int dropsInARow;
@@ -62,6 +68,10 @@ final class InstanceLoad {
 		this.reachedAt = now;
 	}
 
+	/**
+	 * Converts a duration to nanoseconds, clamped between zero and
+	 * {@link #LONGEST_WARM_UP}.
+	 */
 	private static long boundedNanos(Duration time) {
 		if (time.isNegative()) {
 			return 0;
@@ -69,6 +79,10 @@ final class InstanceLoad {
 		return (time.compareTo(LONGEST_WARM_UP) < 0) ? time.toNanos() : LONGEST_WARM_UP.toNanos();
 	}
 
+	/**
+	 * Updates the warm-up period and the weight from the current instance list.
+	 * Reschedules the next turn if the weight has changed.
+	 */
 	void listed(Candidate candidate, int listedWeight) {
 		this.warmUp = boundedNanos(candidate.warmUp());
 		if (listedWeight != this.weight) {
@@ -77,7 +91,11 @@ final class InstanceLoad {
 		}
 	}
 
-	/** Counts a turn, and returns whether the instance is warm enough to take it. */
+	/**
+	 * Returns whether the instance may take its current turn. During the warm-up, each
+	 * call earns a fraction of a turn that grows with the age of the instance, and only a
+	 * whole turn can be taken.
+	 */
 	boolean advanceWarmUp(long now) {
 		long age = now - this.registeredAt;
 		if (age >= this.warmUp) {
@@ -91,11 +109,18 @@ final class InstanceLoad {
 		return true;
 	}
 
+	/**
+	 * Records that the instance was chosen for a request, which briefly delays further
+	 * probes.
+	 */
 	void chosen(long now) {
 		this.chosenAt = now;
 		this.pause.requestChosen(now);
 	}
 
+	/**
+	 * Records the start of a request.
+	 */
 	void begun(long now) {
 		if (!this.awaitsAnswer) {
 			this.awaitsAnswer = true;
@@ -106,6 +131,10 @@ final class InstanceLoad {
 		this.streak.requestBegun(now);
 	}
 
+	/**
+	 * Records the end of a request, and remembers its outcome unless the outcome is
+	 * unknown.
+	 */
 	void ended(long begunAt, Outcome outcome) {
 		this.requests.ended(begunAt);
 		if (outcome != Outcome.UNKNOWN) {
@@ -114,13 +143,18 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Returns whether the instance answers well. Quick errors make an instance look idle.
+	 * Returns whether the load of this instance is a valid baseline for others: the
+	 * instance is neither ejected nor stalled, and its last request succeeded. Fast
+	 * errors would make an instance look idle.
 	 */
 	boolean hasComparableLoad(long now) {
 		return !isEjected() && this.lastOutcome == Outcome.ANSWERED && !isStalled(now);
 	}
 
-	/** Records that an attempt got an answer, with any status. */
+	/**
+	 * Records that the attempt with the given start time received a response, with any
+	 * status. Resets the stall detection and the count of dropped connections.
+	 */
 	void reached(long begunAt) {
 		this.awaitsAnswer = false;
 		this.dropsInARow = 0;
@@ -129,19 +163,26 @@ final class InstanceLoad {
 		}
 	}
 
-	/** Returns whether the instance has answered an attempt that began after the time. */
+	/**
+	 * Returns whether the instance has responded to an attempt that began after the given
+	 * time.
+	 */
 	boolean wasReachedAfter(long time) {
 		return this.reachedAt - time > 0;
 	}
 
 	/**
-	 * Returns whether the instance has got requests for some seconds, and answered none.
+	 * Returns whether the instance has not responded to any request for
+	 * {@link #STALLED_AFTER} since a request was sent.
 	 */
 	boolean isStalled(long now) {
 		return this.awaitsAnswer && now - this.awaitsAnswerSince >= STALLED_AFTER;
 	}
 
-	/** Counts a dropped connection, and returns their number since the last answer. */
+	/**
+	 * Counts a dropped connection, and returns the number of drops since the last
+	 * response.
+	 */
 	int countDrop() {
 		return ++this.dropsInARow;
 	}
@@ -154,6 +195,10 @@ final class InstanceLoad {
 		return this.pause.cause() == cause;
 	}
 
+	/**
+	 * Returns whether the instance has no requests in flight and was last chosen before
+	 * the given time.
+	 */
 	boolean isIdleSince(long time) {
 		return this.requests.all() == 0 && this.chosenAt - time < 0;
 	}

@@ -20,15 +20,17 @@ import io.roster.discovery.balance.Ejector.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the instance for each request to one service. Instances take turns, and an
- * instance with many requests in progress skips its turn.
+ * Load balancer that chooses the instance for each request to one service. Instances take
+ * turns, and an instance with many requests in progress skips its turn.
  * <p>
- * One object balances one service, for as long as the caller runs. What it knows of an
- * instance belongs to the instance's identity, and is forgotten when the instance is
- * gone. Thread-safe: a choice and its count are one step, so that requests which arrive
- * together are spread too. Nothing blocks.
+ * A caller uses one balancer per service for its entire lifetime. The state of an
+ * instance is keyed by its {@linkplain Candidate#identity() identity}, and is discarded
+ * after the instance has disappeared.
+ * <p>
+ * This class is thread-safe and non-blocking. An instance is chosen and its turn is
+ * counted atomically, so that concurrent requests are also spread across the instances.
  *
- * @param <T> what stands for an instance
+ * @param <T> the type of an instance
  */
 public final class LeastRequests<T> {
 
@@ -53,10 +55,10 @@ public final class LeastRequests<T> {
 	private long sweptAt;
 
 	/**
-	 * Balances by the system's monotonic clock.
-	 * @param candidate what is to be known about an instance
-	 * @param zone the caller's own zone; {@code null} if it has none, and prefers none
-	 * @param listener is told who is ejected
+	 * Creates a balancer that uses the system's monotonic clock.
+	 * @param candidate the function that describes an instance to the balancer
+	 * @param zone the caller's zone, or {@code null} to prefer no zone
+	 * @param listener the listener to notify of ejections
 	 */
 	public LeastRequests(Function<? super T, Candidate> candidate, @Nullable String zone,
 			EjectionListener<? super T> listener) {
@@ -64,12 +66,13 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Balances by a clock and a chance that are given.
-	 * @param candidate what is to be known about an instance
-	 * @param zone the caller's own zone, or {@code null}
-	 * @param listener is told who is ejected
-	 * @param ticker monotonic nanoseconds
-	 * @param random gives a number from 0 up to, and without, its argument
+	 * Creates a balancer with the given clock and source of randomness.
+	 * @param candidate the function that describes an instance to the balancer
+	 * @param zone the caller's zone, or {@code null} to prefer no zone
+	 * @param listener the listener to notify of ejections
+	 * @param ticker the monotonic clock, in nanoseconds
+	 * @param random a function that returns a random number from 0 (inclusive) to its
+	 * argument (exclusive)
 	 */
 	public LeastRequests(Function<? super T, Candidate> candidate, @Nullable String zone,
 			EjectionListener<? super T> listener, LongSupplier ticker, LongUnaryOperator random) {
@@ -82,22 +85,27 @@ public final class LeastRequests<T> {
 		this.groups = new InstanceGroups<>(List.of(), List.of());
 	}
 
-	/** From now on, {@link Outcome#FAILED} counts as an answer. */
+	/**
+	 * Disables ejection for failed requests, so that {@link Outcome#FAILED} counts as a
+	 * normal response.
+	 */
 	public synchronized void ignoreFailures() {
 		this.ejector.ignoreFailures();
 	}
 
 	/**
-	 * Chooses the instance for the next attempt of a request. An immutable list, of
-	 * {@link List#of} or {@link List#copyOf}, is grouped only at its first use: the cost
-	 * of further calls hardly grows with its size.
-	 * @param instances the instances that are there now, in any order. If instances are
-	 * in the list several times, these numbers are the weights
-	 * @param preferred some of them, which get the request if one of them is usable
-	 * @param attempts what the request has tried
-	 * @param place where the instances run; {@code null} if they are the last resort, so
-	 * that the ejected ones take part
-	 * @return empty if the request should look in its next place
+	 * Chooses the instance for the next attempt of a request, and records the choice in
+	 * the given attempts. An immutable list created by {@link List#of} or
+	 * {@link List#copyOf} is only grouped on first use, so the cost of further calls
+	 * hardly depends on its size.
+	 * @param instances the current instances, in any order. If the list contains
+	 * duplicates, the number of occurrences is used as the weight
+	 * @param preferred a subset of the instances that takes precedence if any of them is
+	 * usable
+	 * @param attempts the previous attempts of the request
+	 * @param place the place of the instances, or {@code null} if they are the last
+	 * resort, in which case ejected instances may also be chosen
+	 * @return the chosen instance, or empty if the request should try its next place
 	 */
 	public synchronized Optional<T> choose(List<T> instances, List<T> preferred, Attempts attempts,
 			@Nullable Place place) {
@@ -121,16 +129,28 @@ public final class LeastRequests<T> {
 		return Optional.of(chosen.instance());
 	}
 
+	/**
+	 * Returns whether the instance is not ejected, or is due for a probe that this
+	 * request may send.
+	 */
 	private static boolean isUsable(InstanceLoad load, boolean mayProbe, long now) {
 		return !load.isEjected() || (mayProbe && !load.pause().lasts(now));
 	}
 
-	/** Chooses as if no instance were ejected. */
+	/**
+	 * Chooses an instance regardless of ejections, preferring those that the request has
+	 * not tried yet.
+	 */
 	private @Nullable Entry<T> nextOfAll(@Nullable InstanceGroups<T> preferred, Attempts attempts, long now) {
 		Entry<T> untried = nextUntried(preferred, (entry) -> true, attempts, now);
 		return (untried != null) ? untried : next(preferred, (entry) -> true, now);
 	}
 
+	/**
+	 * Chooses a usable instance that the request has not tried yet, if possible outside
+	 * the zones in which the request has failed repeatedly. Returns {@code null} if there
+	 * is none.
+	 */
 	private @Nullable Entry<T> nextUntried(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> usable,
 			Attempts attempts, long now) {
 		Predicate<Entry<T>> untried = usable.and((entry) -> !attempts.hasTried(entry.candidate()));
@@ -138,11 +158,19 @@ public final class LeastRequests<T> {
 		return (inGoodZone != null) ? inGoodZone : next(preferred, untried, now);
 	}
 
+	/**
+	 * Chooses an eligible instance from the preferred instances, falling back to all
+	 * instances. Returns {@code null} if there is none.
+	 */
 	private @Nullable Entry<T> next(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> eligible, long now) {
 		Entry<T> chosen = (preferred != null) ? preferred.next(eligible, now) : null;
 		return (chosen != null) ? chosen : this.groups.next(eligible, now);
 	}
 
+	/**
+	 * Groups a new instance list. Creates the state of unknown instances, merges
+	 * duplicates, and updates the weights.
+	 */
 	private InstanceGroups<T> group(List<T> instances, long now) {
 		Map<Object, Integer> times = new HashMap<>();
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
@@ -163,7 +191,10 @@ public final class LeastRequests<T> {
 		return new InstanceGroups<>(instances, entries);
 	}
 
-	/** Groups a part of the current list. */
+	/**
+	 * Groups a subset of the current list. Omits unknown instances, and omits suspects
+	 * unless the current list contains only suspects.
+	 */
 	private InstanceGroups<T> known(List<T> instances) {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
 		for (T instance : instances) {
@@ -177,8 +208,9 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * A list may be a filtered one: what is missing in it is forgotten only when it has
-	 * not been chosen for a while either.
+	 * Discards the state of instances that are no longer listed, at most once a minute.
+	 * The current list may have been filtered, so an instance is only discarded if it has
+	 * also been idle for a minute.
 	 */
 	private void forgetTheGone(long now) {
 		if (this.loads.size() <= this.groups.entries().size() || now - this.sweptAt < FORGET_AFTER) {
@@ -192,9 +224,10 @@ public final class LeastRequests<T> {
 
 	/**
 	 * Counts a request as in flight.
-	 * @param instance an instance that was chosen here; for any other nothing is counted
-	 * @param routing why the request goes to this instance
-	 * @return ends the count
+	 * @param instance an instance that this balancer has chosen; requests to unknown
+	 * instances are not counted
+	 * @param routing the reason why the request is sent to this instance
+	 * @return the handle with which to report the end of the request
 	 */
 	public synchronized Call begin(T instance, Routing routing) {
 		InstanceLoad load = loadOf(instance);
@@ -213,7 +246,10 @@ public final class LeastRequests<T> {
 		};
 	}
 
-	/** Ends an attempt, and returns the calls of the listener. */
+	/**
+	 * Records the outcome of an attempt, and returns the listener notifications to run
+	 * outside of the lock.
+	 */
 	private synchronized List<Runnable> finish(Exchange<T> exchange, Outcome outcome, int status) {
 		exchange.load().ended(exchange.begunAt(), outcome);
 		this.ejector.ended(exchange, outcome, status, this.ticker.getAsLong());
@@ -221,9 +257,9 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * How many requests are in flight.
-	 * @param instance an instance
-	 * @return the requests that have begun and not ended
+	 * Returns the number of requests in flight to an instance.
+	 * @param instance the instance
+	 * @return the number of requests that have begun but not ended
 	 */
 	public synchronized int inFlight(T instance) {
 		InstanceLoad load = loadOf(instance);
@@ -231,9 +267,9 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Whether an instance is ejected, and why.
-	 * @param instance an instance
-	 * @return empty for an instance that takes part
+	 * Returns the current ejection of an instance.
+	 * @param instance the instance
+	 * @return the ejection, or empty if the instance is not ejected
 	 */
 	public synchronized Optional<Ejection> ejection(T instance) {
 		InstanceLoad load = loadOf(instance);
@@ -241,9 +277,10 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * How an instance fails.
-	 * @param instance an instance
-	 * @return empty if it answers, or has had no request for a minute
+	 * Returns a description of the recent failures of an instance.
+	 * @param instance the instance
+	 * @return the symptom, or empty if the instance responds normally or has received no
+	 * request for a minute
 	 */
 	public synchronized Optional<Symptom> symptom(T instance) {
 		return Optional.ofNullable(loadOf(instance))
@@ -254,6 +291,9 @@ public final class LeastRequests<T> {
 		return this.loads.get(this.candidate.apply(instance).identity());
 	}
 
+	/**
+	 * Returns the number of instances for which state is kept.
+	 */
 	synchronized int size() {
 		return this.loads.size();
 	}

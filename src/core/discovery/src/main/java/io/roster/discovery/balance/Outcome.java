@@ -1,43 +1,62 @@
 package io.roster.discovery.balance;
 
 /**
- * The table for all clients: how an attempt ended, whether its request goes to another
- * instance, and what follows for the instance. For a later constant, it is more likely
- * that the instance has processed the request.
+ * The outcome of an attempt, shared by all types of clients. Each outcome defines whether
+ * the request is retried on another instance, and what it implies for the health of the
+ * instance. The constants are ordered by increasing likelihood that the instance has
+ * processed the request.
  */
 public enum Outcome {
 
 	/** No connection was opened. */
 	REFUSED(Repeat.ALWAYS, Verdict.UNREACHABLE),
 
-	/** The instance refused a stream of HTTP/2 without processing it. */
+	/**
+	 * The instance refused an HTTP/2 stream without processing it.
+	 */
 	NOT_PROCESSED(Repeat.ALWAYS, Verdict.UNREACHABLE),
 
-	/** The connection ended without an answer. Three in a row count as a refusal. */
+	/**
+	 * The connection was closed without a response. Three consecutive drops count as a
+	 * refused connection.
+	 */
 	DROPPED(Repeat.IF_IDEMPOTENT, Verdict.FAILURE),
 
 	/**
-	 * The connection ended during a large body. A healthy server refuses an upload in
-	 * this way.
+	 * The connection was closed while a large body was being sent. A healthy server may
+	 * reject an upload in this way.
 	 */
 	UPLOAD_DROPPED(Repeat.ONCE_IF_IDEMPOTENT, Verdict.FAILURE),
 
-	/** Something else than the instance ended the attempt. */
+	/**
+	 * The attempt ended for a reason unrelated to the instance.
+	 */
 	UNKNOWN(Repeat.NEVER, Verdict.NONE),
 
-	/** The caller waits no longer. Time limiters cancel a call, or interrupt it. */
+	/**
+	 * The caller stopped waiting, for example because a time limiter cancelled or
+	 * interrupted the call.
+	 */
 	CANCELLED(Repeat.NEVER, Verdict.FAILURE_IF_LATE),
 
-	/** A server error, an answer that is no HTTP, or a read timeout. */
+	/**
+	 * A server error, a response that is not valid HTTP, or a read timeout.
+	 */
 	FAILED(Repeat.NEVER, Verdict.FAILURE),
 
-	/** The instance sheds load. */
+	/**
+	 * The instance is shedding load (status 429).
+	 */
 	OVERLOADED(Repeat.NEVER, Verdict.ALIVE),
 
-	/** The request is wrong. */
+	/**
+	 * The instance rejected the request with a client error.
+	 */
 	REJECTED(Repeat.NEVER, Verdict.ALIVE),
 
-	/** Any other answer. */
+	/**
+	 * Any other response.
+	 */
 	ANSWERED(Repeat.NEVER, Verdict.ALIVE);
 
 	final Repeat repeat;
@@ -50,29 +69,36 @@ public enum Outcome {
 	}
 
 	/**
-	 * Classifies an answer.
-	 * @param status as in HTTP
-	 * @return its row of the table
+	 * Classifies a response by its status.
+	 * @param status the HTTP status code
+	 * @return the corresponding outcome
 	 */
 	public static Outcome of(int status) {
 		return (status >= 500) ? FAILED : (status == 429) ? OVERLOADED : (status >= 400) ? REJECTED : ANSWERED;
 	}
 
 	/**
-	 * Whether the connection failed before an answer.
-	 * @return {@code false} also for a read timeout
+	 * Returns whether the connection failed before a response arrived.
+	 * @return {@code true} for a connection failure, which does not include a read
+	 * timeout
 	 */
 	public boolean isOfConnection() {
 		return this.repeat != Repeat.NEVER;
 	}
 
+	/**
+	 * The condition under which a request is retried on another instance.
+	 */
 	enum Repeat {
 
 		ALWAYS, IF_IDEMPOTENT, ONCE_IF_IDEMPOTENT, NEVER
 
 	}
 
-	/** Failures eject an instance only if it has clearly more than the others. */
+	/**
+	 * The meaning of an outcome for the health of the instance. Failures only eject an
+	 * instance that has significantly more of them than the other instances.
+	 */
 	enum Verdict {
 
 		UNREACHABLE, FAILURE, FAILURE_IF_LATE, ALIVE, NONE

@@ -6,14 +6,17 @@ import io.roster.discovery.balance.Ejection.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ejection of one instance. The instance gets no requests for a time, and then a
- * single one, the probe. Finagle calls this failure accrual. All times are nanoseconds.
+ * The ejection state of one instance. An ejected instance receives no requests during a
+ * pause, and then a single request as a probe. Finagle calls this failure accrual. All
+ * times are in nanoseconds.
  */
 final class Pause {
 
 	static final long SHORTEST = Duration.ofSeconds(1).toNanos();
 
-	/** The least pause if a probe can fail its request, or delay it for seconds. */
+	/**
+	 * The minimum pause if a probe can cause its request to fail or delay it for seconds.
+	 */
 	static final long AFTER_HARM = Duration.ofSeconds(8).toNanos();
 
 	private static final long LONGEST = Duration.ofSeconds(30).toNanos();
@@ -57,7 +60,11 @@ final class Pause {
 		this.nextProbeAt = now;
 	}
 
-	/** Returns the length of the next pause, which doubles while the trouble goes on. */
+	/**
+	 * Returns the length of the next pause, which is at least the given minimum. While
+	 * the instance is ejected or on probation, the length doubles with each pause, up to
+	 * {@link #LONGEST}.
+	 */
 	long nextLength(long least, long now) {
 		if (this.cause == null && !isOnProbation(now)) {
 			return least;
@@ -65,12 +72,19 @@ final class Pause {
 		return Math.max(least, Math.min(2 * this.length, LONGEST));
 	}
 
-	/** Makes the probe due at once. If it fails, the pauses grow from the start. */
+	/**
+	 * Cuts the current pause short so that a probe is due, and resets the backoff in case
+	 * the probe fails. The instance remains ejected.
+	 */
 	void expire(long now) {
 		this.endsAt = now;
 		this.length = 0;
 	}
 
+	/**
+	 * Readmits the instance. An instance that was ejected for failed requests is put on
+	 * probation.
+	 */
 	void end(long now) {
 		if (this.cause == Cause.FAILURES) {
 			this.probationEndsAt = now + LONGEST;
@@ -84,16 +98,23 @@ final class Pause {
 	}
 
 	/**
-	 * Holds further probes back for a second, because the client may never send this one.
+	 * Delays further probes after the instance has been chosen for a request. The delay
+	 * is only a second, because the client may never send that request.
 	 */
 	void requestChosen(long now) {
 		this.nextProbeAt = now + SHORTEST;
 	}
 
+	/**
+	 * Delays further probes while a request is in flight, for at most {@link #LONGEST}.
+	 */
 	void requestBegun(long now) {
 		this.nextProbeAt = now + LONGEST;
 	}
 
+	/**
+	 * Removes the delay that a request in flight imposed on further probes.
+	 */
 	void requestEnded(long now) {
 		this.nextProbeAt = now;
 	}
@@ -102,7 +123,10 @@ final class Pause {
 		return this.begunAt;
 	}
 
-	/** Returns whether the instance is ejected, and its pause began after the time. */
+	/**
+	 * Returns whether the instance is ejected and its current pause began after the given
+	 * time.
+	 */
 	boolean beganAfter(long time) {
 		return this.cause != null && this.begunAt - time > 0;
 	}
@@ -112,6 +136,9 @@ final class Pause {
 		return this.cause != null && remaining(now) > 0;
 	}
 
+	/**
+	 * Returns the current ejection, or {@code null} if the instance is not ejected.
+	 */
 	@Nullable Ejection describe(long now) {
 		if (this.cause == null) {
 			return null;
@@ -119,6 +146,9 @@ final class Pause {
 		return new Ejection(this.cause, this.reason, this.pauses, Duration.ofNanos(remaining(now)));
 	}
 
+	/**
+	 * Returns the time until the next probe is allowed, or 0 if a probe is due.
+	 */
 	private long remaining(long now) {
 		return Math.max(0, Math.max(this.endsAt - now, this.nextProbeAt - now));
 	}

@@ -5,25 +5,34 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Compares the failures of one instance with those of the other instances in the same
- * time. A fixed limit alone, such as five failures in a row, would eject healthy
- * instances when a database of all of them fails. A comparison at fixed intervals, as in
- * Envoy, needs many requests for each instance.
+ * Compares the failure rate of one instance with that of the other instances over the
+ * same period. A fixed threshold alone, such as five consecutive failures, would eject
+ * healthy instances when their shared database fails. A comparison at fixed intervals, as
+ * in Envoy, needs many requests per instance.
  * <p>
  * A comparison begins with a failure. It ends when the instance is no worse than the
  * others, or has had a long run of successes.
  */
 final class RecentFailures {
 
-	/** The evidence that chance reaches after about one of 100,000 failures. */
+	/**
+	 * The log-likelihood ratio at which an instance is an outlier. About one in 100,000
+	 * failures reaches this value by chance.
+	 */
 	private static final double PROOF = 12;
 
 	private static final int LEAST_FAILURES = 3;
 
-	/** The part of its requests that an instance may fail beyond the others' part. */
+	/**
+	 * The amount by which the failure rate of an instance may exceed that of the other
+	 * instances.
+	 */
 	private static final double TOLERATED = 0.05;
 
-	/** The number of requests after which the older ones count half. */
+	/**
+	 * The number of requests above which all counts are halved, so that older requests
+	 * weigh less.
+	 */
 	private static final int MOST_REQUESTS = 512;
 
 	private static final int LAST_REQUESTS = 20;
@@ -60,7 +69,11 @@ final class RecentFailures {
 		this.service = service;
 	}
 
-	/** Counts a request of this instance. */
+	/**
+	 * Records the result of a request to this instance, and adds it to the totals of the
+	 * service. Restarts the comparison if the instance is no worse than the others, or
+	 * has had 64 consecutive successes.
+	 */
 	void add(boolean failed, long now) {
 		if (this.failures > 0) {
 			this.otherRequests += this.service.requests - this.seenRequests;
@@ -89,15 +102,20 @@ final class RecentFailures {
 		}
 	}
 
-	/** Forgets the requests so far. */
+	/**
+	 * Clears the counts and the request history of this instance. The failure times are
+	 * retained.
+	 */
 	void reset() {
 		scale(0);
 		this.history = 0;
 	}
 
 	/**
-	 * Returns whether the instance fails more than the others, beyond chance.
-	 * @param onProbation whether half of the evidence is enough
+	 * Returns whether the instance fails more often than the others, with statistical
+	 * significance.
+	 * @param onProbation whether the instance was recently readmitted, which halves the
+	 * required evidence
 	 */
 	boolean isOutlier(boolean onProbation) {
 		double needed = onProbation ? PROOF / 2 : PROOF;
@@ -110,28 +128,43 @@ final class RecentFailures {
 		return lastFailures() >= MANY_FAILURES;
 	}
 
-	/** Returns the time of the oldest of the last twelve failures. There must be one. */
+	/**
+	 * Returns the time of the oldest of the last twelve failures. At least one failure
+	 * must have been recorded.
+	 */
 	long failingSince() {
 		return this.failureTimes.getFirst();
 	}
 
-	/** Returns whether the instance has had no failure since a time, and for a minute. */
+	/**
+	 * Returns whether the instance has failed neither since the given time nor within the
+	 * last minute.
+	 */
 	boolean isCleanSince(long time, long now) {
 		Long last = this.failureTimes.peekLast();
 		return last == null || (now - last >= CLEAN_AFTER && last - time < 0);
 	}
 
+	/**
+	 * Returns the human-readable ejection reason for {@link #isOutlier}.
+	 */
 	String describeComparison() {
 		return "it failed " + Math.round(this.failures) + " of " + Math.round(this.requests)
 				+ " requests with 5xx or without an answer, and the other instances " + Math.round(this.otherFailures)
 				+ " of " + Math.round(this.otherRequests);
 	}
 
+	/**
+	 * Returns the human-readable ejection reason for {@link #failsMost}.
+	 */
 	String describeLastRequests() {
 		return "it failed " + lastFailures()
 				+ " of its last requests with 5xx or without an answer, and another instance none";
 	}
 
+	/**
+	 * Returns the number of failures among the last {@link #LAST_REQUESTS} requests.
+	 */
 	private int lastFailures() {
 		return Long.bitCount(this.history & ((1L << LAST_REQUESTS) - 1));
 	}
@@ -143,13 +176,17 @@ final class RecentFailures {
 		this.otherFailures *= factor;
 	}
 
+	/**
+	 * Returns the failure rate of this instance minus that of the other instances.
+	 */
 	private double excess() {
 		return this.failures / this.requests - this.otherFailures / this.otherRequests;
 	}
 
 	/**
-	 * Returns the logarithm of the likelihood ratio, as in the G-test. If all instances
-	 * fail alike, chance reaches the evidence x about once in e to the power of x.
+	 * Returns the log-likelihood ratio for different failure rates, as in the G-test. If
+	 * all instances fail at the same rate, the probability of reaching a value {@code x}
+	 * by chance is about {@code exp(-x)}.
 	 */
 	private double evidence() {
 		return logLikelihood(this.failures, this.requests) + logLikelihood(this.otherFailures, this.otherRequests)
@@ -163,7 +200,9 @@ final class RecentFailures {
 		return failed * Math.log(failed / all) + (all - failed) * Math.log(1 - failed / all);
 	}
 
-	/** The counted requests of all instances of a service. */
+	/**
+	 * The request and failure counts across all instances of a service.
+	 */
 	static final class Totals {
 
 		private long requests;

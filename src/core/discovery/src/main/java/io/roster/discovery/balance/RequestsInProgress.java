@@ -3,9 +3,9 @@ package io.roster.discovery.balance;
 import java.time.Duration;
 
 /**
- * The requests in progress at one instance. A request counts as load for 15 to 30
- * seconds. Otherwise one request that hangs for ever would keep all others from an
- * instance that has long recovered. All times are nanoseconds.
+ * Counts the requests in progress to one instance. A request only counts as load for 15
+ * to 30 seconds. Otherwise, a single request that hangs forever would divert all other
+ * requests from an instance that has long since recovered. All times are in nanoseconds.
  */
 final class RequestsInProgress {
 
@@ -39,15 +39,26 @@ final class RequestsInProgress {
 		}
 	}
 
+	/**
+	 * Returns the number of requests in progress, regardless of their age.
+	 */
 	int all() {
 		return this.all;
 	}
 
+	/**
+	 * Returns the number of requests in progress that began in the current or the
+	 * previous period.
+	 */
 	int recent(long now) {
 		advance(now);
 		return this.ofThisPeriod + this.ofLastPeriod;
 	}
 
+	/**
+	 * Moves on to the period that contains the given time, and shifts the per-period
+	 * counts accordingly.
+	 */
 	private void advance(long now) {
 		if (now - this.periodBegunAt >= PERIOD) {
 			long periods = (now - this.periodBegunAt) / PERIOD;

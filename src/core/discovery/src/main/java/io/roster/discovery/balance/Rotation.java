@@ -31,7 +31,9 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Returns the eligible instance whose turn is next, or {@code null} if there is none.
+	 * Chooses the eligible instance whose turn is next, and advances the rotation. Busy
+	 * instances and instances that are warming up may be skipped. Returns {@code null} if
+	 * no instance is eligible.
 	 */
 	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
 		if (this.entries.size() == 1) {
@@ -60,6 +62,11 @@ final class Rotation<T> {
 		return chosen;
 	}
 
+	/**
+	 * Consumes the turn of the instance at the given index, and returns whether the
+	 * instance receives the request. The turn is skipped if the instance is stalled or
+	 * not yet warm enough, or if it is busy and the skip budget allows it.
+	 */
 	private boolean takesTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
 		boolean isBusy = isBusy(index, eligible, now);
@@ -75,8 +82,9 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Returns whether an instance is stalled, or has over twice the load of others that
-	 * answer well.
+	 * Returns whether an instance is stalled, or has more than twice the weighted load of
+	 * a sample of healthy instances. Returns {@code false} if the instance has no recent
+	 * requests in flight, or if the sample is empty.
 	 */
 	private boolean isBusy(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
@@ -97,11 +105,14 @@ final class Rotation<T> {
 		if (weights == 0) {
 			return false;
 		}
-		// Instances lighter than this one are often idle by chance.
+		// Instances with a lower weight are often idle by chance.
 		double margin = Math.max(1, load.turnsPerRound() / weights);
 		return load.isStalled(now) || own >= 2 * requests * load.turnsPerRound() / weights + margin;
 	}
 
+	/**
+	 * Adds the slot to the queue at the time of its instance's next turn.
+	 */
 	private void enqueue(Slot slot) {
 		slot.due = this.entries.get(slot.index).load().turn().due();
 		this.queue.add(slot);

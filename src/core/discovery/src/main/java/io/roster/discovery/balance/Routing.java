@@ -1,15 +1,22 @@
 package io.roster.discovery.balance;
 
-/** Why an attempt goes to its instance. This decides what its failure proves. */
+/**
+ * The reason why an attempt is sent to a particular instance, which determines how a
+ * failure is interpreted.
+ */
 public enum Routing {
 
-	/** The first attempt of a request that any instance could have got. */
+	/**
+	 * The first attempt of a request that could have been sent to any instance.
+	 */
 	BALANCED,
 
 	/** A sticky session has bound the request to the instance. */
 	STICKY,
 
-	/** An earlier attempt of the request has failed. */
+	/**
+	 * A retry after an earlier attempt of the request has failed.
+	 */
 	REPEATED
 
 }

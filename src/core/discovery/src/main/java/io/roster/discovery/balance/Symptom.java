@@ -3,12 +3,15 @@ package io.roster.discovery.balance;
 import io.roster.discovery.balance.Ejection.Cause;
 
 /**
- * What a caller has lately seen of an instance that fails. It changes no routing.
+ * A summary of the recent failures that a caller has observed for an instance. Has no
+ * effect on routing.
  *
- * @param ejected {@code false} if the instance still gets requests, and fails them all
- * @param cause what the instance did
- * @param status that of the last answer, as in HTTP; 0 if the request had no answer
- * @param since when the failures began, in nanoseconds of the balancer's ticker
+ * @param ejected whether the instance is ejected; if not, it still receives requests and
+ * fails all of them
+ * @param cause the kind of failure
+ * @param status the HTTP status code of the last request, or 0 if there was no response
+ * @param since the time at which the failures began, in nanoseconds of the balancer's
+ * ticker
  */
 public record Symptom(boolean ejected, Cause cause, int status, long since) {
 

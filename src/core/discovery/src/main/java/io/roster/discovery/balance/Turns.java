@@ -3,10 +3,13 @@ package io.roster.discovery.balance;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The weighted round robin of one service, on a clock that only requests advance. An
- * instance of the weight w has w turns in each round. Each turn is at a random position
- * in its part of the round. So a pattern in the requests cannot hit one instance again
- * and again, and callers that start together do not begin with the same instance.
+ * The weighted round-robin schedule of one service, based on a virtual clock that only
+ * advances with requests.
+ * <p>
+ * An instance with weight {@code w} has {@code w} turns per round, each at a random
+ * position within its slice of the round. As a result, a periodic request pattern cannot
+ * keep hitting the same instance, and callers that start together do not all begin with
+ * the same instance.
  */
 final class Turns {
 
@@ -40,7 +43,10 @@ final class Turns {
 
 		private double due;
 
-		/** Sets the weight, and schedules the first turn whose time has not begun. */
+		/**
+		 * Sets the weight, and schedules the turn in the first slice of the round that
+		 * has not started yet.
+		 */
 		void join(int newWeight) {
 			this.weight = newWeight;
 			schedule((long) Math.ceil(Turns.this.round * newWeight));
@@ -53,14 +59,20 @@ final class Turns {
 			}
 		}
 
-		/** Uses the turn for a request. */
+		/**
+		 * Uses this turn for a request: advances the virtual clock, adds to the skip
+		 * budget and schedules the next turn.
+		 */
 		void take() {
 			Turns.this.round = Math.max(Turns.this.round, this.due);
 			Turns.this.skipBudget = Math.min(Turns.this.skipBudget + 1, MOST_SAVED_SKIPS * REQUESTS_PER_SKIP);
 			pass();
 		}
 
-		/** Gives the turn up, unless too many turns have been skipped. */
+		/**
+		 * Skips this turn if the skip budget allows it.
+		 * @return whether the turn was skipped
+		 */
 		boolean trySkip() {
 			if (Turns.this.skipBudget < REQUESTS_PER_SKIP) {
 				return false;
@@ -70,6 +82,10 @@ final class Turns {
 			return true;
 		}
 
+		/**
+		 * Schedules the next turn, without affecting the virtual clock or the skip
+		 * budget.
+		 */
 		void pass() {
 			schedule(this.number + 1);
 		}
@@ -79,6 +95,10 @@ final class Turns {
 			return this.due;
 		}
 
+		/**
+		 * Schedules the turn with the given number at a random position within its slice
+		 * of the round.
+		 */
 		private void schedule(long next) {
 			double position = (double) Turns.this.random.applyAsLong(POSITIONS) / POSITIONS;
 			this.number = next;

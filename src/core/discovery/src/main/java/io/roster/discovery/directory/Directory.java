@@ -23,39 +23,40 @@ import io.roster.discovery.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of all services, in memory. An application with Roster's starter has one
- * directory, as a bean.
+ * An in-memory view of the instances of all services. Roster's starter provides one
+ * directory as a bean.
  * <p>
- * Reading never blocks. While ZooKeeper is unreachable, the last lists stay, and are
- * marked as stale.
+ * Reads never block. While ZooKeeper is unreachable, the last known instance lists are
+ * retained and marked as stale.
  * <p>
- * The directory of an application reads the instances of a service when somebody first
- * asks for them. Of all other services, it knows only the names. This depends on the
+ * The directory of an application loads the instances of a service when they are first
+ * requested, and only knows the names of all other services. This behavior depends on the
  * mirrors, see {@link Layout#onDemand()}.
  * <p>
- * The lists contain the instances of both layouts: {@code /servers/<service><sequence>},
- * and Curator's {@code /services/<service>/<id>} if the {@link DirectoryOptions} name its
- * mirror. An instance that is registered in both layouts is listed once, by its
- * sequential znode. So is an instance whose old znode still exists after a lost session.
+ * The lists contain the instances of both layouts: {@code /servers/<service><sequence>}
+ * and, if the {@link DirectoryOptions} specify a mirror for it, Curator's
+ * {@code /services/<service>/<id>}. An instance that is registered in both layouts is
+ * listed once, with its sequential znode. An instance whose old znode still exists after
+ * a lost session is also listed once.
  * <p>
  * <b>Suspects.</b> If more than half of the instances of a service disappear within five
- * seconds, the cause is often ZooKeeper or the network. The same is true if they
- * disappear within the minute after ZooKeeper came back. So these instances stay in the
- * list for a grace period, as {@linkplain Instance#suspect() suspects}. They can still
- * get requests. Skip a suspect after the first refused connection. A suspect leaves the
- * list at once when it registers again. An instance that stops in the normal way is never
- * a suspect, see {@link DeregistrationMarker}.
+ * seconds, or within the first minute after a ZooKeeper outage, the cause is often
+ * ZooKeeper or the network. Such instances therefore remain listed for a grace period as
+ * {@linkplain Instance#suspect() suspects}. A suspect may still receive requests, but
+ * should be skipped after the first refused connection. It is removed as soon as the
+ * instance registers again. An instance that stops gracefully never becomes a suspect,
+ * see {@link DeregistrationMarker}.
  * <p>
- * With a snapshot file, the directory starts with the lists that it had before. They are
- * loaded, and stale until ZooKeeper has been read.
+ * If a snapshot file is configured, the directory starts with the lists from its previous
+ * run. These lists count as loaded, and are stale until ZooKeeper has been read.
  * <p>
- * For each event of a mirror, the {@code IndexBuilder} makes a new {@code ServiceIndex}.
- * {@link #instances} reads the list of a service from there. The load balancer asks for
- * the list at each request, through {@code ServiceLookup}. A change costs the same with
- * ten instances and with ten thousand.
+ * For each mirror event, the {@code IndexBuilder} creates a new {@code ServiceIndex},
+ * from which {@link #instances} returns the list of a service. The load balancer looks up
+ * that list for each request through {@code ServiceLookup}. A change costs the same with
+ * ten instances as with ten thousand.
  * <p>
- * All methods may be called by several threads at the same time. The directory has one
- * daemon thread, which removes suspects and notices that ZooKeeper is silent.
+ * This class is thread-safe. It uses one daemon thread to remove expired suspects and to
+ * detect that ZooKeeper has stopped responding.
  */
 public final class Directory implements AutoCloseable {
 
@@ -73,7 +74,9 @@ public final class Directory implements AutoCloseable {
 
 	private final CompletableFuture<Void> readFromEnsemble = new CompletableFuture<>();
 
-	/** The services that are being read. */
+	/**
+	 * The futures of the services that are being loaded, by service name.
+	 */
 	private final Map<String, CompletableFuture<Void>> reads = new ConcurrentHashMap<>();
 
 	private final List<Subscription> subscriptions = new ArrayList<>();
@@ -82,7 +85,9 @@ public final class Directory implements AutoCloseable {
 
 	private final TaskThread thread = new TaskThread("roster-directory");
 
-	/** What readers see. Written under the lock. */
+	/**
+	 * The index that is visible to readers. Written under the lock.
+	 */
 	private volatile ServiceIndex index = ServiceIndex.notLoaded();
 
 	/** Whether the lists come from the ensemble, and not from the snapshot file. */
@@ -134,6 +139,9 @@ public final class Directory implements AutoCloseable {
 		return directory;
 	}
 
+	/**
+	 * Subscribes to the mirrors and schedules the periodic maintenance task.
+	 */
 	private void start(List<MirroredRoot> roots) {
 		roots.forEach((root) -> this.subscriptions.add(root.mirror().subscribe((event) -> onEvent(root, event))));
 		this.thread.repeat(this::tick, TICK);
@@ -150,12 +158,12 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Reads the instances of a service, and follows the service from now on, even if the
-	 * service has no instances yet.
-	 * @param service the name of the service. The service need not exist
-	 * @return a future that completes when the directory has the list. It completes on
-	 * ZooKeeper's event thread or on the thread of the directory, and never while
-	 * ZooKeeper is unreachable
+	 * Loads the instances of a service and keeps watching the service, even if it has no
+	 * instances yet.
+	 * @param service the name of the service, which need not exist
+	 * @return a future that completes when the list has been loaded. It completes on
+	 * ZooKeeper's event thread or on the directory's thread, and never while ZooKeeper is
+	 * unreachable
 	 */
 	public CompletableFuture<Void> read(String service) {
 		CompletableFuture<Void> read = reading(service);
@@ -165,16 +173,20 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the directory has the instances of a service, or knows that there are none.
-	 * @param service the name of the service. The service need not exist
-	 * @return {@code false} before ZooKeeper has been read, and if nobody has asked for
-	 * the instances yet
+	 * Returns whether the directory has loaded the instances of a service, or knows that
+	 * there are none.
+	 * @param service the name of the service, which need not exist
+	 * @return {@code false} if ZooKeeper has not been read yet, or if the instances have
+	 * not been requested yet
 	 */
 	public boolean isLoaded(String service) {
 		ServiceIndex now = this.index;
 		return now.namesLoaded() && now.isLoaded(service);
 	}
 
+	/**
+	 * Completes and removes the pending futures of all services that are now loaded.
+	 */
 	private void completeReads() {
 		this.reads.forEach((service, read) -> {
 			if (isLoaded(service) && this.reads.remove(service, read)) {
@@ -183,6 +195,9 @@ public final class Directory implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Marks a service as being loaded, and asks all mirrors to read and watch it.
+	 */
 	private void follow(String service) {
 		CompletableFuture<Void> unused = reading(service);
 		this.roots.forEach((root) -> root.mirror().read(service));
@@ -193,13 +208,14 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the instances of a service. Returns the same object until the list changes.
+	 * Returns the instances of a service. The same list of instances is reused until the
+	 * service changes.
 	 * <p>
 	 * If the service has not been read yet, the list is empty and not
 	 * {@linkplain ServiceList#loaded() loaded}, and the directory starts to
-	 * {@linkplain #read read} the service. Before the directory knows the names of the
-	 * services, it does not start to read: ask again.
-	 * @param service the name of the service. The service need not exist
+	 * {@linkplain #read read} the service. No read is started while the service names are
+	 * still unknown, so the call must be repeated in that case.
+	 * @param service the name of the service, which need not exist
 	 * @return the last known list
 	 */
 	public ServiceList instances(String service) {
@@ -210,15 +226,20 @@ public final class Directory implements AutoCloseable {
 		return list(now, service);
 	}
 
+	/**
+	 * Creates the list of a service from the given index, with the current staleness and
+	 * age.
+	 */
 	private ServiceList list(ServiceIndex now, String service) {
 		return new ServiceList(service, now.revisionText(service), now.isLoaded(service), this.staleness.stale(),
 				this.staleness.age(), now.service(service).instances());
 	}
 
 	/**
-	 * Returns all services that have instances. A service of Curator's layout that has
-	 * not been read can stay for some minutes after its last instance has left.
-	 * @return the names of the services, with the number of their instances
+	 * Returns all services that have instances. A service in Curator's layout that has
+	 * not been read may remain listed for a few minutes after its last instance has
+	 * deregistered.
+	 * @return the names of the services and their instance counts
 	 */
 	public ServiceCatalog services() {
 		ServiceIndex now = this.index;
@@ -233,32 +254,35 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Names the content of all lists, as {@link #services()} does, without making a list.
-	 * @return the revision
+	 * Returns the revision that identifies the content of the whole directory, without
+	 * building the catalog of {@link #services()}.
+	 * @return the value of {@link ServiceCatalog#revision()}
 	 */
 	public String revision() {
 		return this.index.revisionText();
 	}
 
 	/**
-	 * Whether there are lists at all, from ZooKeeper or from the snapshot file.
-	 * @return the same as {@link ServiceCatalog#loaded()}
+	 * Returns whether the directory has been loaded, either from ZooKeeper or from the
+	 * snapshot file.
+	 * @return the value of {@link ServiceCatalog#loaded()}
 	 */
 	public boolean loaded() {
 		return this.index.loaded();
 	}
 
 	/**
-	 * Returns how long ago ZooKeeper was last heard of.
-	 * @return the same as {@link ServiceCatalog#age()}
+	 * Returns the time since the last contact with ZooKeeper.
+	 * @return the value of {@link ServiceCatalog#age()}
 	 */
 	public Duration age() {
 		return this.staleness.age();
 	}
 
 	/**
-	 * Waits until the lists contain all changes that ZooKeeper has sent to this process
-	 * before this call. So after the answer to a write, the lists contain this write.
+	 * Returns a future that completes when the lists contain all changes that ZooKeeper
+	 * sent to this process before this call. If called after a write has been
+	 * acknowledged, the lists then reflect that write.
 	 * @return a future as for {@link Mirror#caughtUp()}
 	 */
 	public CompletableFuture<Void> caughtUp() {
@@ -267,19 +291,20 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the lists may be outdated, because ZooKeeper is unreachable.
-	 * @return the same as {@link ServiceList#stale()} of any service
+	 * Returns whether the lists may be outdated because ZooKeeper is unreachable.
+	 * @return the value of {@link ServiceList#stale()}, which is the same for all
+	 * services
 	 */
 	public boolean stale() {
 		return this.staleness.stale();
 	}
 
 	/**
-	 * Adds a listener for one service. If the service has not been read yet, the
-	 * directory reads it. The first event is a {@link ServiceEvent.Snapshot}. It comes
-	 * before this method returns, or when the service has been read.
-	 * @param service the name of the service. The service need not exist
-	 * @param listener gets the events
+	 * Adds a listener for one service, and reads the service if necessary. The first
+	 * event is a {@link ServiceEvent.Snapshot}, which is delivered before this method
+	 * returns, or as soon as the service has been read.
+	 * @param service the name of the service, which need not exist
+	 * @param listener the listener to notify
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribe(String service, ServiceListener listener) {
@@ -288,21 +313,25 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Adds a listener for all services. The first events are a
+	 * Adds a listener for all services. The listener first receives a
 	 * {@link ServiceEvent.Snapshot} of each service that has instances. A service that
 	 * appears later begins with {@link ServiceEvent.Added}.
 	 * <p>
-	 * This method reads no service. For a service that has not been read, the listener
-	 * gets a {@link ServiceEvent.Snapshot} with a list that is not
-	 * {@linkplain ServiceList#loaded() loaded}. It gets another one when the service has
+	 * This method does not cause any service to be read. For a service that has not been
+	 * read, the listener receives a {@link ServiceEvent.Snapshot} whose list is not
+	 * {@linkplain ServiceList#loaded() loaded}, and another snapshot when the service has
 	 * been read or has disappeared.
-	 * @param listener gets the events
+	 * @param listener the listener to notify
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribe(ServiceListener listener) {
 		return add(new Subscriber(null, listener));
 	}
 
+	/**
+	 * Registers a subscriber, delivers its initial snapshots, and returns the
+	 * subscription that removes it.
+	 */
 	private Subscription add(Subscriber subscriber) {
 		synchronized (this.lock) {
 			subscriber.begin(this.index, (service) -> snapshot(this.index, service));
@@ -320,9 +349,9 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Adds a listener that learns when the lists become stale, and when they are current
-	 * again. The listener first gets the present state.
-	 * @param listener gets the state
+	 * Adds a listener that is notified when the lists become stale and when they are up
+	 * to date again. The listener first receives the current state.
+	 * @param listener the listener to notify
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribeToStaleness(StalenessListener listener) {
@@ -330,10 +359,10 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns why ZooKeeper does not let this process read the instances. Meanwhile, the
-	 * last lists stay, and are stale.
-	 * @return an explanation for people, without a password; {@code null} if ZooKeeper
-	 * refuses nothing
+	 * Returns the reason why ZooKeeper denies this process access to the instances. While
+	 * access is denied, the last known lists are retained and marked as stale.
+	 * @return a human-readable explanation that contains no password, or {@code null} if
+	 * access is not denied
 	 */
 	public @Nullable String refusal() {
 		return this.roots.stream()
@@ -343,24 +372,40 @@ public final class Directory implements AutoCloseable {
 			.orElse(null);
 	}
 
+	/**
+	 * Applies a mirror event to the index, and notifies the service and staleness
+	 * listeners.
+	 */
 	private void onEvent(MirroredRoot root, MirrorEvent event) {
 		publish(() -> this.indexBuilder.take(root, event));
 		this.staleness.look();
 	}
 
+	/**
+	 * Performs periodic maintenance: removes expired suspects, stops waiting for overdue
+	 * mirrors, checks for staleness, and updates the snapshot file.
+	 */
 	private void tick() {
 		publish(this.indexBuilder::tick);
 		this.staleness.look();
 		keep();
 	}
 
+	/**
+	 * Submits the current index for writing to the snapshot file, if a file is configured
+	 * and the index was read from ZooKeeper.
+	 */
 	private void keep() {
 		if (this.keeper != null && this.fromEnsemble) {
 			this.keeper.keep(this.index, this.staleness.age());
 		}
 	}
 
-	/** Publishes the lists as soon as there are some, and tells the subscribers. */
+	/**
+	 * Applies a change under the lock, and makes the new index visible if it is loaded
+	 * and has changed. Then notifies the subscribers and completes pending reads outside
+	 * of the lock.
+	 */
 	private void publish(Supplier<IndexBuilder.Update> change) {
 		synchronized (this.lock) {
 			IndexBuilder.Update update = change.get();
@@ -381,9 +426,9 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Stops following ZooKeeper. The last lists can still be read. If there is a snapshot
-	 * file, this method blocks until the last lists are written, for two seconds at most.
-	 * Closing twice does nothing.
+	 * Stops receiving changes from ZooKeeper. The last known lists remain readable. If a
+	 * snapshot file is configured, blocks for up to two seconds until the lists have been
+	 * written. Repeated calls have no effect.
 	 */
 	@Override
 	public void close() {

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a {@link Directory}. Immutable.
  *
- * @param curator a mirror with data for Curator's layout,
- * {@code /services/<service>/<id>}; {@code null} if the directory does not read this
- * layout. The root of this mirror may be missing. It may be the same as the root of the
- * other mirror, above it or below it. Closing the directory does not close the mirror
- * @param suspectGrace how long instances stay in the list as suspects after more than
- * half of their service disappeared at once. With zero, there are no suspects
- * @param snapshotFile the file that keeps the last lists over a restart; {@code null} for
- * none
+ * @param curator a mirror, including data, of Curator's layout
+ * ({@code /services/<service>/<id>}), or {@code null} to ignore that layout. Its root
+ * need not exist, and may be equal to, above or below the root of the sequential layout.
+ * Closing the directory does not close the mirror
+ * @param suspectGrace how long instances remain listed as suspects after more than half
+ * of the instances of their service disappeared at once; zero disables suspects
+ * @param snapshotFile the file that preserves the instance lists across restarts, or
+ * {@code null} for none
  * @param ticker the monotonic clock, in nanoseconds
  */
 public record DirectoryOptions(@Nullable Mirror curator, Duration suspectGrace, @Nullable Path snapshotFile,
@@ -50,9 +50,8 @@ public record DirectoryOptions(@Nullable Mirror curator, Duration suspectGrace, 
 	}
 
 	/**
-	 * Returns the same options with Curator's layout.
-	 * @param curator a mirror with data; {@code null} if the directory does not read this
-	 * layout
+	 * Returns a copy of these options with the given mirror of Curator's layout.
+	 * @param curator a mirror that includes data, or {@code null} to ignore that layout
 	 * @return the new options
 	 */
 	public DirectoryOptions withCurator(@Nullable Mirror curator) {
@@ -60,8 +59,8 @@ public record DirectoryOptions(@Nullable Mirror curator, Duration suspectGrace, 
 	}
 
 	/**
-	 * Returns the same options with another grace period.
-	 * @param suspectGrace how long a suspect stays in the list
+	 * Returns a copy of these options with the given grace period.
+	 * @param suspectGrace how long a suspect remains listed
 	 * @return the new options
 	 */
 	public DirectoryOptions withSuspectGrace(Duration suspectGrace) {
@@ -69,8 +68,9 @@ public record DirectoryOptions(@Nullable Mirror curator, Duration suspectGrace, 
 	}
 
 	/**
-	 * Returns the same options with another snapshot file.
-	 * @param snapshotFile the file that keeps the last lists; {@code null} for none
+	 * Returns a copy of these options with the given snapshot file.
+	 * @param snapshotFile the file that preserves the instance lists, or {@code null} for
+	 * none
 	 * @return the new options
 	 */
 	public DirectoryOptions withSnapshotFile(@Nullable Path snapshotFile) {
@@ -78,7 +78,7 @@ public record DirectoryOptions(@Nullable Mirror curator, Duration suspectGrace, 
 	}
 
 	/**
-	 * Returns the same options with another clock.
+	 * Returns a copy of these options with the given clock.
 	 * @param ticker the monotonic clock, in nanoseconds
 	 * @return the new options
 	 */

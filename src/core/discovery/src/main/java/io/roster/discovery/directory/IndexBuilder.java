@@ -23,17 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the lists from what the mirrors show, in four steps:
+ * Builds the instance lists of a directory from mirror events, in four steps:
  * <ol>
- * <li>{@link InstanceParser} makes an instance of a node.</li>
- * <li>{@link RegisteredNodes} lists each registration once.</li>
- * <li>{@link SelfPreservation} decides which lost instances stay as suspects. For an
- * instance that comes, it only removes the suspect that this instance replaces. An
- * instance whose znode still stands, such as a drained one, is no suspect.</li>
- * <li>{@link ServiceIndex} has the lists.</li>
+ * <li>{@link InstanceParser} converts a znode to an instance.</li>
+ * <li>{@link RegisteredNodes} ensures that each registration is listed once.</li>
+ * <li>{@link SelfPreservation} decides which lost instances are retained as suspects. For
+ * a new instance, it only removes the suspect that the instance replaces. An instance
+ * whose znode still exists, such as a drained instance, is never a suspect.</li>
+ * <li>{@link ServiceIndex} stores the resulting lists.</li>
  * </ol>
- * If the mirrors read on demand, {@link OnDemandServices} has the names of the services
- * that are not listed. Used under the directory's lock.
+ * If the mirrors read on demand, {@link OnDemandServices} tracks the names of the
+ * services whose instances are not listed. Guarded by the directory's lock.
  */
 final class IndexBuilder {
 
@@ -57,6 +57,10 @@ final class IndexBuilder {
 
 	private boolean fromEnsemble;
 
+	/**
+	 * The time since which the initial load has been waiting for the remaining root.
+	 * Reset during an outage.
+	 */
 	private long someReadAt;
 
 	IndexBuilder(InstanceParser instanceParser, List<MirroredRoot> roots, DirectoryOptions options,
@@ -68,12 +72,17 @@ final class IndexBuilder {
 		this.onDemandServices = new OnDemandServices(instanceParser, roots, beingRead);
 	}
 
-	/** Whether the lists come from the ensemble, and not from the snapshot file. */
+	/**
+	 * Returns whether the lists have been read from the ensemble, as opposed to the
+	 * snapshot file.
+	 */
 	boolean isFromEnsemble() {
 		return this.fromEnsemble;
 	}
 
-	/** Begins with the lists from before a restart. */
+	/**
+	 * Initializes the index with the instances from the snapshot file.
+	 */
 	Update restore(Collection<InstanceVersion> instances) {
 		this.restored = true;
 		Changes changes = new Changes();
@@ -81,7 +90,10 @@ final class IndexBuilder {
 		return applyChanges(new Update(this.index), changes, false);
 	}
 
-	/** Takes what a mirror shows. */
+	/**
+	 * Applies a mirror event, and returns the new index with the resulting service
+	 * events.
+	 */
 	Update take(MirroredRoot root, MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced synced) {
 			return synced(root, synced);
@@ -96,6 +108,10 @@ final class IndexBuilder {
 		return applyChanges(new Update(this.index), changes, false);
 	}
 
+	/**
+	 * Applies the creation, update or deletion of a single znode, and records the effect
+	 * in the given changes.
+	 */
 	private void change(MirroredRoot root, NodeChange change, Changes changes) {
 		this.onDemandServices.countNodes(change);
 		if (change instanceof NodeChange.Deleted deleted) {
@@ -107,13 +123,18 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * The services whose instances the lists have from this mirror. Of the other
-	 * services, the mirror may have only the names.
+	 * Returns a filter for the services whose instances are listed and have been read by
+	 * the given root's mirror. For other services, the mirror may only know the names.
 	 */
 	private Predicate<String> servicesReadFrom(MirroredRoot root) {
 		return (service) -> root.isLoaded(service) && this.onDemandServices.isListed(service);
 	}
 
+	/**
+	 * Parses a znode and adds or updates its instance, or removes the instance if the
+	 * znode no longer describes one. Skips unchanged znodes and services that do not
+	 * match the filter.
+	 */
 	private void readNode(MirroredRoot root, Node node, Predicate<String> services, Changes changes) {
 		InstanceParser.Place place = this.instanceParser.place(node.path());
 		if (place == null || !services.test(place.service())) {
@@ -132,6 +153,11 @@ final class IndexBuilder {
 		}
 	}
 
+	/**
+	 * Removes the instance of a deleted znode. The removal counts as a deliberate
+	 * deregistration if the znode had a deregistration marker or did not belong to a
+	 * session.
+	 */
 	private void forgetNode(MirroredRoot root, NodeChange.Deleted deleted, Changes changes) {
 		InstanceVersion known = known(root, deleted.node());
 		if (known != null && known.czxid() == deleted.node().czxid()) {
@@ -144,12 +170,20 @@ final class IndexBuilder {
 		}
 	}
 
+	/**
+	 * Returns the known instance at the path of the znode, or {@code null} if there is
+	 * none in the layouts of the given root.
+	 */
 	private @Nullable InstanceVersion known(MirroredRoot root, Node node) {
 		InstanceVersion known = this.registeredNodes.at(node.path());
 		return (known != null && root.holds(known.instance().layout())) ? known : null;
 	}
 
-	/** Everything has been read: what does not stand there is gone. */
+	/**
+	 * Reconciles the index with a mirror that has been read completely, and marks its
+	 * root as loaded. Instances that are missing from the mirror's snapshot are treated
+	 * as deleted.
+	 */
 	private Update synced(MirroredRoot root, MirrorEvent.Synced event) {
 		boolean firstReading = !root.isLoaded();
 		if (!firstReading || this.restored) {
@@ -164,6 +198,10 @@ final class IndexBuilder {
 		return applyChanges(new Update(this.index), changes, firstReading);
 	}
 
+	/**
+	 * Adds, updates and removes the known instances of the given root and services so
+	 * that they match the snapshot.
+	 */
 	private void compare(MirroredRoot root, Snapshot snapshot, Predicate<String> services, Changes changes) {
 		this.registeredNodes.all()
 			.stream()
@@ -173,6 +211,10 @@ final class IndexBuilder {
 		nodes(root, snapshot).forEach((node) -> readNode(root, node, services, changes));
 	}
 
+	/**
+	 * Records that a mirror has read the given services on demand, and lists those that
+	 * are not waiting for another mirror.
+	 */
 	private Update servicesRead(MirroredRoot root, Set<String> services) {
 		root.markLoaded(services);
 		return listServices(
@@ -180,8 +222,9 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Lists services as the mirrors show them now. All other services change by events
-	 * alone: a mirror may show a change before its event comes here.
+	 * Adds the instances of the given services to the index, based on the current
+	 * snapshots of the mirrors. All other services are only changed by events, because a
+	 * snapshot may contain a change whose event has not arrived yet.
 	 */
 	private Update listServices(Set<String> services) {
 		Update update = new Update(this.index);
@@ -197,6 +240,10 @@ final class IndexBuilder {
 		return applyChanges(update, changes, true);
 	}
 
+	/**
+	 * Returns whether the snapshot contains the znode of the instance, with the same
+	 * czxid.
+	 */
 	private static boolean stands(InstanceVersion instance, Snapshot snapshot) {
 		return snapshot.node(instance.path()).filter((node) -> node.czxid() == instance.czxid()).isPresent();
 	}
@@ -211,6 +258,10 @@ final class IndexBuilder {
 		return Stream.concat(sequential, curator);
 	}
 
+	/**
+	 * Determines the suspects that result from the changes, applies both to the update,
+	 * and stores the new index.
+	 */
 	private Update applyChanges(Update update, Changes changes, boolean firstReading) {
 		apply(changes,
 				this.selfPreservation.judge(changes, this.registeredNodes, this.ticker.getAsLong(), firstReading),
@@ -218,7 +269,10 @@ final class IndexBuilder {
 		return store(update);
 	}
 
-	/** One that is gone and becomes a suspect stays in its list: it changes there. */
+	/**
+	 * Applies the changes, and the new and cleared suspects, to the update. A lost
+	 * instance that becomes a suspect is updated in place rather than removed.
+	 */
 	static void apply(Changes changes, SelfPreservation.Verdict verdict, Update update) {
 		changes.gone().stream().filter((each) -> !verdict.suspects().contains(each)).forEach(update::remove);
 		verdict.cleared().forEach(update::remove);
@@ -227,6 +281,10 @@ final class IndexBuilder {
 		verdict.suspects().stream().map(InstanceVersion::asSuspect).forEach(update::put);
 	}
 
+	/**
+	 * Completes the update with the service names and the loaded flags, and makes its
+	 * index the current index.
+	 */
 	private Update store(Update update) {
 		this.onDemandServices.updateNames(update);
 		if (this.fromEnsemble || this.restored) {
@@ -259,7 +317,8 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Brings an index up to date and notes what to tell about it. Used by one thread.
+	 * Accumulates changes to an index, together with the events for the subscribers. Not
+	 * thread-safe.
 	 */
 	static final class Update {
 
@@ -267,7 +326,10 @@ final class IndexBuilder {
 
 		private final List<ServiceEvent> events = new ArrayList<>();
 
-		/** The services whose whole lists are to be told, because names came or went. */
+		/**
+		 * The services that need a new snapshot event because their name appeared or
+		 * disappeared, or their instances were loaded.
+		 */
 		private final Set<String> renewed = new LinkedHashSet<>();
 
 		Update(ServiceIndex index) {
@@ -286,7 +348,9 @@ final class IndexBuilder {
 			return this.renewed;
 		}
 
-		/** A service has come, and only its name is loaded. */
+		/**
+		 * Adds a service by name only, unless the index already contains it.
+		 */
 		void putName(String service) {
 			if (!this.index.services().containsKey(service)) {
 				this.index = this.index.withName(service);
@@ -294,7 +358,10 @@ final class IndexBuilder {
 			}
 		}
 
-		/** A service is gone, if only its name is loaded. */
+		/**
+		 * Removes a service of which only the name is loaded. Has no effect on other
+		 * services.
+		 */
 		void removeName(String service) {
 			ServiceIndex.Service known = this.index.services().get(service);
 			if (known != null && !known.loaded()) {
@@ -303,7 +370,11 @@ final class IndexBuilder {
 			}
 		}
 
-		/** The instances of a service follow, if it has any. */
+		/**
+		 * Prepares a service for its instances to be added, by removing its name-only
+		 * entry and requesting a snapshot event. Has no effect if the service is already
+		 * loaded.
+		 */
 		void markLoaded(String service) {
 			if (!this.index.isLoaded(service)) {
 				this.index = this.index.withoutName(service);
@@ -311,7 +382,11 @@ final class IndexBuilder {
 			}
 		}
 
-		/** A node of another czxid under the same path is another instance. */
+		/**
+		 * Adds or updates an instance and records the event, unless the instance is
+		 * unchanged. A znode with the same path but a different czxid is a different
+		 * instance, so the previous instance is removed first.
+		 */
 		void put(InstanceVersion after) {
 			InstanceVersion before = find(after);
 			if (before != null && !before.sameNode(after)) {
@@ -327,6 +402,9 @@ final class IndexBuilder {
 					: new ServiceEvent.Added(revision, after.instance()));
 		}
 
+		/**
+		 * Removes an instance and records the event, if the index lists the same znode.
+		 */
 		void remove(InstanceVersion instance) {
 			InstanceVersion listed = find(instance);
 			if (listed != null && listed.sameNode(instance)) {
@@ -335,6 +413,10 @@ final class IndexBuilder {
 			}
 		}
 
+		/**
+		 * Returns the listed instance with the same service and key, or {@code null} if
+		 * there is none.
+		 */
 		private @Nullable InstanceVersion find(InstanceVersion instance) {
 			return this.index.service(instance.service()).byKey().get(instance.key());
 		}

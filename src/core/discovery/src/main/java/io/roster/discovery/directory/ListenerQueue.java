@@ -9,9 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events on their way to one listener. They are put under a lock of the caller's, which
- * fixes their order, and delivered outside of it by whichever thread comes first, one at
- * a time.
+ * A queue of pending events for one listener. The caller adds events under its own lock,
+ * which determines their order. The events are delivered outside of that lock, one at a
+ * time, by whichever thread calls {@link #deliver} first.
+ *
+ * @param <E> the type of the events
  */
 class ListenerQueue<E> {
 
@@ -21,6 +23,10 @@ class ListenerQueue<E> {
 
 	private final Queue<E> events = new ConcurrentLinkedQueue<>();
 
+	/**
+	 * The number of unprocessed calls to {@link #deliver}. The thread that raises it from
+	 * zero performs the delivery.
+	 */
 	private final AtomicInteger undelivered = new AtomicInteger();
 
 	private volatile boolean closed;
@@ -33,6 +39,10 @@ class ListenerQueue<E> {
 		this.events.add(event);
 	}
 
+	/**
+	 * Delivers all queued events on the calling thread. Returns immediately if a delivery
+	 * is already in progress, which then also handles the new events.
+	 */
 	void deliver() {
 		if (this.undelivered.getAndIncrement() != 0) {
 			return;
@@ -47,6 +57,10 @@ class ListenerQueue<E> {
 		while (seen != 0);
 	}
 
+	/**
+	 * Passes an event to the listener unless the queue is closed, and logs anything that
+	 * the listener throws.
+	 */
 	private void tell(E event) {
 		if (this.closed) {
 			return;

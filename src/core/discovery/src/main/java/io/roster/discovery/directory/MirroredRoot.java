@@ -7,20 +7,20 @@ import io.roster.coordination.Mirror;
 import io.roster.discovery.Layout;
 
 /**
- * A root below which instances are registered, with its mirror, and what the mirror has
- * read so far. Changed under the directory's lock, read by any thread.
+ * A root znode below which instances are registered, together with its mirror and its
+ * loading state. Modified under the directory's lock, and read by any thread.
  */
 final class MirroredRoot {
 
 	/**
-	 * How long the lists wait for a root that the ensemble refuses to show.
+	 * The time to wait for a root to which the ensemble denies access, in nanoseconds.
 	 */
 	private static final long PATIENCE_IF_REFUSED = 2_000_000_000L;
 
 	/**
-	 * How long they wait for a root that cannot be read for any other reason. Until then,
-	 * no list without that root is published: it would look as if the ensemble had said
-	 * that there are no instances. The time of an outage does not count.
+	 * The time to wait for a root that cannot be read for any other reason, in
+	 * nanoseconds and excluding outages. No list is published without the root during
+	 * this time, because it would wrongly suggest that the root has no instances.
 	 */
 	private static final long PATIENCE = 30_000_000_000L;
 
@@ -46,7 +46,9 @@ final class MirroredRoot {
 		return this.layouts.contains(layout);
 	}
 
-	/** Whether the mirror has been read from the ensemble at least once. */
+	/**
+	 * Returns whether the mirror has been read from the ensemble at least once.
+	 */
 	boolean isLoaded() {
 		return this.loaded;
 	}
@@ -59,6 +61,10 @@ final class MirroredRoot {
 		return this.mirror.options().partOf() != null;
 	}
 
+	/**
+	 * Returns whether the mirror has read the given service. Always {@code true} if the
+	 * mirror does not read on demand.
+	 */
 	boolean isLoaded(String service) {
 		return !readsOnDemand() || this.loadedServices.contains(service);
 	}
@@ -68,7 +74,9 @@ final class MirroredRoot {
 	}
 
 	/**
-	 * How many nanoseconds the first lists, and that of a service, wait for this root.
+	 * Returns the time in nanoseconds to wait for this root before the initial lists, or
+	 * the list of a service, are published without it. The time is shorter if access is
+	 * denied.
 	 */
 	long patience() {
 		return (this.mirror.refusal() != null) ? PATIENCE_IF_REFUSED : PATIENCE;

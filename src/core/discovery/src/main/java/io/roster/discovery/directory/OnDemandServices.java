@@ -12,9 +12,9 @@ import io.roster.coordination.NodeChange;
 import io.roster.discovery.InstanceParser;
 
 /**
- * Which services a directory lists, if its mirrors read only the services that somebody
- * asks for. Of the others, the directory knows the names and nothing else. Used under the
- * directory's lock.
+ * Tracks which services are <em>listed</em>, that is, have their instances in the index,
+ * when the mirrors read services on demand. The directory only knows the names of the
+ * other services. Guarded by the directory's lock.
  */
 final class OnDemandServices {
 
@@ -28,12 +28,21 @@ final class OnDemandServices {
 
 	private final Set<String> listed = new HashSet<>();
 
-	/** The services that some mirrors have read, and since when. */
+	/**
+	 * The services that only some of the mirrors have read, with the time at which the
+	 * wait for the other mirrors began.
+	 */
 	private final Map<String, Long> partlyRead = new HashMap<>();
 
-	/** By service that is not listed, how many znodes directly below the roots it has. */
+	/**
+	 * The number of znodes directly below the roots, for each service that is not listed.
+	 */
 	private final Map<String, Integer> nodes = new HashMap<>();
 
+	/**
+	 * The services whose znode count has changed since the last call to
+	 * {@link #updateNames}.
+	 */
 	private final Set<String> changed = new HashSet<>();
 
 	OnDemandServices(InstanceParser instanceParser, List<MirroredRoot> roots, Predicate<String> beingRead) {
@@ -43,7 +52,9 @@ final class OnDemandServices {
 		this.enabled = roots.stream().anyMatch(MirroredRoot::readsOnDemand);
 	}
 
-	/** Whether some mirror reads on demand. If not, all services are listed. */
+	/**
+	 * Returns whether any mirror reads on demand. If not, all services are listed.
+	 */
 	boolean enabled() {
 		return this.enabled;
 	}
@@ -58,13 +69,13 @@ final class OnDemandServices {
 	}
 
 	/**
-	 * A mirror has read some services. A service is listed when all mirrors have read it,
-	 * so that no list is a part.
-	 * @param services the services
-	 * @param fromEnsemble whether the first lists are there: then a root that was never
-	 * read is not waited for
-	 * @param now the time
-	 * @return the services that can be listed now
+	 * Records that a mirror has read the given services. To avoid incomplete lists, a
+	 * service is only listed once all mirrors have read it.
+	 * @param services the names of the services
+	 * @param fromEnsemble whether the initial load has finished, after which roots that
+	 * have never been read are no longer awaited
+	 * @param now the current time, in nanoseconds
+	 * @return the services that can now be listed
 	 */
 	Set<String> servicesWereRead(Set<String> services, boolean fromEnsemble, long now) {
 		services.forEach((each) -> this.partlyRead.put(each, now));
@@ -74,8 +85,8 @@ final class OnDemandServices {
 	}
 
 	/**
-	 * The services that have waited long enough for the mirrors that have not read them.
-	 * To be asked when the first lists are there.
+	 * Returns the partly read services whose wait for the remaining mirrors has timed
+	 * out. Must only be called after the initial load.
 	 */
 	Set<String> late(long now) {
 		return this.partlyRead.entrySet()
@@ -85,18 +96,26 @@ final class OnDemandServices {
 			.collect(Collectors.toUnmodifiableSet());
 	}
 
-	/** Whether a service has been read by all mirrors that can read it. */
+	/**
+	 * Returns whether every mirror has either read the service or is no longer awaited.
+	 */
 	private boolean isComplete(String service, boolean fromEnsemble, long waited) {
 		return this.roots.stream()
 			.allMatch((root) -> root.isLoaded(service) || (root.isLoaded() ? waited > root.patience() : fromEnsemble));
 	}
 
-	/** The time of an outage does not count. */
+	/**
+	 * Restarts the timeouts of all partly read services, so that an outage does not count
+	 * as waiting time.
+	 */
 	void waitAnew(long now) {
 		this.partlyRead.replaceAll((service, since) -> now);
 	}
 
-	/** Counts the znodes of the services that are not listed. */
+	/**
+	 * Adjusts the znode count of an unlisted service when one of its znodes is created or
+	 * deleted.
+	 */
 	void countNodes(NodeChange change) {
 		boolean counts = this.enabled && !(change instanceof NodeChange.Updated);
 		String service = counts ? this.instanceParser.service(change.node().path()) : null;
@@ -110,9 +129,9 @@ final class OnDemandServices {
 	}
 
 	/**
-	 * Brings the names in an index up to date. A service that is being read keeps its
-	 * name: a mirror may tell of a deleted node, and show the new one only when it has
-	 * read the service.
+	 * Adds or removes the names of the unlisted services whose znode count has changed. A
+	 * service that is being read keeps its name, because a mirror may report a deleted
+	 * znode but only expose its replacement after reading the service.
 	 */
 	void updateNames(IndexBuilder.Update update) {
 		this.changed.stream().filter((each) -> !isListed(each)).forEach((each) -> {

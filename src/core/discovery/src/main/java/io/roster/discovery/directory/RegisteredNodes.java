@@ -19,22 +19,22 @@ import io.roster.discovery.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All nodes that stand, and which of them are listed. One registration may have several
- * nodes, and is listed once:
+ * Tracks all existing instance znodes, and decides which of them are listed in the
+ * directory. A registration may have several znodes, but is only listed once:
  * <ul>
- * <li>registered in both layouts, it is listed by its sequential node;</li>
- * <li>after an outage longer than the session timeout its old node stands beside the new
- * one until the old session has run out: of two sequential nodes with one endpoint the
- * one created last, by its czxid, is listed;</li>
- * <li>an application may also register at registry-server, as a client of Eureka or
- * Consul: it is listed by the node that it keeps itself.</li>
+ * <li>If it is registered in both layouts, the sequential znode is listed.</li>
+ * <li>After an outage longer than the session timeout, the old znode coexists with the
+ * new one until the old session expires. Of two sequential znodes with the same endpoint,
+ * the one with the higher czxid is listed.</li>
+ * <li>If an application also registers with registry-server as a Eureka or Consul client,
+ * the znode that the application maintains itself is listed.</li>
  * </ul>
- * Nodes belong to one registration if they say so by the same id in their data. Any
- * others with one endpoint are all listed: nothing tells which of them is true, and
- * requests to each reach whoever listens there.
+ * Znodes belong to the same registration if their data contains the same id. Other znodes
+ * that share an endpoint are all listed, because there is no way to determine which is
+ * valid, and requests to any of them reach the same process.
  * <p>
- * A change costs the same however many nodes there are at other endpoints, also if all
- * applications have the same id. Used under the directory's lock.
+ * The cost of a change does not depend on the number of znodes at other endpoints, even
+ * if all applications use the same id. Guarded by the directory's lock.
  */
 final class RegisteredNodes {
 
@@ -46,43 +46,65 @@ final class RegisteredNodes {
 	private final Map<String, InstanceVersion> byPath = new HashMap<>();
 
 	/**
-	 * Usually one node, or a few. Of those with the same id, the first one may hide the
-	 * others.
+	 * The znodes at each endpoint of a service, usually just one or a few. Among znodes
+	 * with the same registration id, the first may hide the others.
 	 */
 	private final Map<ServiceEndpoint, List<InstanceVersion>> byEndpoint = new HashMap<>();
 
-	/** By service, how many of the listed instances take requests. */
+	/**
+	 * The number of listed routable instances, by service.
+	 */
 	private final Map<String, Integer> routable = new HashMap<>();
 
 	@Nullable InstanceVersion at(String path) {
 		return this.byPath.get(path);
 	}
 
+	/**
+	 * Returns whether the znode of the instance exists with the same czxid, whether or
+	 * not it is listed.
+	 */
 	boolean has(InstanceVersion instance) {
 		InstanceVersion known = this.byPath.get(instance.path());
 		return known != null && known.czxid() == instance.czxid();
 	}
 
-	/** Whether somebody of the service takes requests at the endpoint of an instance. */
+	/**
+	 * Returns whether the service has a routable instance at the endpoint of the given
+	 * instance.
+	 */
 	boolean isServed(InstanceVersion instance) {
 		return sameEndpoint(instance).stream().anyMatch(InstanceVersion::routable);
 	}
 
-	/** How many of the listed instances of a service take requests. */
+	/**
+	 * Returns the number of listed routable instances of a service.
+	 */
 	int routable(String service) {
 		return this.routable.getOrDefault(service, 0);
 	}
 
-	/** A copy, so that nodes may be changed on the way. */
+	/**
+	 * Returns all znodes, including hidden ones. The result is a copy, so znodes may be
+	 * added or removed while iterating.
+	 */
 	Collection<InstanceVersion> all() {
 		return List.copyOf(this.byPath.values());
 	}
 
+	/**
+	 * Adds or replaces the znode at the path of the instance, and records the effect on
+	 * the lists in the given changes.
+	 */
 	void put(InstanceVersion instance, Changes changes) {
 		remove(instance, changes);
 		change(instance, () -> enter(instance), changes);
 	}
 
+	/**
+	 * Removes the znode at the path of the instance, if any, and records the effect on
+	 * the lists in the given changes.
+	 */
 	void remove(InstanceVersion instance, Changes changes) {
 		InstanceVersion known = this.byPath.get(instance.path());
 		if (known != null) {
@@ -90,7 +112,11 @@ final class RegisteredNodes {
 		}
 	}
 
-	/** Whether a node is listed depends on its related nodes alone. */
+	/**
+	 * Runs an action that adds or removes the given instance, and records which znodes
+	 * become listed or unlisted as a result. Only {@linkplain #related related} znodes
+	 * can be affected.
+	 */
 	private void change(InstanceVersion instance, Runnable change, Changes changes) {
 		List<InstanceVersion> related = related(instance);
 		List<InstanceVersion> before = related.stream().filter(this::listed).toList();
@@ -101,6 +127,10 @@ final class RegisteredNodes {
 			.forEach((each) -> list(each, changes));
 	}
 
+	/**
+	 * Returns the instance and the znodes at its endpoint that it may hide: those of the
+	 * same registration, and those of Eureka or Consul clients.
+	 */
 	private List<InstanceVersion> related(InstanceVersion instance) {
 		List<InstanceVersion> related = sameRegistration(instance).collect(Collectors.toCollection(ArrayList::new));
 		related.removeIf(instance::sameNode);
@@ -111,6 +141,10 @@ final class RegisteredNodes {
 		return related;
 	}
 
+	/**
+	 * Records that an instance has become listed, and updates the count of routable
+	 * instances.
+	 */
 	private void list(InstanceVersion instance, Changes changes) {
 		changes.listed(instance);
 		if (instance.routable()) {
@@ -118,6 +152,10 @@ final class RegisteredNodes {
 		}
 	}
 
+	/**
+	 * Records that an instance is no longer listed, and updates the count of routable
+	 * instances.
+	 */
 	private void unlist(InstanceVersion instance, Changes changes) {
 		changes.unlisted(instance);
 		if (instance.routable()) {
@@ -128,7 +166,7 @@ final class RegisteredNodes {
 	private void enter(InstanceVersion instance) {
 		this.byPath.put(instance.path(), instance);
 		if (instance.endpoint() != null) {
-			// An immutable list with one or two nodes has no array.
+			// Saves memory: an immutable list of one or two elements needs no array.
 			this.byEndpoint.merge(ServiceEndpoint.of(instance), List.of(instance),
 					(all, added) -> Stream.concat(all.stream(), added.stream())
 						.sorted(NEWEST_SEQUENTIAL_FIRST)
@@ -146,7 +184,10 @@ final class RegisteredNodes {
 		});
 	}
 
-	/** The nodes of the same registration at the same endpoint. */
+	/**
+	 * Returns the znodes with the same endpoint and registration id as the instance, or
+	 * none if the instance has no registration id.
+	 */
 	private Stream<InstanceVersion> sameRegistration(InstanceVersion instance) {
 		String id = instance.registrationId();
 		return (id != null) ? sameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()))
@@ -157,20 +198,28 @@ final class RegisteredNodes {
 		return this.byEndpoint.getOrDefault(ServiceEndpoint.of(instance), List.of());
 	}
 
+	/**
+	 * Returns whether the znode of the instance exists and is not hidden by another
+	 * znode.
+	 */
 	private boolean listed(InstanceVersion instance) {
 		return has(instance) && !hasNodeOfItsOwn(instance)
 				&& sameRegistration(instance).limit(1).noneMatch((first) -> hides(first, instance));
 	}
 
 	/**
-	 * Whether an application keeps a node of its own at the endpoint of this client of
-	 * Eureka or Consul.
+	 * Returns whether the instance is a Eureka or Consul registration whose application
+	 * also maintains its own znode at the same endpoint.
 	 */
 	private boolean hasNodeOfItsOwn(InstanceVersion instance) {
 		return instance.isOfEurekaOrConsul()
 				&& sameEndpoint(instance).stream().anyMatch((other) -> !other.isOfEurekaOrConsul());
 	}
 
+	/**
+	 * Returns whether the first znode takes precedence over the second. A sequential
+	 * znode hides znodes in Curator's layout and older sequential znodes.
+	 */
 	private static boolean hides(InstanceVersion rival, InstanceVersion instance) {
 		return rival.instance().layout() == Layout.SEQUENTIAL
 				&& (instance.instance().layout() == Layout.CURATOR || rival.czxid() > instance.czxid());
@@ -185,8 +234,8 @@ final class RegisteredNodes {
 	}
 
 	/**
-	 * What one event, or one reading of everything, does to the lists, with all that
-	 * cancels out left out.
+	 * The net effect of one event, or of one complete read, on the instance lists.
+	 * Changes that cancel each other out are omitted.
 	 */
 	static final class Changes {
 
@@ -196,6 +245,10 @@ final class RegisteredNodes {
 
 		private final Set<NodeId> deregistered = new HashSet<>();
 
+		/**
+		 * Records that an instance is no longer listed, or cancels its addition if that
+		 * is part of these changes.
+		 */
 		private void unlisted(InstanceVersion instance) {
 			if (this.came.remove(NodeId.of(instance)) == null) {
 				this.gone.put(NodeId.of(instance), instance);
@@ -206,7 +259,10 @@ final class RegisteredNodes {
 			this.came.put(NodeId.of(instance), instance);
 		}
 
-		/** The znode of the instance was deleted with a {@link DeregistrationMarker}. */
+		/**
+		 * Records that the instance was removed deliberately, for example with a
+		 * {@link DeregistrationMarker}.
+		 */
 		void deregistered(InstanceVersion instance) {
 			this.deregistered.add(NodeId.of(instance));
 		}
@@ -215,17 +271,24 @@ final class RegisteredNodes {
 			return this.deregistered.contains(NodeId.of(instance));
 		}
 
-		/** Those that were listed before, and are not listed now. */
+		/**
+		 * Returns the instances that were listed before and are no longer listed.
+		 */
 		List<InstanceVersion> gone() {
 			return this.gone.values().stream().filter((each) -> !hasCome(each)).toList();
 		}
 
-		/** Those that are listed now, and were not listed before. */
+		/**
+		 * Returns the instances that are listed now and were not listed before.
+		 */
 		List<InstanceVersion> came() {
 			return this.came.values().stream().filter((each) -> !hasGone(each)).toList();
 		}
 
-		/** Those that were listed before, and whose node says something else now. */
+		/**
+		 * Returns the new versions of the instances that remain listed and whose znode
+		 * has changed.
+		 */
 		List<InstanceVersion> changed() {
 			return this.came.values().stream().filter(this::hasGone).toList();
 		}

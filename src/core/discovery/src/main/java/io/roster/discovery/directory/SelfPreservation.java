@@ -17,40 +17,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps instances in the lists when many are lost at once: it is more likely that the
- * ensemble forgot them, that somebody deleted them by hand or that a network between them
- * and the ensemble failed than that all of them died.
+ * Keeps instances listed as <em>suspects</em> when many of them disappear at once. A
+ * simultaneous crash of all of them is less likely than a data loss in the ensemble, a
+ * manual deletion, or a network failure between the instances and the ensemble.
  * <p>
- * The rule. A loss is a routable instance whose znode is gone without a
- * {@link DeregistrationMarker}, and whose endpoint no other instance of its service has.
- * Usually, the losses of the last {@link #WINDOW} count. In the {@link #AFTERMATH} of an
- * outage, all losses since the return of the ensemble count. If a service has lost more
- * routable instances than are left (more than half of them, or the only one), all of
- * these losses become suspects. Suspects are listed and routable. A suspect goes when the
- * grace period since its loss has passed, and at once when its endpoint or its
- * registration is listed under another name, or somebody else has its name.
+ * A <em>loss</em> is a routable instance whose znode disappeared without a
+ * {@link DeregistrationMarker}, and whose endpoint is not used by another instance of its
+ * service. Normally, the losses within the last {@link #WINDOW} are counted. During the
+ * {@link #AFTERMATH} after an outage, all losses since the ensemble recovered are
+ * counted. If a service has lost more routable instances than remain (more than half of
+ * them, or the only one), all of these losses become suspects.
  * <p>
- * So a service never becomes empty by losses alone, whatever the order of the events,
- * before the grace period has passed. One of two that is killed is gone at once; the last
- * one is suspected, which harms nobody: a suspect that refuses is passed over, and
- * without it the list would be empty.
+ * Suspects are listed and routable. A suspect is removed when the grace period since its
+ * loss has elapsed. It is removed immediately if its endpoint or registration is listed
+ * under another name, or if another instance takes its name.
  * <p>
- * The lists that a directory has restored from its file may be old: of those, only what
- * would leave nothing of a service is suspected at the first reading. Used under the
- * directory's lock.
+ * As a result, losses alone never empty a service before the grace period has elapsed,
+ * regardless of the order of events. If one of two instances is killed, it is removed
+ * immediately. The last instance becomes a suspect, which is harmless: a suspect that
+ * refuses connections is skipped, and the list would otherwise be empty.
+ * <p>
+ * Lists restored from the snapshot file may be outdated. On the first read from
+ * ZooKeeper, missing instances therefore only become suspects if their service would
+ * otherwise have no routable instance. Guarded by the directory's lock.
  */
 final class SelfPreservation {
 
 	private static final Logger log = LoggerFactory.getLogger(SelfPreservation.class);
 
 	/**
-	 * A deletion by hand takes moments. Sessions that lost their network together run out
-	 * within the third of the session timeout that is between two of the client's pings,
-	 * rounded up to the server's tick (ZooKeeper's {@code ExpiryQueue}).
+	 * The period within which losses count as simultaneous. A manual deletion takes only
+	 * moments. Sessions that lose their network together expire within one client ping
+	 * interval of each other, which is a third of the session timeout, rounded up to the
+	 * server's tick (ZooKeeper's {@code ExpiryQueue}).
 	 */
 	static final Duration WINDOW = Duration.ofSeconds(5);
 
-	/** A new leader gives every session a full timeout before it lets it go. */
+	/**
+	 * The period after an outage during which all losses are counted together. A new
+	 * leader grants every session a full timeout before expiring it.
+	 */
 	static final Duration AFTERMATH = Duration.ofMinutes(1);
 
 	private final long grace;
@@ -65,13 +71,18 @@ final class SelfPreservation {
 		this.grace = grace.toNanos();
 	}
 
-	/** The ensemble is back after an outage. */
+	/**
+	 * Records that the ensemble has recovered from an outage.
+	 */
 	void ensembleReturned(long now) {
 		this.everReturned = true;
 		this.returnedAt = now;
 	}
 
-	/** How long ago a loss may be to count. The begin of this time never moves back. */
+	/**
+	 * Returns the maximum age, in nanoseconds, of the losses that are counted. The window
+	 * is extended after an outage, but its start never moves backwards.
+	 */
 	private long window(long now) {
 		long sinceReturn = now - this.returnedAt;
 		boolean aftermath = this.everReturned && sinceReturn <= AFTERMATH.toNanos();
@@ -79,13 +90,14 @@ final class SelfPreservation {
 	}
 
 	/**
-	 * Judges the losses of a change.
-	 * @param changes what happened
-	 * @param registeredNodes the nodes that stand now
-	 * @param now the time
-	 * @param firstReading whether this is the first reading, so that what is gone was
-	 * only restored from the file
-	 * @return who is a suspect from now on, and who is none any more
+	 * Records the losses in the given changes, and determines which instances become or
+	 * cease to be suspects.
+	 * @param changes the changes to the instance lists
+	 * @param registeredNodes the znodes that exist after the changes
+	 * @param now the current time, in nanoseconds
+	 * @param firstReading whether this is the first read from ZooKeeper, in which case
+	 * the missing instances were only known from the snapshot file
+	 * @return the new and the cleared suspects
 	 */
 	Verdict judge(RegisteredNodes.Changes changes, RegisteredNodes registeredNodes, long now, boolean firstReading) {
 		Map<String, ServiceLosses> losing = new LinkedHashMap<>();
@@ -104,7 +116,11 @@ final class SelfPreservation {
 		return new Verdict(suspects, cleared);
 	}
 
-	/** A suspect whose own node is back is listed as it stands. */
+	/**
+	 * Discards the losses that added or updated instances replace, and returns the
+	 * suspects to remove from the lists. A suspect whose own znode has reappeared is not
+	 * returned, because it is updated in place.
+	 */
 	private List<InstanceVersion> clear(RegisteredNodes.Changes changes) {
 		List<InstanceVersion> cleared = new ArrayList<>();
 		Stream.concat(changes.came().stream(), changes.changed().stream()).forEach((arrived) -> {
@@ -117,6 +133,12 @@ final class SelfPreservation {
 		return cleared;
 	}
 
+	/**
+	 * Turns the recent losses of a service into suspects if they outnumber its remaining
+	 * routable instances. On the first read, does so only if no routable instance
+	 * remains, and otherwise discards the losses.
+	 * @return the new suspects
+	 */
 	private List<InstanceVersion> judge(String service, ServiceLosses losses, int left, long now,
 			boolean firstReading) {
 		long window = window(now);
@@ -136,8 +158,8 @@ final class SelfPreservation {
 	}
 
 	/**
-	 * Lets go of what is no longer suspected.
-	 * @return the suspects whose grace period has passed
+	 * Discards expired suspects, and losses that are too old to be counted.
+	 * @return the suspects whose grace period has elapsed
 	 */
 	List<InstanceVersion> expire(long now) {
 		long window = window(now);
@@ -148,17 +170,18 @@ final class SelfPreservation {
 	}
 
 	/**
-	 * What follows from the losses of a change.
+	 * The effect of a set of changes on the suspects.
 	 *
-	 * @param suspects who is a suspect from now on. Some may have left the lists before
-	 * @param cleared the suspects that leave the lists, because they are back under
-	 * another name, or because somebody else has their name
+	 * @param suspects the instances that become suspects, some of which may already have
+	 * been removed from the lists
+	 * @param cleared the suspects to remove from the lists, because they have registered
+	 * under another name or another instance has taken their name
 	 */
 	record Verdict(Set<InstanceVersion> suspects, List<InstanceVersion> cleared) {
 	}
 
 	/**
-	 * An instance that took requests and is gone without a {@link DeregistrationMarker}.
+	 * A routable instance that disappeared without a {@link DeregistrationMarker}.
 	 * Compared by identity.
 	 */
 	private static final class Loss {
@@ -179,18 +202,24 @@ final class SelfPreservation {
 	}
 
 	/**
-	 * The losses of one service that still matter. One more costs the same however many
-	 * there are.
+	 * The recent losses and the suspects of one service. Adding a loss takes constant
+	 * time.
 	 */
 	private static final class ServiceLosses {
 
-		/** Those that are no suspects, the oldest first. */
+		/**
+		 * The losses that are not suspects, oldest first.
+		 */
 		private final Set<Loss> unsuspected = new LinkedHashSet<>();
 
-		/** The oldest first. */
+		/**
+		 * The losses that are suspects, oldest first.
+		 */
 		private final Set<Loss> suspects = new LinkedHashSet<>();
 
-		/** By name, by endpoint and by registration. */
+		/**
+		 * All losses, indexed by instance name, endpoint and registration id.
+		 */
 		private final Map<Object, List<Loss>> byTrait = new HashMap<>();
 
 		void add(Loss loss) {
@@ -199,7 +228,10 @@ final class SelfPreservation {
 				.forEach((trait) -> this.byTrait.computeIfAbsent(trait, (key) -> new ArrayList<>(1)).add(loss));
 		}
 
-		/** What an instance may have in common with one that is gone. */
+		/**
+		 * Returns the keys by which an instance is matched with a loss: its name and, if
+		 * present, its endpoint and registration id.
+		 */
 		private static List<Object> traits(InstanceVersion instance) {
 			List<Object> traits = new ArrayList<>(List.of(instance.key()));
 			Optional.ofNullable(instance.endpoint()).ifPresent(traits::add);
@@ -208,25 +240,29 @@ final class SelfPreservation {
 		}
 
 		/**
-		 * Forgets those that are back under a new name, with the same endpoint or by the
-		 * same registration. One whose very name somebody else has now is forgotten too,
-		 * so that no list shows a name twice.
-		 * @param arrived an instance that is there
-		 * @return those of them that were suspects
+		 * Removes the losses that have the same endpoint or registration id as the given
+		 * instance, and have therefore returned under a new name. Also removes a loss
+		 * with the same name, so that no list contains a name twice.
+		 * @param arrived an added or updated instance
+		 * @return the removed losses that were suspects
 		 */
 		List<InstanceVersion> clear(InstanceVersion arrived) {
 			return remove(traits(arrived).stream().flatMap((trait) -> with(trait).stream()).distinct().toList());
 		}
 
 		/**
-		 * All applications may have the same id, which then tells none from the others.
+		 * Returns the losses with the given key. A registration id that several losses
+		 * share matches none of them, because all applications may be using the same id.
 		 */
 		private List<Loss> with(Object trait) {
 			List<Loss> losses = this.byTrait.getOrDefault(trait, List.of());
 			return (trait instanceof RegistrationId && losses.size() > 1) ? List.of() : losses;
 		}
 
-		/** Returns those that were suspects. */
+		/**
+		 * Removes the given losses, and returns the instances among them that were
+		 * suspects.
+		 */
 		private List<InstanceVersion> remove(List<Loss> losses) {
 			List<InstanceVersion> removed = new ArrayList<>();
 			for (Loss loss : losses) {
@@ -242,7 +278,9 @@ final class SelfPreservation {
 			return removed;
 		}
 
-		/** Counts the losses that are not older than a time. */
+		/**
+		 * Counts the losses, including suspects, that do not exceed the given age.
+		 */
 		int within(long nanos, long now) {
 			return this.unsuspected.size() + this.suspects.size() - older(this.unsuspected, nanos, now).size()
 					- older(this.suspects, nanos, now).size();
@@ -252,7 +290,10 @@ final class SelfPreservation {
 			return losses.stream().takeWhile((each) -> each.age(now) > nanos).toList();
 		}
 
-		/** Makes suspects of those that are not older than a time. */
+		/**
+		 * Turns the losses that do not exceed the given age into suspects, and returns
+		 * the new suspects.
+		 */
 		List<InstanceVersion> suspect(long nanos, long now) {
 			List<Loss> suspected = this.unsuspected.stream().filter((each) -> each.age(now) <= nanos).toList();
 			suspected.forEach(this.unsuspected::remove);
@@ -260,12 +301,18 @@ final class SelfPreservation {
 			return suspected.stream().map((each) -> each.instance).toList();
 		}
 
-		/** The suspects stay, until their time is over. */
+		/**
+		 * Discards the losses that are not suspects. Suspects are retained until their
+		 * grace period has elapsed.
+		 */
 		void forgetUnsuspected() {
 			remove(List.copyOf(this.unsuspected));
 		}
 
-		/** Forgets what is too old to matter. Returns those that were suspects. */
+		/**
+		 * Discards the suspects whose grace period has elapsed, and the other losses that
+		 * are older than the window. Returns the discarded suspects.
+		 */
 		List<InstanceVersion> expire(long window, long grace, long now) {
 			remove(older(this.unsuspected, window, now));
 			return remove(this.suspects.stream().takeWhile((each) -> each.age(now) >= grace).toList());

@@ -17,7 +17,7 @@ import java.util.List;
 public record ServiceCatalog(String revision, boolean loaded, boolean stale, Duration age, List<Entry> services) {
 
 	/**
-	 * The number of instances of a service that has not been read.
+	 * The placeholder for the instance count of a service that has not been read.
 	 */
 	public static final int NOT_LOADED = -1;
 

@@ -3,8 +3,8 @@ package io.roster.discovery.directory;
 import io.roster.discovery.Instance;
 
 /**
- * A change of one service, for a {@link ServiceListener}. The events of a service come in
- * the order of ZooKeeper's transactions.
+ * A change to a service, delivered to a {@link ServiceListener}. The events of a service
+ * are delivered in the order of ZooKeeper's transactions.
  */
 public sealed interface ServiceEvent {
 
@@ -21,9 +21,10 @@ public sealed interface ServiceEvent {
 	String revision();
 
 	/**
-	 * The whole list. This is the first event of each subscription.
+	 * Event that contains the complete instance list of a service. This is the first
+	 * event of each subscription.
 	 *
-	 * @param list the list
+	 * @param list the instance list
 	 */
 	record Snapshot(ServiceList list) implements ServiceEvent {
 
@@ -40,10 +41,10 @@ public sealed interface ServiceEvent {
 	}
 
 	/**
-	 * A new instance.
+	 * Event for an instance that has been added to the list.
 	 *
 	 * @param revision the new revision
-	 * @param instance the instance
+	 * @param instance the new instance
 	 */
 	record Added(String revision, Instance instance) implements ServiceEvent {
 
@@ -55,7 +56,7 @@ public sealed interface ServiceEvent {
 	}
 
 	/**
-	 * An instance has new data, for example another status.
+	 * Event for an instance whose data has changed, for example its status.
 	 *
 	 * @param revision the new revision
 	 * @param before the instance before the change
@@ -71,10 +72,10 @@ public sealed interface ServiceEvent {
 	}
 
 	/**
-	 * An instance has left the list.
+	 * Event for an instance that has been removed from the list.
 	 *
 	 * @param revision the new revision
-	 * @param instance the instance as it was last known
+	 * @param instance the last known state of the instance
 	 */
 	record Removed(String revision, Instance instance) implements ServiceEvent {
 

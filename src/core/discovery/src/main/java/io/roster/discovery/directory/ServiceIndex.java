@@ -11,16 +11,16 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The lists of all services at one moment; immutable. It knows neither where instances
- * are read from nor who follows them.
+ * An immutable snapshot of the instance lists of all services, independent of their
+ * source and of any listeners.
  * <p>
- * What the directory has is <em>loaded</em>, from the ensemble or from the snapshot file:
- * the instances of a service, or of a service that nobody has asked for, its name alone.
+ * Data is <em>loaded</em> once it has been read from the ensemble or from the snapshot
+ * file. For a service that has not been requested, only the name is loaded.
  *
- * @param loaded whether there are lists at all
- * @param namesLoaded whether the names of all services are loaded, so that a service that
- * is not here has no instances. Until the ensemble has been read, a directory that reads
- * on demand has only the services of the snapshot file
+ * @param loaded whether any data has been loaded
+ * @param namesLoaded whether the names of all services are loaded, so that an absent
+ * service is known to have no instances. Until the ensemble has been read, a directory
+ * that reads on demand only contains the services from the snapshot file
  * @param services the services that have instances, by name
  * @param revision the sum of the hashes of all instances, see {@link Revision}
  */
@@ -36,25 +36,42 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		return new ServiceIndex(true, namesLoaded, this.services, this.revision);
 	}
 
-	/** Whether the instances of a service are loaded, and not only its name. */
+	/**
+	 * Returns whether the instances of a service are loaded, rather than only its name.
+	 * An absent service counts as loaded once all names are loaded.
+	 */
 	boolean isLoaded(String name) {
 		Service service = this.services.get(name);
 		return this.loaded && ((service != null) ? service.loaded : this.namesLoaded);
 	}
 
-	/** Whether readers can see a difference. */
+	/**
+	 * Returns whether readers may observe a difference between the two indexes. The
+	 * service maps are compared by identity.
+	 */
 	boolean differsFrom(ServiceIndex other) {
 		return this.loaded != other.loaded || this.namesLoaded != other.namesLoaded || this.services != other.services;
 	}
 
+	/**
+	 * Returns the service with the given name, or an empty service if it is absent.
+	 */
 	Service service(String name) {
 		return this.services.getOrDefault(name, NO_INSTANCES);
 	}
 
+	/**
+	 * Returns the revision of the whole index, or {@link Revision#UNLOADED} if the index
+	 * is not loaded.
+	 */
 	String revisionText() {
 		return this.loaded ? Revision.text(this.revision) : Revision.UNLOADED;
 	}
 
+	/**
+	 * Returns the revision of a service, or {@link Revision#UNLOADED} if its instances
+	 * are not loaded.
+	 */
 	String revisionText(String name) {
 		return isLoaded(name) ? Revision.text(service(name).revision) : Revision.UNLOADED;
 	}
@@ -67,15 +84,24 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		return replaced(instance.service(), service(instance.service()).without(instance));
 	}
 
-	/** With a service of which only the name is loaded. */
+	/**
+	 * Returns a copy with an entry for a service of which only the name is loaded.
+	 */
 	ServiceIndex withName(String name) {
 		return replaced(name, Service.named(name));
 	}
 
+	/**
+	 * Returns a copy without the given service.
+	 */
 	ServiceIndex withoutName(String name) {
 		return replaced(name, NO_INSTANCES);
 	}
 
+	/**
+	 * Returns a copy in which a service is replaced and the revision is adjusted. A
+	 * loaded service without instances is removed.
+	 */
 	private ServiceIndex replaced(String name, Service service) {
 		long total = this.revision - service(name).revision + service.revision;
 		boolean gone = service.loaded && service.size() == 0;
@@ -84,8 +110,9 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 	}
 
 	/**
-	 * The instances of one service; immutable. A change shares all but a path of the tree
-	 * with the state before; the list that readers want is made when the first one asks.
+	 * The instances of one service. Immutable. The instances are stored in a persistent
+	 * tree, so a change only copies one path of the tree. The list for readers is built
+	 * lazily.
 	 */
 	static final class Service {
 
@@ -103,13 +130,17 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 			this.loaded = loaded;
 		}
 
-		/** A service of which only the name is loaded. */
+		/**
+		 * Creates a service of which only the name is loaded.
+		 */
 		private static Service named(String name) {
 			long revision = InstanceVersion.revision(new Node(name, Node.UNKNOWN, null, null));
 			return new Service(TreePMap.<String, InstanceVersion>empty(), revision, false);
 		}
 
-		/** Whether its instances are loaded. */
+		/**
+		 * Returns whether the instances of the service are loaded.
+		 */
 		boolean loaded() {
 			return this.loaded;
 		}
@@ -122,7 +153,11 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 			return this.byKey;
 		}
 
-		/** Two readers may both make the list: the two are equal. */
+		/**
+		 * Returns the instances in key order, building and caching the list on first use.
+		 * Concurrent readers may each build the list, which is harmless because the
+		 * results are equal.
+		 */
 		List<Instance> instances() {
 			List<Instance> made = this.instances;
 			if (made == null) {

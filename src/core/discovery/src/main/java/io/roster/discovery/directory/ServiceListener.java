@@ -1,17 +1,17 @@
 package io.roster.discovery.directory;
 
 /**
- * Gets the changes of services from a {@link Directory}. The calls come one after
- * another, on ZooKeeper's event thread or on the thread that subscribes. So a listener
- * must not block, and must not do I/O. If a listener throws an exception, the directory
- * logs it, and other listeners still get the event.
+ * Listener for changes to the services in a {@link Directory}. Called sequentially, on
+ * ZooKeeper's event thread or on the subscribing thread, so implementations must not
+ * block or perform I/O. If a listener throws an exception, the directory logs it and
+ * still notifies the other listeners.
  */
 @FunctionalInterface
 public interface ServiceListener {
 
 	/**
-	 * Gets the next event.
-	 * @param event the event
+	 * Handles a change to a service.
+	 * @param event the event that describes the change
 	 */
 	void onEvent(ServiceEvent event);
 

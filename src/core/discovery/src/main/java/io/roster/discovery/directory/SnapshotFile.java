@@ -26,11 +26,12 @@ import io.roster.discovery.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last good lists on disk. A file is written beside the old one and then takes its
- * place, so that whoever reads finds a whole one. Every method does I/O.
+ * The file that stores the last known instance lists of a directory. New content is
+ * written to a temporary file that then atomically replaces the old file, so readers
+ * never see partial content. Reading and writing perform blocking I/O.
  *
- * @param path the file
- * @param instanceParser has the roots of the directory
+ * @param path the location of the file
+ * @param instanceParser the parser that defines the roots of the directory
  */
 record SnapshotFile(Path path, InstanceParser instanceParser) {
 
@@ -44,11 +45,12 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 	}
 
 	/**
-	 * Reads the file. Instances where the directory does not look are left out, because
-	 * it would never remove them: those of Curator's layout, if that is not read any
-	 * more.
-	 * @return what it says, {@code null} if there is none
-	 * @throws IOException if it cannot be read, or is not such a file of the same root
+	 * Reads the file. Skips instances outside of the directory's roots, because the
+	 * directory would never remove them. This applies to instances in Curator's layout if
+	 * that layout is no longer read.
+	 * @return the content, or {@code null} if the file does not exist
+	 * @throws IOException if the file cannot be read, is not a valid snapshot, or belongs
+	 * to another root
 	 */
 	@Nullable Content read() throws IOException {
 		Stored stored;
@@ -78,10 +80,11 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 	}
 
 	/**
-	 * Replaces the file.
-	 * @param index the lists
-	 * @param asOf when the ensemble was last heard
-	 * @throws IOException if it cannot be written; the old one is then as it was
+	 * Atomically replaces the file, creating its parent directories if necessary.
+	 * @param index the instance lists to store
+	 * @param asOf the time of the last contact with the ensemble
+	 * @throws IOException if the file cannot be written, in which case the old file is
+	 * unchanged
 	 */
 	void write(ServiceIndex index, Instant asOf) throws IOException {
 		List<StoredInstance> instances = index.services()
@@ -111,14 +114,18 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 	}
 
 	/**
-	 * What a file says.
+	 * The content of a snapshot file.
 	 *
-	 * @param instances the instances
-	 * @param asOf when this was true, by the wall clock of its writer
+	 * @param instances the stored instances
+	 * @param asOf the time at which the content was up to date, according to the writer's
+	 * wall clock
 	 */
 	record Content(List<InstanceVersion> instances, Instant asOf) {
 
-		/** A clock that was set back makes no list younger than now. */
+		/**
+		 * Returns the age of the content, or zero if the age would be negative because
+		 * the clock was set back.
+		 */
 		Duration age(Instant now) {
 			Duration age = Duration.between(this.asOf, now);
 			return age.isNegative() ? Duration.ZERO : age;
@@ -126,11 +133,17 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 
 	}
 
+	/**
+	 * The JSON representation of the file.
+	 */
 	private record Stored(@Nullable String format, @Nullable String root, long asOf,
 			@Nullable List<StoredInstance> instances) {
 	}
 
-	/** An instance in the file. Anything may be missing in what is read. */
+	/**
+	 * The JSON representation of an instance. Any field may be missing when the file is
+	 * read.
+	 */
 	private record StoredInstance(@Nullable String id, @Nullable String service, @Nullable Integer sequence,
 			@Nullable String path, @Nullable String address, @Nullable Integer port, boolean secure,
 			@Nullable InstanceStatus status, @Nullable Map<String, String> metadata, @Nullable Long registeredAt,
@@ -153,8 +166,8 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 		}
 
 		/**
-		 * The instance that was stored.
-		 * @throws RuntimeException if no instance can be so
+		 * Converts the stored fields back to an instance.
+		 * @throws RuntimeException if a required field is missing or a value is invalid
 		 */
 		InstanceVersion read() {
 			InstanceData data = new InstanceData(this.address, this.port, this.secure, required(this.status),

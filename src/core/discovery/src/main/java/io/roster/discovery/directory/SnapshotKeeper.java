@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the lists to their file when they have changed, once in a few seconds at most,
- * on a thread of its own: a disk that hangs or is full harms nothing and is logged once.
+ * Writes changed instance lists to the snapshot file, at most once every few seconds.
+ * Writes run on a dedicated thread, so a hanging or full disk does not affect the
+ * directory. Consecutive failures are only logged once.
  */
 final class SnapshotKeeper implements AutoCloseable {
 
@@ -36,10 +37,16 @@ final class SnapshotKeeper implements AutoCloseable {
 
 	private final AtomicBoolean failing = new AtomicBoolean();
 
-	/** Seen by the directory's thread and then by the closing one. */
+	/**
+	 * The latest index. Set by the directory's thread, and finally by the thread that
+	 * closes the directory.
+	 */
 	private volatile @Nullable ServiceIndex seen;
 
-	/** The revision of the lists that the file has. */
+	/**
+	 * The revision of the index that was last written, or {@code null} before the first
+	 * write.
+	 */
 	private volatile @Nullable Long written;
 
 	/** The earliest time of the next write, on the ticker. */
@@ -55,8 +62,9 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Reads the file, once, before anything is written.
-	 * @return what it says; {@code null} if that is nothing
+	 * Reads the file. Called once, before the first write.
+	 * @return the content, or {@code null} if the file is missing or unusable; the latter
+	 * is logged
 	 */
 	SnapshotFile.@Nullable Content read() {
 		try {
@@ -69,9 +77,10 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Takes note of the lists, and has them written if it is time.
-	 * @param index the lists
-	 * @param age how long ago the ensemble was last heard
+	 * Records the latest index, and starts a background write if the index has changed
+	 * and the write interval has elapsed.
+	 * @param index the current instance lists
+	 * @param age the time since the last contact with the ensemble
 	 */
 	void keep(ServiceIndex index, Duration age) {
 		this.seen = index;
@@ -82,11 +91,19 @@ final class SnapshotKeeper implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns whether the revision of the index differs from the revision that was last
+	 * written.
+	 */
 	private boolean isNews(ServiceIndex index) {
 		Long known = this.written;
 		return known == null || known != index.revision();
 	}
 
+	/**
+	 * Writes the latest index if it has changed. Logs the first failure and the
+	 * subsequent recovery instead of throwing.
+	 */
 	private void write() {
 		ServiceIndex index = this.seen;
 		try {
@@ -111,7 +128,7 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Writes what is not written yet, and waits for that for two seconds.
+	 * Writes any unsaved changes and stops the thread, waiting for up to two seconds.
 	 */
 	@Override
 	public void close() {

@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
 import io.roster.coordination.Subscription;
 
 /**
- * The age of the lists, and the listeners for their staleness. Thread-safe.
+ * Tracks the age of a directory's instance lists, and notifies listeners when the lists
+ * become stale or up to date. Thread-safe.
  */
 final class Staleness {
 
@@ -21,7 +22,9 @@ final class Staleness {
 
 	private final boolean restored;
 
-	/** When the restored lists were true, on the ticker. */
+	/**
+	 * The ticker time at which the lists restored from the snapshot file were up to date.
+	 */
 	private final long asOf;
 
 	private final List<ListenerQueue<Boolean>> listeners = new CopyOnWriteArrayList<>();
@@ -29,11 +32,13 @@ final class Staleness {
 	private boolean told;
 
 	/**
-	 * Begins without listeners.
-	 * @param roots the mirrors, that of the sequential layout first
-	 * @param fromEnsemble whether the lists come from the ensemble, and not from the file
-	 * @param ticker nanoseconds of a monotonic clock
-	 * @param restored how old the lists from the file are, negative if there are none
+	 * Creates a tracker for the given roots.
+	 * @param roots the mirrored roots, starting with the root of the sequential layout
+	 * @param fromEnsemble supplies whether the lists have been read from the ensemble, as
+	 * opposed to the snapshot file
+	 * @param ticker the monotonic clock, in nanoseconds
+	 * @param restored the age of the lists restored from the file, or a negative duration
+	 * if there are none
 	 */
 	Staleness(List<MirroredRoot> roots, BooleanSupplier fromEnsemble, LongSupplier ticker, Duration restored) {
 		this.roots = roots;
@@ -44,6 +49,10 @@ final class Staleness {
 		this.told = stale();
 	}
 
+	/**
+	 * Returns whether the lists still come from the snapshot file, or any relevant mirror
+	 * is stale.
+	 */
 	boolean stale() {
 		if (this.restored && !this.fromEnsemble.getAsBoolean()) {
 			return true;
@@ -56,6 +65,10 @@ final class Staleness {
 		return false;
 	}
 
+	/**
+	 * Returns the age of the restored lists while they are in use, and otherwise the
+	 * greatest age of the relevant mirrors.
+	 */
 	Duration age() {
 		if (this.restored && !this.fromEnsemble.getAsBoolean()) {
 			return Duration.ofNanos(Math.max(0, this.ticker.getAsLong() - this.asOf));
@@ -70,11 +83,19 @@ final class Staleness {
 		return oldest;
 	}
 
-	/** A layout that was always refused does not make the other one old. */
+	/**
+	 * Returns whether a root is relevant for the staleness and the age. The root of
+	 * Curator's layout is ignored if access to it has always been denied, so that it does
+	 * not make the sequential layout appear stale.
+	 */
 	private boolean counts(MirroredRoot root) {
 		return root.isLoaded() || root == this.roots.get(0) || root.mirror().refusal() == null;
 	}
 
+	/**
+	 * Adds a listener and notifies it of the current state. Closing the returned
+	 * subscription removes the listener.
+	 */
 	Subscription add(StalenessListener listener) {
 		ListenerQueue<Boolean> listenerQueue = new ListenerQueue<>(listener::onStaleness);
 		synchronized (this) {

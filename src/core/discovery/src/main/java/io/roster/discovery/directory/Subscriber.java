@@ -5,16 +5,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One listener, of one service or of all, and the events on their way to it.
+ * The event queue of a listener that has subscribed to one service or to all services.
  */
 final class Subscriber extends ListenerQueue<ServiceEvent> {
 
 	private final @Nullable String service;
 
 	/**
-	 * Follows one service or all.
-	 * @param service the service, {@code null} for all
-	 * @param listener whom to tell
+	 * Creates a subscriber.
+	 * @param service the name of the service, or {@code null} for all services
+	 * @param listener the listener to notify
 	 */
 	Subscriber(@Nullable String service, ServiceListener listener) {
 		super(listener::onEvent);
@@ -22,9 +22,10 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	}
 
 	/**
-	 * Begins with the lists as they are, if there are some.
-	 * @param index the lists
-	 * @param snapshot makes the event that has the whole list of a service
+	 * Queues the initial snapshot event for each subscribed service. A subscription to a
+	 * single service receives no event until that service is loaded.
+	 * @param index the current instance lists
+	 * @param snapshot the function that creates the snapshot event of a service
 	 */
 	void begin(ServiceIndex index, Function<String, ServiceEvent> snapshot) {
 		if (this.service == null) {
@@ -36,10 +37,12 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	}
 
 	/**
-	 * Takes a change.
-	 * @param before the lists before
-	 * @param update the lists now, and what has changed
-	 * @param snapshot makes the event that has the whole list of a service
+	 * Queues the events of an update that concern this subscriber. For a service that has
+	 * just been loaded, or whose name has appeared or disappeared, queues a snapshot
+	 * instead of individual events.
+	 * @param before the index before the update
+	 * @param update the new index and its events
+	 * @param snapshot the function that creates the snapshot event of a service
 	 */
 	void putChanges(ServiceIndex before, IndexBuilder.Update update, Function<String, ServiceEvent> snapshot) {
 		boolean first = (this.service != null) ? !before.isLoaded(this.service) : !before.loaded();

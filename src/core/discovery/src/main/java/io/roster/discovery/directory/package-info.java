@@ -1,9 +1,9 @@
 /**
- * The lists of the instances of all services.
- * {@link io.roster.discovery.directory.Directory} is the way in.
+ * The in-memory instance lists of all services. The entry point is
+ * {@link io.roster.discovery.directory.Directory}.
  * <p>
- * A change is made under one lock. A listener runs outside of it, on the thread that
- * brought the event, one event at a time.
+ * Changes are applied under a single lock. Listeners are called outside of that lock, one
+ * event at a time, on the thread that reported the event.
  */
 @NullMarked
 package io.roster.discovery.directory;

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lane in the header {@code baggage}, which OpenTelemetry passes from hop to hop.
+ * Reads and writes the lane of a request in the {@code baggage} header, which
+ * OpenTelemetry propagates from hop to hop.
  *
  * @see <a href="https://www.w3.org/TR/baggage/">W3C Baggage</a>
  */
@@ -21,7 +22,10 @@ public final class Baggage {
 	/** The name of the header. */
 	public static final String HEADER = "baggage";
 
-	/** A member has a key, a value and properties. */
+	/**
+	 * Matches the {@code lane} member of the header, and captures its value without any
+	 * properties.
+	 */
 	private static final Pattern LANE = Pattern.compile("lane\\s*=([^;]*).*",
 			Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
@@ -44,11 +48,12 @@ public final class Baggage {
 	}
 
 	/**
-	 * Gives a request one lane, or none. Its other members stay.
+	 * Returns the header with its lane replaced or removed. All other members are
+	 * preserved.
 	 * @param lines all lines of the header
-	 * @param lane the lane, {@code null} for none
-	 * @return one line, because some readers take only the first; none for an empty
-	 * header
+	 * @param lane the new lane, or {@code null} to remove the lane
+	 * @return a single line, because some readers only consider the first line, or an
+	 * empty list if no members remain
 	 */
 	public static List<String> withLane(Collection<String> lines, @Nullable String lane) {
 		String line = Stream
@@ -59,15 +64,19 @@ public final class Baggage {
 	}
 
 	/**
-	 * Gives a call the lane of its caller, unless the call names a lane itself.
+	 * Returns the header with the caller's lane added, unless the header already
+	 * specifies a valid lane.
 	 * @param lines all lines of the header
 	 * @param lane the lane of the caller
-	 * @return the line to send
+	 * @return the header to send, as a single line
 	 */
 	public static String withDefaultLane(Collection<String> lines, String lane) {
 		return withLane(lines, Objects.requireNonNullElse(lane(lines), lane)).get(0);
 	}
 
+	/**
+	 * Splits the header lines at commas into trimmed, non-empty members.
+	 */
 	private static Stream<String> members(Collection<String> lines) {
 		return lines.stream()
 			.flatMap((line) -> Arrays.stream(line.split(",", -1)))

@@ -6,12 +6,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of lanes. An instance in a lane registers as {@code service@lane}. So a
- * caller that knows nothing of lanes never finds it.
+ * Utility methods for lane names. An instance in a lane registers as
+ * {@code service@lane}, so callers that are unaware of lanes never discover it.
  */
 public final class Lanes {
 
-	/** No lane has this name: meters and logs name the reserve of a service by it. */
+	/**
+	 * The name that identifies the reserve of a service in metrics and logs. Not allowed
+	 * as a lane name.
+	 */
 	public static final String RESERVE = "reserve";
 
 	private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?", Pattern.CASE_INSENSITIVE);
@@ -20,9 +23,10 @@ public final class Lanes {
 	}
 
 	/**
-	 * Reads the name of a lane. Case, and spaces around it, do not matter.
-	 * @param text any text
-	 * @return the name in lower case, or {@code null} if the text is none
+	 * Parses a lane name, ignoring case and surrounding whitespace.
+	 * @param text the text to parse
+	 * @return the name in lower case, or {@code null} if the text is not a valid lane
+	 * name
 	 */
 	public static @Nullable String parse(String text) {
 		String name = text.strip();
@@ -30,10 +34,11 @@ public final class Lanes {
 	}
 
 	/**
-	 * Reads the name of a lane, as {@link #parse} does.
-	 * @param text any text
+	 * Parses a lane name like {@link #parse}, but rejects invalid and reserved names.
+	 * @param text the text to parse
 	 * @return the name in lower case
-	 * @throws IllegalArgumentException if the text is none
+	 * @throws IllegalArgumentException if the text is not a valid lane name, or is
+	 * {@link #RESERVE}
 	 */
 	public static String require(String text) {
 		String name = parse(text);
@@ -48,19 +53,19 @@ public final class Lanes {
 	}
 
 	/**
-	 * The name under which an instance registers.
-	 * @param service its service
-	 * @param lane its lane, {@code null} for none
-	 * @return such as {@code bikes@anna}, or {@code bikes}
+	 * Returns the name under which an instance registers.
+	 * @param service the name of the service
+	 * @param lane the lane of the instance, or {@code null} for none
+	 * @return the registered name, such as {@code bikes@anna} or {@code bikes}
 	 */
 	public static String registeredName(String service, @Nullable String lane) {
 		return (lane != null) ? service + '@' + lane : service;
 	}
 
 	/**
-	 * The lane in a registered name.
-	 * @param registeredName such as {@code bikes@anna}
-	 * @return the lane, or {@code null} for none
+	 * Extracts the lane from a registered name.
+	 * @param registeredName a name such as {@code bikes@anna}
+	 * @return the lane, or {@code null} if the name contains no valid lane
 	 */
 	public static @Nullable String laneOf(String registeredName) {
 		int at = registeredName.lastIndexOf('@');
@@ -68,8 +73,8 @@ public final class Lanes {
 	}
 
 	/**
-	 * The service in a registered name.
-	 * @param registeredName such as {@code bikes@anna}
+	 * Extracts the service from a registered name.
+	 * @param registeredName a name such as {@code bikes@anna}
 	 * @return the name without its lane
 	 */
 	public static String serviceOf(String registeredName) {

@@ -17,17 +17,24 @@ import io.roster.coordination.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which part of the requests enters each lane at a gateway. Immutable.
+ * The percentage of requests that a gateway routes into each lane. Immutable.
  */
 public final class Shares {
 
-	/** The znode, with percentages by lane: <code>{"canary": 5}</code>. */
+	/**
+	 * The path of the znode that stores the percentages by lane, such as
+	 * <code>{"canary": 5}</code>.
+	 */
 	public static final String PATH = "/roster/lanes";
 
-	/** No request enters a lane. */
+	/**
+	 * The empty shares, which route no requests into any lane.
+	 */
 	public static final Shares NONE = new Shares(new TreeMap<>());
 
-	/** Shares are kept in hundredths of a percent. */
+	/**
+	 * The value that represents 100%. Shares are stored in hundredths of a percent.
+	 */
 	private static final int WHOLE = 10_000;
 
 	private static final int MOST_LANES = 100;
@@ -44,9 +51,9 @@ public final class Shares {
 	}
 
 	/**
-	 * Reads the znode.
-	 * @param data its data
-	 * @return {@link #NONE} if the data is empty or not valid
+	 * Parses the data of the znode.
+	 * @param data the JSON data
+	 * @return the shares, or {@link #NONE} if the data is empty or invalid
 	 */
 	public static Shares parse(byte @Nullable [] data) {
 		try {
@@ -57,23 +64,24 @@ public final class Shares {
 			return read;
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			// Somebody has written it by hand. Normal instances are the safe side.
+			// The znode was edited manually. Using the regular instances is the safe
+			// default.
 			return NONE;
 		}
 	}
 
 	/**
-	 * Reads the znode from its mirror.
-	 * @param snapshot of a mirror with data
-	 * @return {@link #NONE} if the znode is not there
+	 * Reads the shares from a mirror of the znode.
+	 * @param snapshot the snapshot of a mirror that includes data
+	 * @return the shares, or {@link #NONE} if the znode does not exist
 	 */
 	public static Shares in(Snapshot snapshot) {
 		return snapshot.node(PATH).map((node) -> parse(node.data())).orElse(NONE);
 	}
 
 	/**
-	 * The data of the znode.
-	 * @return JSON
+	 * Serializes the shares for storage in the znode.
+	 * @return the JSON, encoded as UTF-8
 	 */
 	public byte[] bytes() {
 		ObjectNode json = JSON.createObjectNode();
@@ -82,12 +90,13 @@ public final class Shares {
 	}
 
 	/**
-	 * Changes one share.
-	 * @param lane the name of a lane
-	 * @param percent from 0 to 100, with two decimals at most
+	 * Returns a copy in which the share of one lane is changed.
+	 * @param lane the name of the lane
+	 * @param percent the share from 0 to 100, with at most two decimals; 0 removes the
+	 * lane
 	 * @return the new shares
-	 * @throws IllegalArgumentException if the name or the share is not valid, or if all
-	 * shares would be more than 100%
+	 * @throws IllegalArgumentException if the name or the share is invalid, if the total
+	 * would exceed 100%, or if too many lanes would have a share
 	 */
 	public Shares with(String lane, BigDecimal percent) {
 		if (percent.signum() < 0 || percent.compareTo(BigDecimal.valueOf(100)) > 0
@@ -108,27 +117,28 @@ public final class Shares {
 	}
 
 	/**
-	 * The lanes that have a share.
-	 * @return their names, in order
+	 * Returns the lanes that have a share.
+	 * @return the lane names, in alphabetical order
 	 */
 	public Set<String> lanes() {
 		return Collections.unmodifiableSet(this.shares.keySet());
 	}
 
 	/**
-	 * The share of a lane.
-	 * @param lane the name of a lane
-	 * @return percent, 0 if it has none
+	 * Returns the share of a lane.
+	 * @param lane the name of the lane
+	 * @return the percentage, or 0 if the lane has no share
 	 */
 	public BigDecimal percent(String lane) {
 		return BigDecimal.valueOf(this.shares.getOrDefault(lane, 0)).divide(BigDecimal.valueOf(100));
 	}
 
 	/**
-	 * The lane of a request without a user. Chance would miss the share where requests
-	 * are few. Every twentieth request could always be the same call. Multiples of the
-	 * golden ratio have neither fault.
-	 * @param number counts the requests
+	 * Chooses the lane for a request that has no user. A random choice would miss the
+	 * configured share when there are few requests, and a fixed interval, such as every
+	 * twentieth request, could always hit the same kind of call. Using multiples of the
+	 * golden ratio avoids both problems.
+	 * @param number the sequence number of the request
 	 * @return the lane, or {@code null} for none
 	 */
 	public @Nullable String ofRequest(long number) {
@@ -143,10 +153,10 @@ public final class Shares {
 	}
 
 	/**
-	 * The lane of a user, the same at every gateway. A user stays in a lane while its
-	 * share grows. Each lane draws by itself, so that a change of one moves few users of
-	 * another.
-	 * @param user any text that stands for a user
+	 * Chooses the lane for a user by hashing, with the same result at every gateway. A
+	 * user remains in a lane when its share grows. Each lane uses an independent hash, so
+	 * changing one share moves few users of other lanes.
+	 * @param user any text that identifies the user
 	 * @return the lane, or {@code null} for none
 	 */
 	public @Nullable String ofUser(String user) {
@@ -161,7 +171,9 @@ public final class Shares {
 		return null;
 	}
 
-	/** From 0 up to, and without, 1. */
+	/**
+	 * Maps the given bits to a number from 0 (inclusive) to 1 (exclusive).
+	 */
 	private static double fraction(long bits) {
 		return (bits >>> 11) * 0x1p-53;
 	}

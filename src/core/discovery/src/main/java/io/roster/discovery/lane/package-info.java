@@ -1,7 +1,7 @@
 /**
- * The rules of lanes: their names, the header in which they travel, and their shares of
- * the requests. This package needs no connection and no Spring. Begin with {@code Lanes}
- * and {@code Shares}.
+ * The rules for lanes: their names, the header that propagates them, and their shares of
+ * the requests. This package does not depend on a connection or on Spring. Begin with
+ * {@code Lanes} and {@code Shares}.
  */
 @NullMarked
 package io.roster.discovery.lane;

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Growing pauses between attempts: from a tenth of a second, doubled each time, up to
- * five seconds; a random quarter less, so that those that failed together do not come
- * back together.
+ * Exponential backoff that starts at 100 milliseconds and doubles up to five seconds.
+ * Each delay is randomly shortened by up to a quarter, so that clients that failed
+ * together do not retry together.
  */
 final class Backoff {
 
@@ -16,6 +16,9 @@ final class Backoff {
 
 	private long next = FIRST_MS;
 
+	/**
+	 * Returns the delay before the next attempt, and doubles the following delay.
+	 */
 	Duration next() {
 		long pause = this.next;
 		this.next = Math.min(pause * 2, LONGEST_MS);
@@ -23,8 +26,8 @@ final class Backoff {
 	}
 
 	/**
-	 * Whether no attempt has failed since the last success.
-	 * @return {@code true} before the first pause
+	 * Returns whether no delay has been requested since the last reset, meaning that no
+	 * earlier attempt has failed since the last success.
 	 */
 	boolean fresh() {
 		return this.next == FIRST_MS;

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is to stand in the nodes of one registration: what the application says of itself,
- * and above it what an operator has said in one of the nodes. Used by the tasks of the
- * registrar alone, but for {@link #effective()}.
+ * The data that the znodes of one registration should contain: the application's own
+ * data, overridden by any changes that an operator has written to one of the znodes.
+ * Except for {@link #effective()}, only used by the registrar's tasks.
  */
 final class DesiredData {
 
@@ -37,36 +37,49 @@ final class DesiredData {
 		this.bytes = writer.write(own);
 	}
 
-	/** The listener runs when an operator has changed something. */
+	/**
+	 * Adds a listener that is called whenever the operator's override changes.
+	 */
 	void onOverride(Runnable listener) {
 		this.overrideListeners.add(listener);
 	}
 
-	/** Thread-safe. */
+	/**
+	 * Returns the application's data with the operator's override applied. Thread-safe.
+	 */
 	InstanceData effective() {
 		return this.effective;
 	}
 
-	/** Whether a status that an operator has set counts now. */
+	/**
+	 * Returns whether an operator has overridden the status.
+	 */
 	boolean isStatusSet() {
 		return this.override.status() != null;
 	}
 
+	/**
+	 * Returns the effective data in serialized form.
+	 */
 	byte[] bytes() {
 		return this.bytes;
 	}
 
+	/**
+	 * Replaces the application's own data, and recomputes the effective data.
+	 */
 	void changeOwn(InstanceData data) {
 		this.own = data;
 		write();
 	}
 
 	/**
-	 * Somebody else has written into a node.
-	 * @param path the node
+	 * Merges an external write to a znode into the operator's override. If the override
+	 * changes, recomputes the effective data and notifies the listeners.
+	 * @param path the path of the znode, for logging
 	 * @param before the data before the write
-	 * @param written the data that was written
-	 * @param statusSet whether the data says that the status was set
+	 * @param written the data after the write
+	 * @param statusSet whether the written data marks the status as explicitly set
 	 */
 	void overridden(String path, InstanceData before, InstanceData written, boolean statusSet) {
 		if (written.status() == InstanceStatus.UP && before.status() == this.own.status()
@@ -89,6 +102,11 @@ final class DesiredData {
 		this.overrideListeners.forEach(Runnable::run);
 	}
 
+	/**
+	 * Recomputes the effective data and its serialized form. Drops the operator's
+	 * metadata if the combined data cannot be serialized, for example because it is too
+	 * large.
+	 */
 	private void write() {
 		InstanceData data = this.override.applyTo(this.own);
 		try {

@@ -8,12 +8,12 @@ import io.roster.discovery.UriSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the data of one registration.
+ * Serializes the instance data of one registration.
  *
- * @param service the service
- * @param registrationId tells this registration from all others
- * @param since when it was asked for
- * @param uriSpec how its address is built
+ * @param service the name of the service
+ * @param registrationId the unique id of the registration
+ * @param since the time at which the registration was requested
+ * @param uriSpec the template for the URI of the instance
  */
 record InstanceWriter(String service, String registrationId, Instant since, UriSpec uriSpec) {
 
@@ -22,7 +22,8 @@ record InstanceWriter(String service, String registrationId, Instant since, UriS
 	}
 
 	/**
-	 * Whether this is what the registration has written, whoever has changed it since.
+	 * Returns whether the data contains the id of this registration, even if another
+	 * client has modified the data since.
 	 */
 	boolean wrote(byte @Nullable [] bytes) {
 		return bytes != null && InstanceFormat.registrationId(bytes).filter(this.registrationId::equals).isPresent();

@@ -15,37 +15,44 @@ import org.apache.zookeeper.CreateMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one layout wants the node of a registration.
+ * Strategy for locating and creating the znode of a registration in one layout.
  */
 sealed interface NodeLocation {
 
 	/**
-	 * The mirror that shows the node.
-	 * @return a mirror with data
+	 * Returns the mirror of the layout's root.
+	 * @return a mirror that includes data
 	 */
 	Mirror mirror();
 
 	/**
-	 * The registration.
-	 * @return writes its data
+	 * Returns the writer that serializes the data of the registration.
+	 * @return the writer
 	 */
 	InstanceWriter writer();
 
 	/**
-	 * The node's path where it is known before the node is there.
-	 * @return the path, or {@code null} where the ensemble appends a number
+	 * Returns the path of the znode if it is known before the znode is created.
+	 * @return the path, or {@code null} if ZooKeeper appends a sequence number
 	 */
 	@Nullable String path();
 
+	/**
+	 * Creates the ephemeral znode with the given data.
+	 */
 	CompletableFuture<Reply> create(Znodes znodes, byte[] data);
 
-	/** The reply is done or {@link Outcome#EXISTS} if the parent is there. */
+	/**
+	 * Creates the parent of the znode. The parent exists afterwards if the reply is
+	 * successful or {@link Outcome#EXISTS}.
+	 */
 	CompletableFuture<Reply> createParent(Znodes znodes);
 
 	/**
-	 * Finds the node that the registration has created without learning of it.
-	 * @param session the session that must own it
-	 * @return the node in the mirror, which has been read since, with its stat
+	 * Finds a znode that this registration created with a request whose reply was lost.
+	 * The mirror must have been read again since that request.
+	 * @param session the session that must own the znode
+	 * @return the znode from the mirror, including its stat, or empty if there is none
 	 */
 	Optional<Node> find(long session);
 
@@ -54,10 +61,10 @@ sealed interface NodeLocation {
 	}
 
 	/**
-	 * {@code /servers/<service><number>}.
+	 * The location in the sequential layout: {@code /servers/<service><number>}.
 	 *
 	 * @param mirror the mirror of the root
-	 * @param writer the registration
+	 * @param writer the writer of the registration
 	 */
 	record Sequential(Mirror mirror, InstanceWriter writer) implements NodeLocation {
 
@@ -72,7 +79,10 @@ sealed interface NodeLocation {
 					CreateMode.EPHEMERAL_SEQUENTIAL);
 		}
 
-		/** Persistent, never a container: a reaped root would count from zero again. */
+		/**
+		 * Creates the root as a persistent znode. A container would be deleted when
+		 * empty, which would restart the sequence numbers from zero.
+		 */
 		@Override
 		public CompletableFuture<Reply> createParent(Znodes znodes) {
 			return znodes.ensure(this.mirror.root(), ZnodeGrant.SHARED);
@@ -97,10 +107,11 @@ sealed interface NodeLocation {
 	}
 
 	/**
-	 * {@code /services/<service>/<id>}, as Curator's {@code ServiceDiscoveryImpl} has it.
+	 * The location in the layout of Curator's {@code ServiceDiscoveryImpl}:
+	 * {@code /services/<service>/<id>}.
 	 *
 	 * @param mirror the mirror of the root
-	 * @param writer the registration
+	 * @param writer the writer of the registration
 	 */
 	record Curator(Mirror mirror, InstanceWriter writer) implements NodeLocation {
 
@@ -118,7 +129,10 @@ sealed interface NodeLocation {
 			return znodes.create(path(), data, ZnodeGrant.READABLE, CreateMode.EPHEMERAL);
 		}
 
-		/** The service's node is a container, as Curator makes it. */
+		/**
+		 * Creates the root if necessary, and the znode of the service as a container, as
+		 * Curator does.
+		 */
 		@Override
 		public CompletableFuture<Reply> createParent(Znodes znodes) {
 			List<CompletableFuture<Reply>> root = List.of(znodes.ensure(this.mirror.root(), ZnodeGrant.SHARED));

@@ -11,20 +11,21 @@ import io.roster.discovery.InstanceStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator has changed about an instance by writing into its znode. It has
- * priority over what the application says, until the operator takes it back.
+ * The changes that an operator has made to an instance by writing to its znode. They take
+ * precedence over the application's own data until the operator reverts them.
  *
- * @param status the operator's status, {@code null} for none. UP takes the status back,
- * and is never kept here
- * @param metadata the entries that the operator has set, or removed
+ * @param status the operator's status, or {@code null} for none. Never {@code UP},
+ * because setting {@code UP} clears the override
+ * @param metadata the entries that the operator has changed; an empty value represents a
+ * removed entry
  */
 record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<String>> metadata) {
 
 	static final OperatorOverride NONE = new OperatorOverride(null, Map.of());
 
 	/**
-	 * Makes the data for the znode. Only the application's own DRAINING has priority over
-	 * the operator's status.
+	 * Returns the application's data with this override applied. The operator's status
+	 * takes precedence unless the application's own status is {@code DRAINING}.
 	 */
 	InstanceData applyTo(InstanceData own) {
 		Map<String, String> merged = new LinkedHashMap<>(own.metadata());
@@ -34,13 +35,13 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	}
 
 	/**
-	 * Adds what an operator has written. A write sets the status if the status is another
-	 * one, or if the data says that the status was set.
+	 * Returns this override combined with the changes of an external write. The write
+	 * sets the status if it changes the status or marks it as explicitly set.
 	 * @param before the data before the write
-	 * @param written the data that was written
-	 * @param statusSet whether the data says that the status was set
-	 * @param own what the application says
-	 * @return the override from now on
+	 * @param written the data after the write
+	 * @param statusSet whether the written data marks the status as explicitly set
+	 * @param own the application's own data
+	 * @return the new override
 	 */
 	OperatorOverride mergeForeignWrite(InstanceData before, InstanceData written, boolean statusSet, InstanceData own) {
 		boolean setsStatus = statusSet || written.status() != before.status();
@@ -48,6 +49,11 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 		return new OperatorOverride(setsStatus ? said : this.status, mergeMetadata(before, written, own));
 	}
 
+	/**
+	 * Returns the overridden metadata plus the entries that the write added, changed or
+	 * removed. Entries that match the application's own metadata are no longer
+	 * overridden.
+	 */
 	private Map<String, Optional<String>> mergeMetadata(InstanceData before, InstanceData written, InstanceData own) {
 		Map<String, Optional<String>> result = new LinkedHashMap<>(this.metadata);
 		Set<String> keys = new HashSet<>(before.metadata().keySet());

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the reconcilers that a change of a znode concerns. A path has several if a
- * registration takes the name of another one, which still ends or has lost its znode.
- * Thread-safe.
+ * Maps znode paths to the reconcilers that must be notified of their changes. A path has
+ * several reconcilers if a registration reuses the name of another registration that is
+ * still closing or has lost its znode. Thread-safe.
  */
 final class OwnPaths {
 

@@ -21,16 +21,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the znode of a registration in one layout. {@link #reconcile} compares the znode
- * with what is desired, and sends one call: to create, to write or to delete it. After
- * the answer, it compares again. All methods run as {@link RegistrarTasks}, unless they
- * say otherwise.
+ * Maintains the znode of a registration in one layout. {@link #reconcile} compares the
+ * znode with the desired state, and sends a single request to create, update or delete
+ * it. The comparison is repeated after each reply. Unless stated otherwise, all methods
+ * must run as {@link RegistrarTasks}.
  */
 final class Reconciler {
 
 	private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
-	/** How long the mirror may take to show a node that was created here. */
+	/**
+	 * The time allowed for a newly created znode to appear in the mirror.
+	 */
 	private static final Duration MIRROR_LAG = Duration.ofSeconds(1);
 
 	private final NodeLocation nodeLocation;
@@ -45,7 +47,9 @@ final class Reconciler {
 
 	private final ZnodeCalls calls;
 
-	/** Who waits for the data that is desired now to be written. */
+	/**
+	 * The futures to complete once the desired data has been written.
+	 */
 	private final List<CompletableFuture<Void>> waiters = new CopyOnWriteArrayList<>();
 
 	private final RegisteredId identity;
@@ -56,12 +60,18 @@ final class Reconciler {
 
 	private final Backoff refusals = new Backoff();
 
-	/** Lets somebody who deletes or garbles node by node come to an end. */
+	/**
+	 * The backoff after another client has deleted or corrupted the znode. The delay
+	 * allows a client that processes znodes one by one to finish.
+	 */
 	private final Backoff disturbances = new Backoff();
 
 	private final WrittenData writtenData;
 
-	/** Something happens to the node of another process. One for all attempts. */
+	/**
+	 * The watch on a conflicting znode of another process, shared by all attempts.
+	 * Completes when that znode changes.
+	 */
 	private CompletableFuture<Void> otherChange = CompletableFuture.completedFuture(null);
 
 	private boolean closing;
@@ -70,14 +80,22 @@ final class Reconciler {
 
 	private @Nullable OwnNode own;
 
-	/** Whether the mirror need not show the own node yet. */
+	/**
+	 * Whether the znode may still be missing from the mirror because the mirror lags
+	 * behind.
+	 */
 	private boolean mirrorLags;
 
-	/** Cancels the end of the lag. */
+	/**
+	 * The action that cancels the scheduled call to {@link #endMirrorLag}.
+	 */
 	private Runnable lagTimer = () -> {
 	};
 
-	/** The {@link Registrar} reports changes of the paths added to {@code ownPaths}. */
+	/**
+	 * Creates a reconciler. The {@link Registrar} notifies it of changes to the paths
+	 * that it adds to {@code ownPaths}.
+	 */
 	Reconciler(NodeLocation nodeLocation, RegistrarTasks tasks, OwnPaths ownPaths, WrittenData writtenData,
 			RegisteredId identity) {
 		this.nodeLocation = nodeLocation;
@@ -90,36 +108,50 @@ final class Reconciler {
 		this.calls = new ZnodeCalls(tasks, this::reconcile);
 	}
 
-	/** Thread-safe. Completes when the node is gone for good. */
+	/**
+	 * Returns a future that completes when the registration is closed and its znode no
+	 * longer exists. Thread-safe.
+	 */
 	CompletableFuture<Void> deregistered() {
 		return this.deregistered;
 	}
 
-	/** Thread-safe. Fails when the registration ends, and never completes otherwise. */
+	/**
+	 * Returns a future that fails when the registration ends, and never completes
+	 * normally. Thread-safe.
+	 */
 	CompletableFuture<Void> failureAtEnd() {
 		return this.failureAtEnd;
 	}
 
-	/** Any thread may read the id. */
+	/**
+	 * Returns the holder of the instance id, which may be read by any thread.
+	 */
 	RegisteredId identity() {
 		return this.identity;
 	}
 
-	/** Thread-safe. Whether ZooKeeper has been unreachable for so long. */
+	/**
+	 * Returns whether ZooKeeper has been unreachable for at least the given time.
+	 * Thread-safe.
+	 */
 	boolean isUnreachableFor(Duration time) {
 		return !this.mirror.connected() && this.mirror.age().compareTo(time) >= 0;
 	}
 
-	/** Completes when the node has the data that is desired then. */
+	/**
+	 * Triggers a reconciliation, and completes the given future once the znode contains
+	 * the latest desired data. Does not block.
+	 */
 	void awaitWritten(CompletableFuture<Void> waiter) {
 		this.waiters.add(waiter);
 		reconcile();
 	}
 
 	/**
-	 * Deletes the own node, and ends. {@link #step} sends the delete, and
-	 * {@link #afterDelete} forgets the node. Then {@link ZnodeCalls} calls
-	 * {@link #reconcile} again, which calls {@link #completeDeregistration}.
+	 * Starts to delete the znode and end the registration. {@link #step} sends the delete
+	 * request, and {@link #afterDelete} clears the state of the znode. {@link ZnodeCalls}
+	 * then calls {@link #reconcile} again, which calls {@link #completeDeregistration}.
 	 */
 	void close() {
 		this.closing = true;
@@ -127,7 +159,10 @@ final class Reconciler {
 		reconcile();
 	}
 
-	/** The own znode may be gone, or the one that was in the way. */
+	/**
+	 * Reconciles after the registration's znode, or a conflicting znode at its path, may
+	 * have been deleted. In the latter case, ends the current backoff early.
+	 */
 	void nodeGone(String path) {
 		if (this.own == null && path.equals(this.nodeLocation.path())) {
 			this.pausing = false;
@@ -135,11 +170,14 @@ final class Reconciler {
 		reconcile();
 	}
 
-	/** The mirror has been read again: what happened to a lost call can be seen now. */
+	/**
+	 * Reconciles after the mirror has been read again. If the reply to a create request
+	 * was lost, first looks for the created znode in the mirror.
+	 */
 	void synced() {
 		long session = Znodes.inStepWith(this.mirror).session();
 		if (session == 0) {
-			// Lost again meanwhile: the next one tells.
+			// The connection was lost again. Wait for the next synchronization.
 			return;
 		}
 		if (this.calls.resynced(session) && this.own == null) {
@@ -148,6 +186,11 @@ final class Reconciler {
 		reconcile();
 	}
 
+	/**
+	 * Takes the next step towards the desired state, or completes the deregistration if
+	 * the registration is closing and has no znode. Sends nothing while a request is
+	 * pending, during a backoff, or while the mirror has no synchronized session.
+	 */
 	void reconcile() {
 		if (this.deregistered.isDone()) {
 			return;
@@ -167,6 +210,10 @@ final class Reconciler {
 		}
 	}
 
+	/**
+	 * Discards the pending request and the state of the znode if they belong to a session
+	 * other than the given one.
+	 */
 	private void forgetOtherSessions(long session) {
 		this.calls.forgetOtherSessions(session);
 		if (this.own != null && this.own.session() != session) {
@@ -177,6 +224,10 @@ final class Reconciler {
 		}
 	}
 
+	/**
+	 * Sends the request that is needed next, to create, verify, delete or update the
+	 * znode. Completes the waiting futures instead if the znode is up to date.
+	 */
 	private void step(Znodes znodes) {
 		OwnNode node = this.own;
 		if (node == null) {
@@ -209,15 +260,22 @@ final class Reconciler {
 		}
 	}
 
-	/** Whether the mirror shows another znode, or shows none and does not lag. */
+	/**
+	 * Returns whether the mirror contains a different znode at the path, or contains none
+	 * although it should have caught up.
+	 */
 	private boolean mirrorContradicts(OwnNode node, Optional<Node> shown) {
 		return shown.isPresent() ? !node.isSameZnode(shown.get()) : !this.mirrorLags;
 	}
 
+	/**
+	 * Sends the request to create the znode. If the request fails, creates the missing
+	 * parent, waits for a conflicting znode to disappear, or schedules a retry.
+	 */
 	private void create(Znodes znodes) {
 		String path = this.nodeLocation.path();
 		if (path != null) {
-			// Another znode may be in the way.
+			// Track the path now, because another znode may occupy it.
 			this.ownPaths.add(path, this);
 		}
 		Written data = this.writtenData.next();
@@ -240,8 +298,9 @@ final class Reconciler {
 	}
 
 	/**
-	 * The node of another session is in the way: of an earlier process, or of another
-	 * instance with the same id.
+	 * Schedules a retry and watches the znode of another session that occupies the path.
+	 * That znode belongs to an earlier process, or to another instance with the same id.
+	 * Logs a warning on the first attempt.
 	 */
 	private void awaitEndOfOther(Znodes znodes, String path) {
 		if (this.refusals.fresh()) {
@@ -256,6 +315,10 @@ final class Reconciler {
 		}
 	}
 
+	/**
+	 * Announces to the mirror that this session owns znodes, and tolerates the absence of
+	 * the znode from the mirror for {@link #MIRROR_LAG}.
+	 */
 	private void allowMirrorLag() {
 		this.mirror.announceOwnNodes();
 		this.mirrorLags = true;
@@ -263,6 +326,10 @@ final class Reconciler {
 		this.lagTimer = this.tasks.runAfter(MIRROR_LAG, this::endMirrorLag);
 	}
 
+	/**
+	 * Stops tolerating the absence of the znode from the mirror, and reconciles. Resets
+	 * {@link #disturbances} if the znode has survived until now.
+	 */
 	private void endMirrorLag() {
 		this.mirrorLags = false;
 		if (this.own != null) {
@@ -279,6 +346,10 @@ final class Reconciler {
 		});
 	}
 
+	/**
+	 * Writes the desired data to the znode with a version check. Backs off afterwards if
+	 * the write replaced invalid data.
+	 */
 	private void write(Znodes znodes, OwnNode node) {
 		Written data = this.writtenData.next();
 		Op write = Op.setData(node.path(), data.bytes(), node.version());
@@ -296,6 +367,10 @@ final class Reconciler {
 		});
 	}
 
+	/**
+	 * Handles the reply to a delete request. A znode that no longer exists counts as
+	 * deleted.
+	 */
 	private void afterDelete(Znodes znodes, OwnNode node, Reply reply) {
 		if (reply.isDone() || reply.outcome() == Outcome.NO_NODE) {
 			forget();
@@ -305,7 +380,10 @@ final class Reconciler {
 		}
 	}
 
-	/** Somebody has changed or deleted the node: see which. */
+	/**
+	 * Handles a rejected update or deletion. Reads the znode if another client has
+	 * changed or deleted it, and otherwise schedules a retry.
+	 */
 	private void afterRefusal(Znodes znodes, OwnNode node, Reply reply, String what) {
 		if (reply.outcome() == Outcome.BAD_VERSION || reply.outcome() == Outcome.NO_NODE) {
 			checkOwnNode(znodes, node);
@@ -315,7 +393,10 @@ final class Reconciler {
 		}
 	}
 
-	/** The mirror does not show the own node as it should be: ask. */
+	/**
+	 * Reads the znode directly from ZooKeeper to determine whether it still belongs to
+	 * this registration, or has been deleted or replaced.
+	 */
 	private void checkOwnNode(Znodes znodes, OwnNode node) {
 		this.calls.await(znodes, znodes.read(node.path()), (reply) -> {
 			if (reply.isDone() && node.isSameZnode(reply.node())) {
@@ -331,8 +412,11 @@ final class Reconciler {
 	}
 
 	/**
-	 * Somebody else may have written the node. Its data is read when the mirror shows the
-	 * new version. To delete the node, its version is enough, so its data stays unknown.
+	 * Handles the confirmation that the znode still belongs to this registration, and
+	 * backs off if the mirror does not have the given version yet. Data that another
+	 * client has written is read once the mirror has that version. When closing, adopts
+	 * the version without the data, because the version is sufficient to delete the
+	 * znode.
 	 */
 	private void stillOwn(OwnNode node, int version) {
 		remember(this.closing ? node.at(version, null) : node);
@@ -346,6 +430,10 @@ final class Reconciler {
 		return Objects.requireNonNull(node.stat()).getVersion();
 	}
 
+	/**
+	 * Stores the state of the znode, tracks its path, resets the retry backoff and
+	 * publishes the instance id.
+	 */
 	private void remember(OwnNode node) {
 		if (this.own == null) {
 			this.ownPaths.add(node.path(), this);
@@ -355,6 +443,10 @@ final class Reconciler {
 		this.identity.stands(node);
 	}
 
+	/**
+	 * Clears the state of a znode that another client has deleted. Unless the
+	 * registration is closing, registers again after a backoff.
+	 */
 	private void deletedByOthers(OwnNode node) {
 		forget();
 		if (this.closing) {
@@ -366,6 +458,10 @@ final class Reconciler {
 		pause(this.disturbances.next());
 	}
 
+	/**
+	 * Clears the local state of the znode and the instance id, without deleting the
+	 * znode.
+	 */
 	private void forget() {
 		unfollow();
 		this.own = null;
@@ -374,14 +470,20 @@ final class Reconciler {
 		this.identity.gone();
 	}
 
-	/** A path without a sequence number is followed until the registration ends. */
+	/**
+	 * Stops tracking changes to the path of a sequential znode. A path without a sequence
+	 * number is tracked until the registration ends.
+	 */
 	private void unfollow() {
 		if (this.own != null && this.nodeLocation.path() == null) {
 			this.ownPaths.remove(this.own.path(), this);
 		}
 	}
 
-	/** Logs once, and tries again until it works. */
+	/**
+	 * Schedules a retry of a failed action, with backoff and without a limit. Only logs
+	 * the first of consecutive failures.
+	 */
 	private void retry(String what, Reply reply) {
 		if (this.refusals.fresh() && reply.isOverQuota()) {
 			log.warn("cannot {} {} {}: the ZooKeeper quota is full. Trying again until there is room. An operator of "
@@ -395,6 +497,9 @@ final class Reconciler {
 		pause(this.refusals.next());
 	}
 
+	/**
+	 * Suspends requests for the given duration, and then reconciles. Does not block.
+	 */
 	private void pause(Duration duration) {
 		this.pausing = true;
 		this.tasks.runAfter(duration, () -> {
@@ -411,13 +516,20 @@ final class Reconciler {
 		this.deregistered.complete(null);
 	}
 
-	/** Any thread may call this after the registrar's thread has ended. */
+	/**
+	 * Ends the registration without deleting the znode, and fails all incomplete futures.
+	 * May be called by any thread after the registrar's thread has stopped.
+	 */
 	void abandon() {
 		endRegistration();
 		this.deregistered.completeExceptionally(new IllegalStateException("the registrar of " + this.service
 				+ " was closed before the ensemble confirmed; the node goes with its session"));
 	}
 
+	/**
+	 * Fails the futures that are waiting for a write or for the first id, and stops
+	 * tracking the fixed path of the znode, if any.
+	 */
 	private void endRegistration() {
 		IllegalStateException cause = new IllegalStateException("the registration of " + this.service + " has ended");
 		if (this.failureAtEnd.completeExceptionally(cause) && this.nodeLocation.path() != null) {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The id of a registered instance, and who wants to know. Written by the tasks of the
- * registrar, read on any thread.
+ * Holds the current id of a registered instance, and notifies listeners when the id
+ * changes. Written by the registrar's tasks, and read by any thread.
  */
 final class RegisteredId {
 
@@ -23,7 +23,9 @@ final class RegisteredId {
 
 	private final String service;
 
-	/** Told each time that a lost node stands again. */
+	/**
+	 * The callback to run each time a lost znode has been recreated.
+	 */
 	private final Runnable again;
 
 	private volatile Optional<String> current = Optional.empty();
@@ -33,11 +35,17 @@ final class RegisteredId {
 		this.again = again;
 	}
 
+	/**
+	 * Returns the future that completes with the id of the first znode.
+	 */
 	CompletableFuture<String> firstId() {
 		return this.firstId;
 	}
 
-	/** Whether the instance has been registered. To be asked before the end. */
+	/**
+	 * Returns whether the instance has ever been registered. Only meaningful before the
+	 * registration has ended.
+	 */
 	boolean wasRegistered() {
 		return this.firstId.isDone();
 	}
@@ -46,6 +54,10 @@ final class RegisteredId {
 		return this.current;
 	}
 
+	/**
+	 * Sets the id to the name of the given znode. If the id is new, logs the registration
+	 * and, unless it is the first registration, runs {@link #again}.
+	 */
 	void stands(OwnNode node) {
 		if (this.current.filter(node.id()::equals).isEmpty()) {
 			log.info("registered {} as {}", this.service, node.path());
@@ -56,10 +68,17 @@ final class RegisteredId {
 		set(Optional.of(node.id()));
 	}
 
+	/**
+	 * Clears the id because the znode no longer exists.
+	 */
 	void gone() {
 		set(Optional.empty());
 	}
 
+	/**
+	 * Stores the id and notifies the listeners if it has changed. The first id also
+	 * completes {@link #firstId()}.
+	 */
 	private void set(Optional<String> id) {
 		if (!id.equals(this.current)) {
 			this.current = id;
@@ -68,6 +87,9 @@ final class RegisteredId {
 		}
 	}
 
+	/**
+	 * Adds a listener, and immediately notifies it of the current id.
+	 */
 	void add(Consumer<Optional<String>> listener) {
 		this.listeners.add(listener);
 		tell(listener, this.current);
@@ -77,6 +99,9 @@ final class RegisteredId {
 		this.listeners.remove(listener);
 	}
 
+	/**
+	 * Passes the id to a listener, and logs any exception that the listener throws.
+	 */
 	private static void tell(Consumer<Optional<String>> listener, Optional<String> id) {
 		try {
 			listener.accept(id);

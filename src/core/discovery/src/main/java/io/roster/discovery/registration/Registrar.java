@@ -27,23 +27,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers instances of this process, and keeps them registered. After a lost session, a
- * failed call or the deletion of a znode, the registrar registers the instance again. An
- * application with Roster's starter has one registrar, as a bean.
+ * Registers the instances of this process and keeps them registered. An instance is
+ * registered again after a lost session, a failed request or the deletion of its znode.
+ * Roster's starter provides one registrar as a bean.
  * <p>
- * Each instance has an ephemeral, sequential znode below the root, a znode in Curator's
- * layout, or both. The registrar creates a missing root as a persistent znode. It writes
- * only to znodes of its own session, and never deletes a valid znode to create it again.
- * Changes that an operator writes into a znode stay, see
+ * Each instance has an ephemeral sequential znode below the root, a znode in Curator's
+ * layout, or both. A missing root is created as a persistent znode. The registrar only
+ * writes to znodes of its own session, and never deletes a valid znode in order to
+ * recreate it. Changes that an operator writes to a znode are preserved, see
  * {@link Registration#effective()}.
  * <p>
- * Curator's own registration does less: with {@code ServiceType.DYNAMIC_SEQUENTIAL}, it
- * registers another instance after each reconnect. Its {@code PersistentNode} takes its
- * old name back after a lost session, even if the name belongs to another application by
- * then.
+ * Curator's own recipes give weaker guarantees. {@code ServiceType.DYNAMIC_SEQUENTIAL}
+ * registers an additional instance after each reconnect, and {@code PersistentNode}
+ * reclaims its old name after a lost session even if the name now belongs to another
+ * application.
  * <p>
- * All methods may be called by several threads at the same time. The registrar has one
- * thread.
+ * This class is thread-safe, and uses one background thread.
  */
 public final class Registrar implements AutoCloseable {
 
@@ -55,7 +54,9 @@ public final class Registrar implements AutoCloseable {
 	 */
 	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
 
-	/** Of the root of each layout in which instances are registered. */
+	/**
+	 * The mirror of the root of each layout in which instances are registered.
+	 */
 	private final Map<Layout, Mirror> mirrors;
 
 	private final Clock clock;
@@ -110,8 +111,8 @@ public final class Registrar implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a registrar for Curator's layout alone. ZooKeeper then sends a change only
-	 * to programs that follow the service.
+	 * Creates a registrar that only uses Curator's layout. ZooKeeper then only sends a
+	 * change to the clients that watch the affected service.
 	 * @param curator a mirror as for {@link #over(Mirror, Mirror)}
 	 * @return the registrar
 	 */
@@ -134,15 +135,15 @@ public final class Registrar implements AutoCloseable {
 	}
 
 	/**
-	 * Registers an instance with an id of its own, like
-	 * {@link #register(String, InstanceData)}. If a znode of an earlier process has the
-	 * same id in Curator's layout, the registrar waits until this znode is gone.
+	 * Registers an instance like {@link #register(String, InstanceData)}, with the given
+	 * options. If a znode of an earlier process has the same id in Curator's layout, the
+	 * registrar waits in the background until that znode has been deleted.
 	 * @param service the name of the service
-	 * @param data the address, the status and the metadata of the instance
-	 * @param options the id of the instance, and how its address is built
+	 * @param data the address, status and metadata of the instance
+	 * @param options the id and URI template of the instance
 	 * @return the registration
-	 * @throws IllegalArgumentException also if this registrar has an instance of the
-	 * service with the same id
+	 * @throws IllegalArgumentException if the name is invalid, the data is too large, or
+	 * this registrar already has an instance of the service with the same id
 	 * @throws IllegalStateException if this registrar is closed
 	 */
 	public synchronized Registration register(String service, InstanceData data, RegistrationOptions options) {
@@ -167,6 +168,10 @@ public final class Registrar implements AutoCloseable {
 		return registration;
 	}
 
+	/**
+	 * Creates one reconciler per layout, and arranges for all of them to run when an
+	 * operator overrides the data.
+	 */
 	private List<Reconciler> reconcilers(InstanceWriter writer, DesiredData desiredData) {
 		List<Reconciler> reconcilers = new ArrayList<>();
 		this.mirrors.forEach((layout, mirror) -> {
@@ -182,12 +187,13 @@ public final class Registrar implements AutoCloseable {
 	}
 
 	/**
-	 * Checks an instance that will be registered later. The data must be small enough
-	 * with any status.
+	 * Validates an instance without registering it. The data must fit the size limit with
+	 * any status.
 	 * @param service the name of the service
-	 * @param data the address, the status and the metadata of the instance
-	 * @param options the id of the instance, and how its address is built
-	 * @throws IllegalArgumentException if {@link #register} would throw it
+	 * @param data the address, status and metadata of the instance
+	 * @param options the id and URI template of the instance
+	 * @throws IllegalArgumentException if {@link #register} would reject the name or the
+	 * data
 	 */
 	public void requireValid(String service, InstanceData data, RegistrationOptions options) {
 		InstanceWriter writer = new InstanceWriter(ServiceName.requireValid(service), options.instanceId(),
@@ -196,8 +202,8 @@ public final class Registrar implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the registrations that have not ended, also those that ZooKeeper does not
-	 * have yet.
+	 * Returns the registrations that have not ended, including those that are not yet
+	 * stored in ZooKeeper.
 	 * @return the registrations
 	 */
 	public List<Registration> registrations() {
@@ -214,22 +220,26 @@ public final class Registrar implements AutoCloseable {
 	}
 
 	/**
-	 * Whether this registrar may not know the present state in ZooKeeper.
-	 * @return {@code true} if a mirror of this registrar is stale
+	 * Returns whether this registrar's view of ZooKeeper may be outdated.
+	 * @return {@code true} if any mirror of this registrar is stale
 	 */
 	public boolean stale() {
 		return this.mirrors.values().stream().anyMatch(Mirror::stale);
 	}
 
 	/**
-	 * Returns how often an instance was registered again, because its session was lost or
-	 * somebody deleted its znode.
-	 * @return a number that only grows
+	 * Returns how often an instance was registered again because its session was lost or
+	 * its znode was deleted.
+	 * @return the count, which never decreases
 	 */
 	public long reregistrations() {
 		return this.reregistrations.sum();
 	}
 
+	/**
+	 * Dispatches a mirror event: a synchronization to all reconcilers, and znode changes
+	 * to the affected reconcilers.
+	 */
 	private void onEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			forEach(Reconciler::synced);
@@ -239,6 +249,10 @@ public final class Registrar implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Schedules a reconciliation for each reconciler that tracks the path of the changed
+	 * znode.
+	 */
 	private void onChange(NodeChange change) {
 		String path = change.node().path();
 		for (Reconciler each : this.ownPaths.reconcilers(path)) {
@@ -246,15 +260,19 @@ public final class Registrar implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Schedules a task on the registrar's thread for every reconciler of every
+	 * registration.
+	 */
 	private void forEach(Consumer<Reconciler> task) {
 		this.tasks.run(() -> this.registrations.forEach((each) -> each.reconcilers().forEach(task)));
 	}
 
 	/**
-	 * Deregisters all instances, and stops. Blocks until ZooKeeper has confirmed this,
-	 * for three seconds at most. If ZooKeeper has been unreachable for three seconds
-	 * already, this method does not block. Znodes that remain are deleted when the
-	 * session ends. Closing twice does nothing.
+	 * Deregisters all instances and stops the registrar. Blocks for up to three seconds
+	 * until ZooKeeper has confirmed the deregistrations, unless ZooKeeper has already
+	 * been unreachable for three seconds. Any remaining znodes are deleted when the
+	 * session ends. Repeated calls have no effect.
 	 */
 	@Override
 	public void close() {
@@ -276,6 +294,10 @@ public final class Registrar implements AutoCloseable {
 		open.forEach((each) -> each.reconcilers().forEach(Reconciler::abandon));
 	}
 
+	/**
+	 * Blocks until the deregistrations complete, and logs a warning if they fail or time
+	 * out. A zero timeout means that ZooKeeper is unreachable, and only logs a warning.
+	 */
 	private static void await(CompletableFuture<Void> all, Duration timeout) {
 		if (timeout.isZero()) {
 			log.warn("closed while ZooKeeper is unreachable: the instances stay registered until the session ends");

@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the tasks of a registrar one at a time, so that the state of the registrar needs
- * no other lock. Each task sees what the tasks before it did. The tasks of one caller run
- * in the order of its calls. Tasks that come after the end are dropped.
+ * Runs the tasks of a registrar one at a time, so that the registrar's state needs no
+ * other lock. Each task sees the effects of earlier tasks, and the tasks of one caller
+ * run in submission order. Tasks submitted after {@link #close} are discarded.
  * <p>
- * The tasks run on a thread of their own. If that thread is idle, the caller may run a
- * task itself, see {@link #runHereIfIdle}.
+ * Tasks run on a dedicated thread. If that thread is idle, a task may instead run on the
+ * calling thread, see {@link #runHereIfIdle}.
  */
 final class RegistrarTasks implements AutoCloseable {
 
@@ -27,16 +27,23 @@ final class RegistrarTasks implements AutoCloseable {
 	private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1,
 			new DaemonThreads("roster-registrar"), new ThreadPoolExecutor.DiscardPolicy());
 
-	/** Held by whoever runs a task. */
+	/**
+	 * The lock that is held while a task runs.
+	 */
 	private final ReentrantLock turn = new ReentrantLock();
 
-	/** The tasks that were given to the thread and have not ended. */
+	/**
+	 * The number of tasks that were submitted to the thread and have not finished.
+	 */
 	private final AtomicInteger unfinished = new AtomicInteger();
 
 	RegistrarTasks() {
 		this.executor.setRemoveOnCancelPolicy(true);
 	}
 
+	/**
+	 * Submits a task to run asynchronously on the registrar's thread.
+	 */
 	void run(Runnable task) {
 		this.unfinished.incrementAndGet();
 		this.executor.execute(() -> {
@@ -50,9 +57,9 @@ final class RegistrarTasks implements AutoCloseable {
 	}
 
 	/**
-	 * Runs a task on the calling thread, if the registrar's thread is idle: to wake that
-	 * thread takes longer than to send a request. The task must not block. Tasks that it
-	 * adds run after it.
+	 * Runs a task on the calling thread if the registrar's thread is idle, and otherwise
+	 * submits it to that thread. Waking the thread takes longer than sending a request.
+	 * The task must not block, and any tasks that it submits run after it.
 	 */
 	void runHereIfIdle(Runnable task) {
 		if (this.unfinished.get() > 0 || this.turn.isHeldByCurrentThread() || !this.turn.tryLock()) {
@@ -70,14 +77,17 @@ final class RegistrarTasks implements AutoCloseable {
 	}
 
 	/**
-	 * Runs a task on the thread when some time has passed.
-	 * @return cancels it, if that has not happened yet
+	 * Schedules a task to run on the registrar's thread after the given delay.
+	 * @return an action that cancels the task if it has not started yet
 	 */
 	Runnable runAfter(Duration delay, Runnable task) {
 		Future<?> waiting = this.executor.schedule(() -> inTurn(task), delay.toNanos(), TimeUnit.NANOSECONDS);
 		return () -> waiting.cancel(false);
 	}
 
+	/**
+	 * Runs a task while holding the lock, and logs anything that the task throws.
+	 */
 	private void inTurn(Runnable task) {
 		this.turn.lock();
 		try {

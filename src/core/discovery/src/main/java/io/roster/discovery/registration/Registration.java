@@ -15,18 +15,18 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 
 /**
- * One instance that a {@link Registrar} keeps registered until {@link #deregister()} or
- * {@link #close()}.
+ * A handle for an instance that a {@link Registrar} keeps registered until
+ * {@link #deregister()} or {@link #close()} is called.
  * <p>
- * The instance has a znode, whose name is the id of the instance. If the ZooKeeper
- * session is lost, or if somebody deletes the znode, the registrar creates a new one. The
- * id then changes. In the layout of Curator, the id stays the same.
+ * The id of the instance is the name of its znode. If the ZooKeeper session is lost or
+ * the znode is deleted, the registrar creates a new znode. This changes the id in the
+ * sequential layout, but not in Curator's layout.
  * <p>
- * If the registrar uses both layouts, the instance has a znode in each. The id is that of
- * the sequential znode. The returned futures complete when both znodes are written or
- * deleted.
+ * If the registrar uses both layouts, the instance has a znode in each, and its id is the
+ * name of the sequential znode. The returned futures complete when both znodes have been
+ * written or deleted.
  * <p>
- * All methods may be called by several threads at the same time. None of them blocks.
+ * This class is thread-safe and non-blocking.
  */
 public final class Registration implements AutoCloseable {
 
@@ -34,7 +34,10 @@ public final class Registration implements AutoCloseable {
 
 	private final DesiredData desiredData;
 
-	/** One for each layout. The first one has the id of the registration. */
+	/**
+	 * The reconcilers, one per layout. The first reconciler provides the id of the
+	 * instance.
+	 */
 	private final List<Reconciler> reconcilers;
 
 	private final RegisteredId identity;
@@ -87,11 +90,18 @@ public final class Registration implements AutoCloseable {
 		return this.identity.current();
 	}
 
+	/**
+	 * Returns whether this registration has the given service and instance id, and has
+	 * not been closed.
+	 */
 	boolean keeps(String service, String instanceId) {
 		return !this.closing && this.writer.service().equals(service)
 				&& this.writer.registrationId().equals(instanceId);
 	}
 
+	/**
+	 * Returns whether the deregistration has completed or been abandoned in all layouts.
+	 */
 	boolean ended() {
 		return this.reconcilers.stream().allMatch((each) -> each.deregistered().isDone());
 	}
@@ -100,19 +110,28 @@ public final class Registration implements AutoCloseable {
 		return this.reconcilers;
 	}
 
+	/**
+	 * Returns a future that completes when the instance has been deregistered in all
+	 * layouts. Does not start the deregistration.
+	 */
 	CompletableFuture<Void> deregistered() {
 		return all(Reconciler::deregistered);
 	}
 
+	/**
+	 * Applies the function to each reconciler, and returns a future that completes when
+	 * all resulting futures have completed.
+	 */
 	private CompletableFuture<Void> all(Function<Reconciler, CompletableFuture<Void>> each) {
 		return CompletableFuture.allOf(this.reconcilers.stream().map(each).toArray(CompletableFuture[]::new));
 	}
 
 	/**
-	 * Adds a listener for the id. The listener first gets the current id, and then each
-	 * change. The calls come one after another, usually on the thread of the registrar.
-	 * @param listener gets the id, or empty while the instance is not registered. It must
-	 * not block
+	 * Adds a listener for the id of the instance. The listener first receives the current
+	 * id, and then each change. It is called sequentially, usually on the registrar's
+	 * thread, and must not block.
+	 * @param listener the listener, which receives an empty value while the instance is
+	 * not registered
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription onChange(Consumer<Optional<String>> listener) {
@@ -130,37 +149,36 @@ public final class Registration implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the data that callers see: {@link #data()}, with the changes that an
-	 * operator or another program has written into a znode of the instance.
+	 * Returns the data that callers see: {@link #data()}, combined with the changes that
+	 * an operator or another program has written to a znode of the instance.
 	 * <ul>
-	 * <li>If an operator sets a status other than {@code UP}, this status replaces the
-	 * status of the application. It also stays when the instance registers again after a
-	 * lost session. It ends when an operator sets {@code UP}. Then the status of the
-	 * application counts again.
-	 * <li>If the application itself sets {@code DRAINING}, this status has priority.
-	 * <li>Entries of the metadata that an operator has set or removed stay so.
-	 * <li>The address and the port are always those of the application.
+	 * <li>If an operator sets a status other than {@code UP}, it overrides the
+	 * application's status, even after the instance has registered again following a lost
+	 * session. The application's status applies again once an operator sets {@code UP}.
+	 * <li>If the application itself sets {@code DRAINING}, that status takes precedence.
+	 * <li>An operator's changes to metadata entries, including removals, are preserved.
+	 * <li>The address and port always come from the application.
 	 * </ul>
-	 * @return the data, with the changes that this process has received
+	 * @return the data, including the changes that this process has received so far
 	 */
 	public InstanceData effective() {
 		return this.desiredData.effective();
 	}
 
 	/**
-	 * Changes the status of the application. The znode and the id stay. A status that an
-	 * operator has set has priority, see {@link #effective()}.
+	 * Changes the application's status, keeping the znode and the id. A status set by an
+	 * operator takes precedence, see {@link #effective()}.
 	 * @param status the new status
-	 * @return a future that completes when ZooKeeper has stored the change. Later changes
-	 * may already be stored, too. The future fails if the registration ends before
+	 * @return a future that completes when ZooKeeper has stored the change, possibly
+	 * together with later changes. It fails if the registration ends first
 	 */
 	public CompletableFuture<Void> status(InstanceStatus status) {
 		return update((before) -> before.withStatus(status));
 	}
 
 	/**
-	 * Replaces the metadata. The znode and the id stay.
-	 * @param metadata all metadata, also the entries that stay the same
+	 * Replaces the metadata, keeping the znode and the id.
+	 * @param metadata the complete metadata, including unchanged entries
 	 * @return a future as for {@link #status}
 	 * @throws IllegalArgumentException if the data of the instance would be too large
 	 */
@@ -169,8 +187,9 @@ public final class Registration implements AutoCloseable {
 	}
 
 	/**
-	 * Changes the data of the instance. The znode and the id stay.
-	 * @param change gets {@link #data()}, and returns the new data
+	 * Changes the data of the instance, keeping the znode and the id.
+	 * @param change a function that receives the current {@link #data()} and returns the
+	 * new data
 	 * @return a future as for {@link #status}
 	 * @throws IllegalArgumentException if the new data is too large
 	 */
@@ -182,6 +201,10 @@ public final class Registration implements AutoCloseable {
 		return all(this::written);
 	}
 
+	/**
+	 * Returns a future that completes when the reconciler has written the desired data,
+	 * or fails if the registration ends first.
+	 */
 	private CompletableFuture<Void> written(Reconciler each) {
 		CompletableFuture<Void> written = new CompletableFuture<>();
 		this.tasks.run(() -> each.awaitWritten(written));
@@ -190,12 +213,13 @@ public final class Registration implements AutoCloseable {
 
 	/**
 	 * Ends the registration and deletes the znodes of the instance. A
-	 * {@link io.roster.discovery.DeregistrationMarker} tells callers that the instance
-	 * left on purpose. Further calls change nothing, and return such a future, too.
+	 * {@link io.roster.discovery.DeregistrationMarker} signals to callers that the
+	 * deregistration is deliberate. Repeated calls have no further effect, and return an
+	 * equivalent future.
 	 * @return a future that completes when ZooKeeper has deleted the znodes. It fails
-	 * with a {@link TimeoutException} if ZooKeeper does not answer within three seconds,
-	 * and at once if ZooKeeper has been unreachable for three seconds already. The znodes
-	 * are then deleted when the connection is back, or when the session expires
+	 * with a {@link TimeoutException} if ZooKeeper does not respond within three seconds,
+	 * or immediately if ZooKeeper has already been unreachable for three seconds. The
+	 * znodes are then deleted when the connection is restored or the session expires
 	 */
 	public CompletableFuture<Void> deregister() {
 		CompletableFuture<Void> answer = deregistered();
@@ -210,7 +234,10 @@ public final class Registration implements AutoCloseable {
 		return answer;
 	}
 
-	/** How long a deregistration waits now. Zero after a long silence of ZooKeeper. */
+	/**
+	 * Returns how long to wait for a deregistration: the confirmation timeout, or zero if
+	 * ZooKeeper has already been unreachable for that long.
+	 */
 	Duration currentTimeout() {
 		boolean unreachable = this.reconcilers.get(0).isUnreachableFor(this.confirmationTimeout);
 		return unreachable ? Duration.ZERO : this.confirmationTimeout;

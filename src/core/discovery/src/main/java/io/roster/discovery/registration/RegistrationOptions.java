@@ -27,17 +27,17 @@ public record RegistrationOptions(String instanceId, String uriSpec) {
 	}
 
 	/**
-	 * Returns the default options: a new random UUID as the id, and the address as in
+	 * Returns the default options: a new random UUID as the id, and the URI template of
 	 * Spring Cloud ZooKeeper.
-	 * @return the options; each call returns another id
+	 * @return the options, with a different id for each call
 	 */
 	public static RegistrationOptions defaults() {
 		return new RegistrationOptions(UUID.randomUUID().toString(), UriSpec.DEFAULT);
 	}
 
 	/**
-	 * Returns the same options with another id.
-	 * @param instanceId the id
+	 * Returns a copy of these options with the given instance id.
+	 * @param instanceId the id of the instance
 	 * @return the new options
 	 */
 	public RegistrationOptions withInstanceId(String instanceId) {
@@ -45,8 +45,8 @@ public record RegistrationOptions(String instanceId, String uriSpec) {
 	}
 
 	/**
-	 * Returns the same options with another way to build the address.
-	 * @param uriSpec the template of the address
+	 * Returns a copy of these options with the given URI template.
+	 * @param uriSpec the template from which clients build the URI of the instance
 	 * @return the new options
 	 */
 	public RegistrationOptions withUriSpec(String uriSpec) {

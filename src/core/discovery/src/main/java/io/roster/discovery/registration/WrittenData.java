@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What was written into a node, and what somebody else has made of it. Used by the tasks
- * of the registrar alone.
+ * Tracks the writes to one znode, and distinguishes the registration's own writes from
+ * those of other clients. Only used by the registrar's tasks.
  */
 final class WrittenData {
 
@@ -25,10 +25,14 @@ final class WrittenData {
 
 	private final DesiredData desiredData;
 
-	/** What was written last, while it is not known whether it stands. */
+	/**
+	 * The last write while its outcome is unknown, and otherwise {@code null}.
+	 */
 	private @Nullable Written unsure;
 
-	/** The version that says that an operator has set the status. */
+	/**
+	 * The data version that marks the status as set by an operator, or {@link #NONE}.
+	 */
 	private int markedVersion = NONE;
 
 	WrittenData(InstanceWriter writer, DesiredData desiredData) {
@@ -37,29 +41,37 @@ final class WrittenData {
 	}
 
 	/**
-	 * Whether nothing is to be written. If an operator has ended a status in the node of
-	 * the other layout, this node must not say any more that the status was set.
+	 * Returns whether the znode already contains the desired data. A znode that still
+	 * marks the status as set by an operator is outdated if that override has been
+	 * cleared through the znode in the other layout.
 	 */
 	boolean isWritten(OwnNode node) {
 		boolean ended = node.version() == this.markedVersion && !this.desiredData.isStatusSet();
 		return !ended && this.desiredData.effective().equals(node.data());
 	}
 
-	/** What is to be written now. Whether it stands is not known before the answer. */
+	/**
+	 * Returns the data to write next, and records it as unconfirmed until the reply
+	 * arrives.
+	 */
 	Written next() {
 		Written next = new Written(this.desiredData.effective(), this.desiredData.bytes());
 		this.unsure = next;
 		return next;
 	}
 
+	/**
+	 * Clears the unconfirmed write after its reply has arrived.
+	 */
 	void answered() {
 		this.unsure = null;
 	}
 
 	/**
-	 * A node that turned out to have been created by a call whose answer was lost.
-	 * @param node a node with its stat
-	 * @return the node as it was created
+	 * Adopts a znode that was created by a request whose reply was lost, and clears the
+	 * unconfirmed write.
+	 * @param node the znode, including its stat
+	 * @return the state of the znode at the time of its creation
 	 */
 	OwnNode found(Node node) {
 		Written mine = this.unsure;
@@ -68,10 +80,11 @@ final class WrittenData {
 	}
 
 	/**
-	 * Reads what stands in the own node, if somebody else has written it.
-	 * @param node the own node as last known
-	 * @param shown what the mirror shows of it
-	 * @return the own node as it is
+	 * Reads the data of the znode if the mirror has a newer version, and merges any
+	 * changes by other clients into the desired data.
+	 * @param node the last known state of the znode
+	 * @param shown the znode in the mirror
+	 * @return the current state of the znode
 	 */
 	OwnNode readForeignWrite(OwnNode node, Node shown) {
 		Stat stat = shown.stat();
@@ -83,6 +96,12 @@ final class WrittenData {
 		return after;
 	}
 
+	/**
+	 * Parses a new version of the znode's data. Unless it matches the unconfirmed write,
+	 * applies it to the desired data as an operator's override.
+	 * @return the parsed data, or {@code null} if it does not belong to this registration
+	 * and must be overwritten
+	 */
 	private @Nullable InstanceData parseForeignWrite(OwnNode node, byte @Nullable [] shown, int version) {
 		Written mine = this.unsure;
 		if (mine != null && Arrays.equals(mine.bytes, shown)) {
@@ -103,7 +122,9 @@ final class WrittenData {
 		return written;
 	}
 
-	/** Data and how it is written. */
+	/**
+	 * Instance data together with its serialized form.
+	 */
 	@SuppressWarnings("ArrayRecordComponent") // never compared
 	record Written(InstanceData data, byte[] bytes) {
 	}

@@ -9,13 +9,15 @@ import io.roster.coordination.znode.Znodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of a registration, one at a time. Replies are taken on the registrar's
- * thread. After each reply, the {@link Reconciler} looks again at what is to be done.
+ * Tracks the ZooKeeper requests of a {@link Reconciler}, of which only one is pending at
+ * a time. Replies are handled on the registrar's thread, and each reply triggers another
+ * reconciliation.
  * <p>
- * When a reply is lost, nothing is sent before the mirror has been read again on the same
- * session: that read follows a {@code sync}, and the ensemble refuses what the connection
- * before still had on its way (SessionMovedException), so the outcome is then settled. A
- * new session settles it too: whatever the old one created goes with it.
+ * If a reply is lost, no further request is sent until the mirror has been read again in
+ * the same session. That read follows a {@code sync}, and the ensemble rejects requests
+ * that are still in transit from the previous connection ({@code SessionMovedException}),
+ * so the outcome is final by then. A new session also resolves the request, because the
+ * ephemeral znodes of the old session are deleted when it ends.
  */
 final class ZnodeCalls {
 
@@ -23,19 +25,26 @@ final class ZnodeCalls {
 
 	private final Runnable afterReply;
 
-	/** The future of the open request: it is not answered yet, or its reply was lost. */
+	/**
+	 * The future of the pending request, whose reply is outstanding or was lost, or
+	 * {@code null} if there is none.
+	 */
 	private @Nullable CompletableFuture<Reply> sent;
 
-	/** The session of the open request. */
+	/**
+	 * The session of the pending request.
+	 */
 	private long session;
 
-	/** Whether the reply to the open request was lost. */
+	/**
+	 * Whether the reply to the pending request was lost.
+	 */
 	private boolean lost;
 
 	/**
-	 * Without requests at first.
-	 * @param tasks where replies are taken
-	 * @param afterReply what to do after each reply
+	 * Creates a tracker without a pending request.
+	 * @param tasks the executor on which replies are handled
+	 * @param afterReply the callback to run after each reply
 	 */
 	ZnodeCalls(RegistrarTasks tasks, Runnable afterReply) {
 		this.tasks = tasks;
@@ -47,10 +56,11 @@ final class ZnodeCalls {
 	}
 
 	/**
-	 * Awaits the reply to a request.
-	 * @param znodes where the request was sent, just now
-	 * @param reply the reply
-	 * @param then takes it, unless it is lost
+	 * Records a request that has just been sent as pending, and registers a handler for
+	 * its reply. Does not block.
+	 * @param znodes the client through which the request was sent
+	 * @param reply the future of the reply
+	 * @param then the handler, which is not called if the reply is lost
 	 */
 	void await(Znodes znodes, CompletableFuture<Reply> reply, Consumer<Reply> then) {
 		this.sent = reply;
@@ -60,6 +70,10 @@ final class ZnodeCalls {
 			.thenAccept((answer) -> this.tasks.run(() -> answered(reply, answer, then)));
 	}
 
+	/**
+	 * Passes a reply to its handler, or marks it as lost, and then runs
+	 * {@link #afterReply}. Ignores the reply to a request that has been discarded.
+	 */
 	private void answered(CompletableFuture<Reply> mine, Reply reply, Consumer<Reply> then) {
 		if (this.sent != mine) {
 			return;
@@ -74,6 +88,9 @@ final class ZnodeCalls {
 		this.afterReply.run();
 	}
 
+	/**
+	 * Discards the pending request if it belongs to a session other than the given one.
+	 */
 	void forgetOtherSessions(long session) {
 		if (this.session != session) {
 			this.sent = null;
@@ -81,8 +98,9 @@ final class ZnodeCalls {
 	}
 
 	/**
-	 * The mirror has been read again.
-	 * @param session its session
+	 * Discards the pending request after the mirror has been read again, if its reply was
+	 * lost or it belongs to another session.
+	 * @param session the session in which the mirror was read
 	 * @return whether the reply to a request of this session was lost
 	 */
 	boolean resynced(long session) {

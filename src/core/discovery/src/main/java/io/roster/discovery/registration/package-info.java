@@ -1,8 +1,8 @@
 /**
- * Keeps the instances of this process registered.
- * {@link io.roster.discovery.registration.Registrar} is the way in.
+ * Keeps the instances of this process registered. The entry point is
+ * {@link io.roster.discovery.registration.Registrar}.
  * <p>
- * Only the tasks of a registrar change its state. They run one at a time.
+ * The state of a registrar is only modified by its tasks, which run one at a time.
  */
 @NullMarked
 package io.roster.discovery.registration;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that an instance stores in the znode of a report. The manual's page about
- * znodes describes the JSON. For Roster's own use.
+ * A report that an instance stores in a znode for registry-server. The JSON format is
+ * described on the manual's page about znodes. For internal use only.
  */
 public sealed interface InstanceReport permits ReportOnCalls, ReportOnConfig {
 

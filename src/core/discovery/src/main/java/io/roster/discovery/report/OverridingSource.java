@@ -4,11 +4,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Describes the property source that overrides a stored value.
+ * Describes the property source that overrides a stored value, without revealing
+ * credentials.
  * <p>
- * Every viewer can read a report, and Spring names a source after its location. A
- * location can have credentials in its user information, its path or its parameters, so
- * no part of it but the scheme is reported. The names of local files are reported whole.
+ * Every viewer can read a report, and Spring names a property source after its location.
+ * A URL can contain credentials in its user information, path or parameters, so only its
+ * scheme is reported. The names of local files are reported in full.
  */
 public final class OverridingSource {
 

@@ -19,7 +19,9 @@ final class ReportJson {
 	private ReportJson() {
 	}
 
-	/** Returns a missing node if the data is not JSON. */
+	/**
+	 * Parses the data, returning a missing node if it is {@code null} or not valid JSON.
+	 */
 	static JsonNode parse(byte @Nullable [] data) {
 		try {
 			return (data != null) ? MAPPER.readTree(data) : MissingNode.getInstance();
@@ -29,12 +31,17 @@ final class ReportJson {
 		}
 	}
 
-	/** Returns the first elements of a list. */
+	/**
+	 * Returns the elements of a JSON list, up to the given number.
+	 */
 	static List<JsonNode> first(JsonNode list, int most) {
 		return StreamSupport.stream(list.spliterator(), false).limit(most).toList();
 	}
 
-	/** Returns the first characters of a string, or {@code null} for other JSON. */
+	/**
+	 * Returns a JSON string truncated to the given number of code points, or {@code null}
+	 * if the node is not a string. Unpaired surrogates are replaced with a question mark.
+	 */
 	static @Nullable String text(JsonNode node, int longest) {
 		if (!node.isTextual()) {
 			return null;

@@ -23,10 +23,15 @@ import org.jspecify.annotations.Nullable;
 public record ReportOnCalls(String application, String instance, List<Service> calls,
 		boolean truncated) implements InstanceReport {
 
-	/** How many calls are read, and how many ejections of all calls together. */
+	/**
+	 * The maximum number of called services that are read, and of ejected instances
+	 * across all services.
+	 */
 	public static final int MOST_ENTRIES = 200;
 
-	/** How many characters of a text are read. */
+	/**
+	 * The maximum number of characters that are read from a string.
+	 */
 	public static final int LONGEST_TEXT = 300;
 
 	private static final long LONGEST_MILLIS = Duration.ofDays(3650).toMillis();
@@ -41,10 +46,18 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 		return json.toString();
 	}
 
+	/**
+	 * Returns whether the JSON is a report on calls, which is recognized by its
+	 * {@code calls} array.
+	 */
 	static boolean matches(JsonNode json) {
 		return json.path("calls").isArray();
 	}
 
+	/**
+	 * Reads a report. Skips unnamed services and entries beyond {@link #MOST_ENTRIES},
+	 * and marks the report as truncated in that case.
+	 */
 	static ReportOnCalls read(JsonNode json) {
 		List<Service> calls = new ArrayList<>();
 		int room = MOST_ENTRIES;
@@ -60,10 +73,17 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 				isCut || json.path("truncated").asBoolean(false));
 	}
 
+	/**
+	 * Returns a string field truncated to {@link #LONGEST_TEXT}, or an empty string if
+	 * there is none.
+	 */
 	private static String text(JsonNode parent, String field) {
 		return Objects.requireNonNullElse(ReportJson.text(parent.path(field), LONGEST_TEXT), "");
 	}
 
+	/**
+	 * Returns the {@code forMs} field, clamped between zero and ten years.
+	 */
 	private static long age(JsonNode parent) {
 		return Math.max(0, Math.min(ReportJson.longValue(parent.path("forMs"), 0), LONGEST_MILLIS));
 	}
@@ -110,11 +130,17 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 					readFailures(json, instances), ejected, failing);
 		}
 
+		/**
+		 * Reads the share of failed requests. If the report contains none, assumes 100%
+		 * when at least one instance is failing and all others are failing or ejected,
+		 * and otherwise returns {@code null}.
+		 */
 		private static @Nullable Failures readFailures(JsonNode json, int instances) {
 			if (json.path("failed").isObject()) {
 				return Failures.read(json.path("failed"));
 			}
-			// 0.1.0-preview.4 reports no share. Ejections alone may come from one event.
+			// 0.1.0-preview.4 reports no share. Ejections alone may stem from a single
+			// event.
 			JsonNode failing = json.path("failing");
 			if (failing.isEmpty() || failing.size() + json.path("ejected").size() < instances) {
 				return null;
@@ -150,12 +176,13 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	}
 
 	/**
-	 * A called instance that fails.
+	 * A called instance that is failing.
 	 *
-	 * @param address its host and port
-	 * @param cause the name of a {@link Cause}, which may be that of another version
-	 * @param reason a status, or a short description
-	 * @param forMs for how many milliseconds it had failed when the report was written
+	 * @param address the host and port of the instance
+	 * @param cause the name of a {@link Cause}, possibly from another version of Roster
+	 * @param reason a status code or a short description
+	 * @param forMs how long the instance had been failing when the report was written, in
+	 * milliseconds
 	 */
 	public record FaultyInstance(String address, String cause, String reason, long forMs) {
 

@@ -12,32 +12,35 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report of an instance on what it does with the stored configuration. Every viewer
- * can read the reasons, so a writer must keep secrets out of them.
+ * The report of an instance on how it applies the stored configuration. Every viewer can
+ * read the reasons, so they must not contain secrets.
  *
- * @param application the name of the application; {@code null} for the versions up to
- * 0.1.0-preview.2, which report only refusals
- * @param instance the name of the instance, for people
- * @param revision the instance has read all values up to this version; negative if the
- * report has no valid revision
- * @param contexts the paths of the configuration that the instance imports
+ * @param application the name of the application, or {@code null} for versions up to
+ * 0.1.0-preview.2, which only report refused values
+ * @param instance the human-readable name of the instance
+ * @param revision the version up to which the instance has read all values, or a negative
+ * number if the report has no valid revision
+ * @param contexts the configuration paths that the instance imports
  * @param refused the values that the instance refuses
- * @param notes what the instance does with other values
- * @param hiddenLists the application's own lists that stored lists hide
+ * @param notes notes on how the instance handles other values
+ * @param hiddenLists the application's own lists that are hidden by stored lists
  * @param complete whether the instance uses all values that the report does not mention
  */
 public record ReportOnConfig(@Nullable String application, @Nullable String instance, long revision,
 		List<String> contexts, List<Refused> refused, List<Note> notes, List<HiddenList> hiddenLists,
 		boolean complete) implements InstanceReport {
 
-	/** How many elements of each list are read. */
+	/**
+	 * The maximum number of elements that are read from each list.
+	 */
 	public static final int MOST_ENTRIES = 100;
 
 	private static final int LONGEST_TEXT = 500;
 
 	/**
-	 * The reasons that 0.1.0-preview.3 words itself. It quotes only stored values, unlike
-	 * the versions without a revision.
+	 * Matches the reasons that 0.1.0-preview.3 generates itself. These are safe to show
+	 * because that version only quotes stored values, unlike the versions that report no
+	 * revision.
 	 */
 	private static final Pattern OWN_WORDS = Pattern
 		.compile("(its value|'[^']*') is not (true or false|a whole number of the type \\w+"
@@ -61,6 +64,11 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		return json.toString();
 	}
 
+	/**
+	 * Reads a report of any version. The report only counts as complete if it is based on
+	 * evidence, is not truncated, and its revision, refused values and notes could all be
+	 * read.
+	 */
 	static ReportOnConfig read(JsonNode json) {
 		long revision = readRevision(json.path("revision"));
 		List<String> contexts = elements(json.path("contexts")).stream()
@@ -70,13 +78,16 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		List<Note> notes = readNotes(json.path("notes"));
 		boolean isUnderstood = revision >= 0 && hasSize(json.path("refused"), refused.size())
 				&& hasSize(json.path("notes"), notes.size());
-		// Earlier starters also leave out values of which they know nothing.
+		// Earlier starters also omit values whose use is unknown to them.
 		boolean complete = isUnderstood && json.path("evidence").asBoolean(false)
 				&& !json.path("truncated").asBoolean(false);
 		return new ReportOnConfig(text(json.path("application")), text(json.path("instance")), revision, contexts,
 				refused, notes, readHiddenLists(json.path("hiddenLists")), complete);
 	}
 
+	/**
+	 * Parses the revision from a JSON string, returning -1 if it is missing or invalid.
+	 */
 	private static long readRevision(JsonNode json) {
 		String text = text(json);
 		try {
@@ -96,6 +107,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
+	/**
+	 * Reads the refused values, skipping incomplete entries. A reason that may contain
+	 * secrets is replaced with a reference to the application's log.
+	 */
 	private static List<Refused> readRefused(JsonNode report) {
 		List<Refused> refused = new ArrayList<>();
 		for (JsonNode each : elementsOfArray(report.path("refused"))) {
@@ -110,11 +125,15 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		return List.copyOf(refused);
 	}
 
+	/**
+	 * Returns whether a reason is known to contain no secrets, because the report
+	 * declares its reasons public or the reason matches {@link #OWN_WORDS}.
+	 */
 	private static boolean isPublic(@Nullable String reason, JsonNode report) {
 		if (report.path("publicReasons").asBoolean(false)) {
 			return true;
 		}
-		// Earlier starters report exception messages, which may have a password.
+		// Earlier starters report exception messages, which may contain a password.
 		return reason != null && report.has("revision") && OWN_WORDS.matcher(reason).matches();
 	}
 
@@ -128,6 +147,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
+	/**
+	 * Reads the notes, skipping incomplete entries and removing credentials from the
+	 * names of overriding sources.
+	 */
 	private static List<Note> readNotes(JsonNode json) {
 		List<Note> notes = new ArrayList<>();
 		for (JsonNode each : elementsOfArray(json)) {
@@ -169,24 +192,35 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		return (list.isArray() || list.isMissingNode() || list.isNull()) && list.size() == size;
 	}
 
+	/**
+	 * Returns up to {@link #MOST_ENTRIES} elements of an array, or an empty list for any
+	 * other JSON.
+	 */
 	private static List<JsonNode> elementsOfArray(JsonNode json) {
 		return json.isArray() ? elements(json) : List.of();
 	}
 
+	/**
+	 * Returns up to {@link #MOST_ENTRIES} elements of an array or values of an object.
+	 */
 	private static List<JsonNode> elements(JsonNode json) {
 		return ReportJson.first(json, MOST_ENTRIES);
 	}
 
+	/**
+	 * Returns a string truncated to {@link #LONGEST_TEXT}, or {@code null} for any other
+	 * JSON.
+	 */
 	private static @Nullable String text(JsonNode json) {
 		return ReportJson.text(json, LONGEST_TEXT);
 	}
 
 	/**
-	 * A value, or a deletion, that the instance refuses.
+	 * A value or a deletion that the instance refuses.
 	 *
 	 * @param context the znode below which the property is stored
 	 * @param property the name of the property
-	 * @param reason the explanation, for people
+	 * @param reason a human-readable explanation
 	 */
 	public record Refused(String context, String property, @Nullable String reason) {
 	}
@@ -196,25 +230,35 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	 *
 	 * @param context the znode below which the property is stored
 	 * @param property the name of the property
-	 * @param kind what the instance does with the value
-	 * @param reason the explanation, for people
+	 * @param kind how the instance handles the value
+	 * @param reason a human-readable explanation
 	 */
 	public record Note(String context, String property, Kind kind, @Nullable String reason) {
 	}
 
-	/** The kinds of notes, the worst first. Their names are stored in lower case. */
+	/**
+	 * The kinds of notes, in order of decreasing severity. Their names are stored in
+	 * lower case.
+	 */
 	public enum Kind {
 
-		/** The instance takes the value at its next start. */
+		/**
+		 * The value takes effect when the instance restarts.
+		 */
 		RESTART,
 
 		/** Another property source has priority. */
 		OVERRIDDEN,
 
-		/** The instance has no evidence, or reports a kind of a later version. */
+		/**
+		 * The instance cannot determine whether the value is used, or reports a kind from
+		 * a later version.
+		 */
 		UNKNOWN,
 
-		/** Nothing has read the value. */
+		/**
+		 * The application has not read the value.
+		 */
 		UNREAD,
 
 		/** The instance uses the value. */
@@ -224,6 +268,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 			return name().toLowerCase(Locale.ROOT);
 		}
 
+		/**
+		 * Returns the kind with the given stored name, or {@link #UNKNOWN} if there is
+		 * none.
+		 */
 		private static Kind of(@Nullable String storedName) {
 			for (Kind kind : values()) {
 				if (kind.storedName().equals(storedName)) {

@@ -14,16 +14,26 @@ import io.roster.coordination.Node;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 
-/** The znodes {@code /roster/reserve/<service>/<centre>}. */
+/**
+ * Reads and writes the znodes {@code /roster/reserve/<service>/<centre>}, each of which
+ * lists the instances of a service in another data centre.
+ */
 public final class ReserveFormat {
 
-	/** The parent of the services. */
+	/**
+	 * The parent znode of the services.
+	 */
 	public static final String ROOT = "/roster/reserve";
 
-	/** The metadata that names the centre of an instance of a reserve. */
+	/**
+	 * The metadata key of the data centre in which a reserve instance runs.
+	 */
 	public static final String CENTRE_KEY = "roster-reserve";
 
-	/** Half of what ZooKeeper takes: some thousands of instances. */
+	/**
+	 * The size limit of a znode's data. Half of ZooKeeper's limit, and enough for several
+	 * thousand instances.
+	 */
 	private static final int MOST_BYTES = 500_000;
 
 	private static final ObjectMapper JSON = new ObjectMapper();
@@ -32,10 +42,10 @@ public final class ReserveFormat {
 	}
 
 	/**
-	 * Writes the instances of one service in one centre. Equal instances give equal
-	 * bytes.
-	 * @param instances by their ids. Those that get no requests are left out
-	 * @return the data of the znode, and how many instances do not fit into it
+	 * Serializes the instances of one service in one data centre. Equal input produces
+	 * equal bytes.
+	 * @param instances the instances by id; instances that are not routable are omitted
+	 * @return the data of the znode, and the number of instances that did not fit
 	 */
 	public static Written write(Map<String, InstanceData> instances) {
 		ObjectNode all = JSON.createObjectNode();
@@ -61,10 +71,10 @@ public final class ReserveFormat {
 	}
 
 	/**
-	 * Reads the znode of a centre.
-	 * @param node a node with data
-	 * @return the instances by their ids, each with {@link #CENTRE_KEY}; none if the data
-	 * is not valid
+	 * Parses the znode of a data centre.
+	 * @param node the znode, including its data
+	 * @return the instances by id, each with {@link #CENTRE_KEY} in its metadata, or an
+	 * empty map if the data is invalid
 	 */
 	public static Map<String, InstanceData> read(Node node) {
 		Map<String, InstanceData> all = new LinkedHashMap<>();
@@ -83,16 +93,16 @@ public final class ReserveFormat {
 			return all;
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			// registry-server writes it anew.
+			// registry-server will overwrite the invalid data.
 			return Map.of();
 		}
 	}
 
 	/**
-	 * The content of a znode.
+	 * The result of serializing the instances of a data centre.
 	 *
-	 * @param data empty if it has no instance
-	 * @param missing how many instances are up, and do not fit
+	 * @param data the data of the znode, which is empty if there are no instances
+	 * @param missing the number of routable instances that did not fit
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // never compared
 	public record Written(byte[] data, int missing) {

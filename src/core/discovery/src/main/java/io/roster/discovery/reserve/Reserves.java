@@ -25,12 +25,16 @@ import io.roster.discovery.lane.Lanes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reserves that one application has asked for. Until the first one, nothing is read
- * or watched. Thread-safe, and nothing blocks.
+ * A cache of the reserves that an application has requested. The reserve of a service
+ * consists of its instances in other data centres. Nothing is read or watched until the
+ * first request. This class is thread-safe and non-blocking.
  */
 public final class Reserves implements AutoCloseable {
 
-	/** Callers may invent names, and each name that is followed costs a watch. */
+	/**
+	 * The limit on the number of watched services. Callers may request arbitrary names,
+	 * and each name costs a watch.
+	 */
 	static final int MOST_NAMES = 1_000;
 
 	private final Coordination coordination;
@@ -44,20 +48,21 @@ public final class Reserves implements AutoCloseable {
 	private @Nullable Mirror mirror;
 
 	/**
-	 * Begins without a reserve.
-	 * @param coordination the connection
+	 * Creates an empty cache.
+	 * @param coordination the connection to ZooKeeper
 	 */
 	public Reserves(Coordination coordination) {
 		this.coordination = coordination;
 	}
 
 	/**
-	 * Reads the reserve of a service, and follows it from now on. After 1,000 names, a
-	 * service without a reserve is not followed: the listeners get its name when it has
-	 * one.
-	 * @param service the name of a service, which need not have a reserve
-	 * @return completes on ZooKeeper's event thread, and never while ZooKeeper is
-	 * unreachable
+	 * Loads the reserve of a service and keeps watching it. Once 1,000 services are
+	 * watched, a further service is only watched if it has a reserve. Otherwise, the
+	 * listeners are notified when its reserve appears.
+	 * @param service the name of the service, which need not have a reserve
+	 * @return a future that completes on ZooKeeper's event thread when the reserve has
+	 * been loaded, and never while ZooKeeper is unreachable. It is already complete for a
+	 * service that is not watched
 	 */
 	public CompletableFuture<Void> read(String service) {
 		if (isBeyondLimit(service) && mirror().snapshot().node(ReserveFormat.ROOT + "/" + service).isEmpty()) {
@@ -68,10 +73,17 @@ public final class Reserves implements AutoCloseable {
 		return read.copy();
 	}
 
+	/**
+	 * Returns whether the service is not watched and the limit on watched services has
+	 * been reached.
+	 */
 	private boolean isBeyondLimit(String service) {
 		return this.reads.size() >= MOST_NAMES && !this.reads.containsKey(service);
 	}
 
+	/**
+	 * Returns the mirror of the reserves, creating it and subscribing to it on first use.
+	 */
 	private synchronized Mirror mirror() {
 		if (this.mirror == null) {
 			this.mirror = this.coordination.mirror(ReserveFormat.ROOT, MirrorOptions.subtreesOnDemand());
@@ -81,10 +93,10 @@ public final class Reserves implements AutoCloseable {
 	}
 
 	/**
-	 * The reserve of a service, from all centres.
-	 * @param service the name of a service
-	 * @return the same list until it changes; {@code null} if it has not been read. The
-	 * instances have the name {@code service@reserve}
+	 * Returns the cached reserve of a service, across all data centres.
+	 * @param service the name of the service
+	 * @return the instances, named {@code service@reserve}, or {@code null} if the
+	 * reserve has not been read. The same list is returned until the reserve changes
 	 */
 	public @Nullable List<Instance> instances(String service) {
 		Parsed parsed = this.lists.get(service);
@@ -92,15 +104,20 @@ public final class Reserves implements AutoCloseable {
 	}
 
 	/**
-	 * Follows all reserves that are read.
-	 * @param listener gets the name of the service, on ZooKeeper's event thread
-	 * @return ends it
+	 * Adds a listener for changes to any reserve that has been read.
+	 * @param listener the listener, which receives the name of the service on ZooKeeper's
+	 * event thread
+	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribe(Consumer<String> listener) {
 		this.listeners.add(listener);
 		return () -> this.listeners.remove(listener);
 	}
 
+	/**
+	 * Refreshes all loaded and newly read reserves. Also notifies the listeners of
+	 * changes to the znodes of services that are not watched because of the limit.
+	 */
 	private void onEvent(MirrorEvent event) {
 		Set<String> services = new HashSet<>(this.lists.keySet());
 		if (event instanceof MirrorEvent.PartsRead read) {
@@ -115,6 +132,10 @@ public final class Reserves implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Parses and caches the reserve of a service if its znodes have changed, and then
+	 * completes the pending read and notifies the listeners.
+	 */
 	private void update(String service, Snapshot snapshot) {
 		List<Node> nodes = List.copyOf(snapshot.children(ReserveFormat.ROOT + "/" + service));
 		Parsed before = this.lists.get(service);
@@ -126,6 +147,9 @@ public final class Reserves implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Parses the instances that are stored in the znode of one data centre.
+	 */
 	private static Stream<Instance> instances(String service, Node centre) {
 		return ReserveFormat.read(centre).entrySet().stream().map((each) -> {
 			InstanceData data = each.getValue();
@@ -141,6 +165,9 @@ public final class Reserves implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * The instances of a reserve, together with the znodes from which they were parsed.
+	 */
 	private record Parsed(List<Node> nodes, List<Instance> instances) {
 
 	}

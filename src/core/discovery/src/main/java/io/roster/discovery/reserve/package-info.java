@@ -1,8 +1,8 @@
 /**
- * The instances of other data centres, which callers use while none at home is usable.
- * They stand apart from the directory: one znode for each service and centre. So a change
- * there costs only those callers here who have needed the service's reserve. Begin with
- * {@code Reserves}.
+ * The instances in other data centres, which callers use while no local instance is
+ * usable. They are stored separately from the directory, in one znode per service and
+ * data centre, so a remote change only affects the local callers that have needed the
+ * reserve of that service. Begin with {@code Reserves}.
  */
 @NullMarked
 package io.roster.discovery.reserve;
