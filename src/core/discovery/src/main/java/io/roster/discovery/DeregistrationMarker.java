@@ -30,7 +30,8 @@ public final class DeregistrationMarker {
 	 * @return the operations, to be committed in a single transaction
 	 */
 	public static List<Op> andDelete(String path, int version) {
-		return List.of(Op.setData(path, NOTHING, version), Op.delete(path, (version < 0) ? version : version + 1));
+		int versionAfterWrite = (version < 0) ? version : version + 1;
+		return List.of(Op.setData(path, NOTHING, version), Op.delete(path, versionAfterWrite));
 	}
 
 }

@@ -54,7 +54,8 @@ public record Endpoint(String address, int port) {
 		if (bracketed != null && !IPV6.matcher(bracketed).matches()) {
 			return Optional.empty();
 		}
-		return of((bracketed != null) ? bracketed : matcher.group(2), Integer.parseInt(matcher.group(3)));
+		String host = (bracketed != null) ? bracketed : matcher.group(2);
+		return of(host, Integer.parseInt(matcher.group(3)));
 	}
 
 	/**
@@ -70,7 +71,10 @@ public record Endpoint(String address, int port) {
 		}
 		boolean bracketed = address.startsWith("[") && address.endsWith("]");
 		String host = bracketed ? address.substring(1, address.length() - 1) : address;
-		return (isHost(host) && isPort(port)) ? Optional.of(new Endpoint(host, port)) : Optional.empty();
+		if (!isHost(host) || !isPort(port)) {
+			return Optional.empty();
+		}
+		return Optional.of(new Endpoint(host, port));
 	}
 
 	/**

@@ -112,7 +112,10 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	 */
 	public @Nullable String zone() {
 		String zone = this.metadata.get(ZONE_KEY);
-		return (zone != null && !zone.isBlank()) ? zone.strip() : null;
+		if (zone == null || zone.isBlank()) {
+			return null;
+		}
+		return zone.strip();
 	}
 
 	/**

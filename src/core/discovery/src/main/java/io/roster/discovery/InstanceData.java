@@ -51,7 +51,9 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	 * of range, or if only one of the two is given
 	 */
 	public InstanceData {
-		if ((address == null) != (port == null)) {
+		boolean onlyAddress = address != null && port == null;
+		boolean onlyPort = address == null && port != null;
+		if (onlyAddress || onlyPort) {
 			throw new IllegalArgumentException(
 					"an endpoint is an address and a port, not address=" + address + " and port=" + port);
 		}
@@ -80,8 +82,14 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	 * address unchanged.
 	 */
 	private static @Nullable String withoutBrackets(@Nullable String address) {
-		return (address != null && address.startsWith("[") && address.endsWith("]") && address.contains(":"))
-				? address.substring(1, address.length() - 1) : address;
+		if (address == null) {
+			return null;
+		}
+		boolean isBracketedIpv6 = address.startsWith("[") && address.endsWith("]") && address.contains(":");
+		if (isBracketedIpv6) {
+			return address.substring(1, address.length() - 1);
+		}
+		return address;
 	}
 
 	/**

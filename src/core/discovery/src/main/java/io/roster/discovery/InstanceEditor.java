@@ -83,7 +83,8 @@ public final class InstanceEditor {
 		return znodes.read(instance.path()).thenCompose((read) -> {
 			Node node = read.node();
 			Stat stat = node.stat();
-			if (stat == null || (instance.czxid() >= 0 && node.czxid() != instance.czxid())) {
+			boolean isRecreated = instance.czxid() >= 0 && node.czxid() != instance.czxid();
+			if (stat == null || isRecreated) {
 				throw new CompletionException(KeeperException.create(Code.NONODE, instance.path()));
 			}
 			byte[] after = InstanceFormat.edit(Objects.requireNonNullElse(node.data(), new byte[0]), edit);

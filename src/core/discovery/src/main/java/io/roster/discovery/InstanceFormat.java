@@ -78,7 +78,8 @@ public final class InstanceFormat {
 		root.put("address", data.address()).put("port", data.port());
 		// Spring Cloud ZooKeeper considers an instance secure if it has an sslPort, but
 		// still builds the URI from the regular port.
-		root.put("sslPort", data.secure() ? data.port() : null);
+		Integer sslPort = data.secure() ? data.port() : null;
+		root.put("sslPort", sslPort);
 		ObjectNode payload = root.putObject("payload");
 		payload.put("@class", PAYLOAD_CLASS).put("id", registrationId).put("name", service);
 		ObjectNode metadata = payload.putObject("metadata");
@@ -86,12 +87,13 @@ public final class InstanceFormat {
 		metadata.put(InstanceData.STATUS_KEY, data.status().name());
 		root.put(REGISTRATION_TIME, since.toEpochMilli()).put("serviceType", "DYNAMIC");
 		ArrayNode parts = root.putObject("uriSpec").putArray("parts");
-		uriSpec.parts()
-			.forEach((part) -> parts.addObject().put("value", part.value()).put("variable", part.variable()));
+		for (UriSpec.Part part : uriSpec.parts()) {
+			parts.addObject().put("value", part.value()).put("variable", part.variable());
+		}
 		byte[] bytes = bytes(root);
 		if (bytes.length > LARGEST) {
-			throw new InstanceTooLargeException("what an instance of " + service + " says about itself takes "
-					+ bytes.length + " bytes, and at most " + LARGEST + " are taken: shorten its metadata");
+			throw new InstanceTooLargeException("the data of an instance of " + service + " takes " + bytes.length
+					+ " bytes, and at most " + LARGEST + " are allowed: shorten its metadata");
 		}
 		return bytes;
 	}
@@ -105,8 +107,8 @@ public final class InstanceFormat {
 	 * if the result is larger than {@link #LARGEST}
 	 */
 	static byte[] edit(byte[] bytes, InstanceEdit edit) {
-		ObjectNode root = json(bytes)
-			.orElseThrow(() -> new IllegalArgumentException("its data is of another program's form, without a status"));
+		ObjectNode root = json(bytes).orElseThrow(
+				() -> new IllegalArgumentException("its data is in another program's format, without a status"));
 		ObjectNode metadata = object(object(root, "payload"), "metadata");
 		edit.metadata().forEach((key, value) -> {
 			if (value != null) {
@@ -125,7 +127,7 @@ public final class InstanceFormat {
 		byte[] after = bytes(root);
 		if (after.length > LARGEST) {
 			throw new InstanceTooLargeException("its data would take " + after.length + " bytes, and at most " + LARGEST
-					+ " are taken: shorten the metadata");
+					+ " are allowed: shorten the metadata");
 		}
 		return after;
 	}
@@ -143,7 +145,7 @@ public final class InstanceFormat {
 		if (child.isMissingNode() || child.isNull()) {
 			return parent.putObject(name);
 		}
-		throw new IllegalArgumentException("its data has a " + name + " of another program's form");
+		throw new IllegalArgumentException("its data has a " + name + " in another program's format");
 	}
 
 	private static byte[] bytes(JsonNode node) {
@@ -176,9 +178,15 @@ public final class InstanceFormat {
 		if (bytes == null) {
 			return Content.NONE;
 		}
-		return json(bytes).map((root) -> new Content(fromJson(root), id(root), time(root)))
-			.or(() -> endpoint(bytes).map((at) -> new Content(InstanceData.at(at.address(), at.port()), null, null)))
-			.orElse(Content.NONE);
+		ObjectNode root = json(bytes).orElse(null);
+		if (root != null) {
+			return new Content(fromJson(root), id(root), time(root));
+		}
+		Endpoint endpoint = endpoint(bytes).orElse(null);
+		if (endpoint != null) {
+			return new Content(InstanceData.at(endpoint.address(), endpoint.port()), null, null);
+		}
+		return Content.NONE;
 	}
 
 	/**
@@ -194,7 +202,10 @@ public final class InstanceFormat {
 	 */
 	private static @Nullable Instant time(JsonNode root) {
 		JsonNode time = root.path(REGISTRATION_TIME);
-		return (time.isIntegralNumber() && time.canConvertToLong()) ? Instant.ofEpochMilli(time.longValue()) : null;
+		if (time.isIntegralNumber() && time.canConvertToLong()) {
+			return Instant.ofEpochMilli(time.longValue());
+		}
+		return null;
 	}
 
 	/**
@@ -214,8 +225,8 @@ public final class InstanceFormat {
 	 * @return {@code true} from the edit until the application writes its own data again
 	 */
 	public static boolean isStatusSet(byte[] bytes) {
-		return json(bytes).filter((root) -> root.path("payload").path("metadata").has(InstanceData.STATUS_SET_KEY))
-			.isPresent();
+		ObjectNode root = json(bytes).orElse(null);
+		return root != null && root.path("payload").path("metadata").has(InstanceData.STATUS_SET_KEY);
 	}
 
 	/**
@@ -226,7 +237,10 @@ public final class InstanceFormat {
 			return Optional.empty();
 		}
 		try {
-			return (MAPPER.readTree(bytes) instanceof ObjectNode root) ? Optional.of(root) : Optional.empty();
+			if (MAPPER.readTree(bytes) instanceof ObjectNode root) {
+				return Optional.of(root);
+			}
+			return Optional.empty();
 		}
 		catch (IOException ex) {
 			// Not JSON. The znode is still an instance, with a plain endpoint or none.
@@ -253,8 +267,10 @@ public final class InstanceFormat {
 	 * endpoint.
 	 */
 	private static Optional<Endpoint> endpoint(byte[] bytes) {
-		return (bytes.length <= Endpoint.LONGEST) ? Endpoint.parse(new String(bytes, StandardCharsets.UTF_8).strip())
-				: Optional.empty();
+		if (bytes.length > Endpoint.LONGEST) {
+			return Optional.empty();
+		}
+		return Endpoint.parse(new String(bytes, StandardCharsets.UTF_8).strip());
 	}
 
 	/**
@@ -265,13 +281,17 @@ public final class InstanceFormat {
 	private static InstanceData fromJson(JsonNode root) {
 		Map<String, String> metadata = metadata(root.path("payload").path("metadata"));
 		boolean enabled = root.path("enabled").asBoolean(true);
-		InstanceStatus status = enabled ? InstanceStatus.read(metadata.getOrDefault(InstanceData.STATUS_KEY, ""))
-				: InstanceStatus.OUT_OF_SERVICE;
+		InstanceStatus status = InstanceStatus.OUT_OF_SERVICE;
+		if (enabled) {
+			status = InstanceStatus.read(metadata.getOrDefault(InstanceData.STATUS_KEY, ""));
+		}
 		boolean secure = root.hasNonNull("sslPort");
 		JsonNode port = secure ? root.path("sslPort") : root.path("port");
-		return Endpoint.of(root.path("address").textValue(), number(port))
-			.map((at) -> new InstanceData(at.address(), at.port(), secure, status, metadata))
-			.orElseGet(() -> new InstanceData(null, null, secure, status, metadata));
+		Endpoint endpoint = Endpoint.of(root.path("address").textValue(), number(port)).orElse(null);
+		if (endpoint == null) {
+			return new InstanceData(null, null, secure, status, metadata);
+		}
+		return new InstanceData(endpoint.address(), endpoint.port(), secure, status, metadata);
 	}
 
 	/**
@@ -279,7 +299,8 @@ public final class InstanceFormat {
 	 * is not an integer.
 	 */
 	private static int number(JsonNode node) {
-		return node.isIntegralNumber() && node.canConvertToInt() ? node.intValue() : 0;
+		boolean isInt = node.isIntegralNumber() && node.canConvertToInt();
+		return isInt ? node.intValue() : 0;
 	}
 
 	/**
@@ -288,12 +309,13 @@ public final class InstanceFormat {
 	 */
 	private static Map<String, String> metadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
-		node.properties().forEach((entry) -> {
+		for (Map.Entry<String, JsonNode> entry : node.properties()) {
 			JsonNode value = entry.getValue();
 			if (!value.isNull()) {
-				metadata.put(entry.getKey(), value.isValueNode() ? value.asText() : value.toString());
+				String text = value.isValueNode() ? value.asText() : value.toString();
+				metadata.put(entry.getKey(), text);
 			}
-		});
+		}
 		return metadata;
 	}
 

@@ -50,7 +50,8 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		}
 		InstanceFormat.Content content = InstanceFormat.content(node.data());
 		InstanceData data = content.data();
-		if (data.address() == null && mayBeFolder(place) && belongsToNoSession(node)) {
+		boolean isFolder = data.address() == null && mayBeFolder(place) && belongsToNoSession(node);
+		if (isFolder) {
 			return null;
 		}
 		Stat stat = node.stat();
@@ -67,16 +68,22 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 * @return the parsed path, or {@code null} if no instance can be stored at this path
 	 */
 	public @Nullable Place place(String path) {
-		if (leadsTo(path, this.root) || (this.curatorRoot != null && leadsTo(path, this.curatorRoot))) {
+		if (isRootOrAncestorOfRoot(path)) {
 			return null;
 		}
 		int below = below(this.root, path);
-		if (below >= 0 && path.indexOf('/', below) < 0) {
+		boolean isBelowSequentialRoot = below >= 0;
+		if (isBelowSequentialRoot && path.indexOf('/', below) < 0) {
 			NodeName name = NodeName.parse(path.substring(below));
 			return new Place(Layout.SEQUENTIAL, name.service(), name.sequence());
 		}
-		return (this.curatorRoot != null && (below < 0 || leadsTo(this.root, this.curatorRoot)))
-				? curatorPlace(this.curatorRoot, path) : null;
+		if (this.curatorRoot == null) {
+			return null;
+		}
+		if (isBelowSequentialRoot && !leadsTo(this.root, this.curatorRoot)) {
+			return null;
+		}
+		return curatorPlace(this.curatorRoot, path);
 	}
 
 	/**
@@ -86,14 +93,21 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 * @return the name of the service, or {@code null} for any other znode
 	 */
 	public @Nullable String service(String path) {
-		if (leadsTo(path, this.root) || (this.curatorRoot != null && leadsTo(path, this.curatorRoot))) {
+		if (isRootOrAncestorOfRoot(path)) {
 			return null;
 		}
 		int name = path.lastIndexOf('/') + 1;
 		if (below(this.root, path) == name) {
 			return NodeName.parse(path.substring(name)).service();
 		}
-		return (this.curatorRoot != null && below(this.curatorRoot, path) == name) ? path.substring(name) : null;
+		if (this.curatorRoot != null && below(this.curatorRoot, path) == name) {
+			return path.substring(name);
+		}
+		return null;
+	}
+
+	private boolean isRootOrAncestorOfRoot(String path) {
+		return leadsTo(path, this.root) || (this.curatorRoot != null && leadsTo(path, this.curatorRoot));
 	}
 
 	/**
@@ -103,13 +117,19 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 */
 	private @Nullable Place curatorPlace(String curatorRoot, String path) {
 		int service = below(curatorRoot, path);
-		int id = (service >= 0) ? path.indexOf('/', service) + 1 : 0;
+		if (service < 0) {
+			return null;
+		}
+		int id = path.indexOf('/', service) + 1;
 		if (id == 0 || path.indexOf('/', id) >= 0) {
 			return null;
 		}
 		String name = path.substring(service, id - 1);
-		boolean isInstance = sameRoot() && NodeName.parse(name).sequence() != null;
-		return isInstance ? null : new Place(Layout.CURATOR, name, null);
+		boolean parentIsSequentialInstance = sameRoot() && NodeName.parse(name).sequence() != null;
+		if (parentIsSequentialInstance) {
+			return null;
+		}
+		return new Place(Layout.CURATOR, name, null);
 	}
 
 	/**
@@ -125,7 +145,8 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 */
 	private static int below(String ancestor, String path) {
 		int start = ancestor.equals("/") ? 1 : ancestor.length() + 1;
-		return (path.length() > start && path.startsWith(ancestor) && path.charAt(start - 1) == '/') ? start : -1;
+		boolean isDescendant = path.length() > start && path.startsWith(ancestor) && path.charAt(start - 1) == '/';
+		return isDescendant ? start : -1;
 	}
 
 	/**

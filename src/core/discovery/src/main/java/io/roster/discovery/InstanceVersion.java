@@ -38,8 +38,10 @@ public record InstanceVersion(Instance instance, long revision) {
 	 */
 	public static long revision(Node node) {
 		Stat stat = node.stat();
-		return (stat != null) ? Revision.of(node.path(), node.czxid(), stat.getMzxid(), stat.getMtime())
-				: Revision.of(node.path(), node.czxid(), 0, 0);
+		if (stat == null) {
+			return Revision.of(node.path(), node.czxid(), 0, 0);
+		}
+		return Revision.of(node.path(), node.czxid(), stat.getMzxid(), stat.getMtime());
 	}
 
 	/**
@@ -89,7 +91,10 @@ public record InstanceVersion(Instance instance, long revision) {
 	 * the two layouts cannot collide
 	 */
 	public String key() {
-		return (this.instance.layout() == Layout.CURATOR) ? this.instance.id() + CURATOR_MARK : this.instance.id();
+		if (this.instance.layout() == Layout.CURATOR) {
+			return this.instance.id() + CURATOR_MARK;
+		}
+		return this.instance.id();
 	}
 
 	/**
@@ -99,7 +104,10 @@ public record InstanceVersion(Instance instance, long revision) {
 	public @Nullable Endpoint endpoint() {
 		String address = this.instance.address();
 		Integer port = this.instance.port();
-		return (address != null && port != null) ? new Endpoint(address, port) : null;
+		if (address == null || port == null) {
+			return null;
+		}
+		return new Endpoint(address, port);
 	}
 
 	/**

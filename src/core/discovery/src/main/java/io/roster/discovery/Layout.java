@@ -24,8 +24,10 @@ public enum Layout {
 	 * of the sequential layout
 	 */
 	public MirrorOptions onDemand() {
-		return (this == CURATOR) ? MirrorOptions.subtreesOnDemand()
-				: MirrorOptions.onDemand((node) -> NodeName.parse(node).service());
+		if (this == CURATOR) {
+			return MirrorOptions.subtreesOnDemand();
+		}
+		return MirrorOptions.onDemand((node) -> NodeName.parse(node).service());
 	}
 
 }

@@ -35,8 +35,11 @@ public record NodeName(String service, @Nullable Integer sequence) {
 		boolean negative = digits > 1 && node.charAt(digits - 1) == '-' && "12".indexOf(node.charAt(digits)) >= 0;
 		int suffix = negative ? digits - 1 : digits;
 		long number = Long.parseLong(node, suffix, node.length(), 10);
-		return (number == (int) number) ? new NodeName(node.substring(0, suffix), (int) number)
-				: new NodeName(node, null);
+		boolean fitsInInt = number == (int) number;
+		if (!fitsInInt) {
+			return new NodeName(node, null);
+		}
+		return new NodeName(node.substring(0, suffix), (int) number);
 	}
 
 	private static boolean endsWithDigits(String node, int from) {

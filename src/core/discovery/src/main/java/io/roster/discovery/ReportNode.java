@@ -105,7 +105,9 @@ public final class ReportNode {
 	 * otherwise cover values that were never read
 	 */
 	public synchronized void publish(Object now, Supplier<String> text, long readIn) {
-		this.owed |= !now.equals(this.state) || readIn != this.session;
+		if (!now.equals(this.state) || readIn != this.session) {
+			this.owed = true;
+		}
 		this.state = now;
 		this.report = text;
 		this.session = readIn;
@@ -129,7 +131,10 @@ public final class ReportNode {
 	 * while another write is in progress, or if the state was read in another session.
 	 */
 	private void write() {
-		if (this.writing || !this.owed || this.state == null || this.session != session()) {
+		if (this.writing || !this.owed) {
+			return;
+		}
+		if (this.state == null || this.session != session()) {
 			return;
 		}
 		String below = this.parent;
@@ -137,9 +142,13 @@ public final class ReportNode {
 		String path = below + "/" + this.name + "-" + this.session;
 		BackgroundCallback done = (source, event) -> written(below, path, Code.get(event.getResultCode()));
 		try {
-			(path.equals(this.created) ? this.client.setData().inBackground(done)
-					: this.client.create().orSetData().withMode(CreateMode.EPHEMERAL).inBackground(done))
-				.forPath(path, this.report.get().getBytes(UTF_8));
+			byte[] data = this.report.get().getBytes(UTF_8);
+			if (path.equals(this.created)) {
+				this.client.setData().inBackground(done).forPath(path, data);
+			}
+			else {
+				this.client.create().orSetData().withMode(CreateMode.EPHEMERAL).inBackground(done).forPath(path, data);
+			}
 			this.owed = false;
 			this.writing = true;
 		}
@@ -160,13 +169,16 @@ public final class ReportNode {
 		if (result == Code.NOAUTH || result == Code.QUOTAEXCEEDED) {
 			retryLater();
 		}
-		if ((result == Code.NONODE || result == Code.NOAUTH) && this.fallback != null && below.equals(this.bucket)) {
+		boolean isParentUnusable = result == Code.NONODE || result == Code.NOAUTH;
+		if (isParentUnusable && this.fallback != null && below.equals(this.bucket)) {
 			this.parent = this.fallback;
 			this.owed = true;
 		}
 		try {
 			if (result == Code.NONODE) {
-				this.created = path.equals(this.created) ? null : this.created;
+				if (path.equals(this.created)) {
+					this.created = null;
+				}
 				awaitParent(below);
 			}
 			else if (result == Code.NOAUTH) {
@@ -175,9 +187,12 @@ public final class ReportNode {
 					.inBackground((source, gone) -> restartIf(gone.getResultCode() == Code.OK.intValue()))
 					.forPath(path);
 			}
-			else if (result == Code.OK || result == Code.QUOTAEXCEEDED) {
-				// No report is better than an outdated one.
-				keepOnly((result == Code.OK) ? path : null);
+			else if (result == Code.OK) {
+				keepOnly(path);
+			}
+			else if (result == Code.QUOTAEXCEEDED) {
+				// Delete the previous report rather than leave it outdated.
+				keepOnly(null);
 			}
 		}
 		catch (Exception ex) {

@@ -44,7 +44,8 @@ public record UriSpec(List<Part> parts) {
 		boolean inside = false;
 		for (String piece : text.split("[{}]", -1)) {
 			if (!piece.isEmpty()) {
-				parts.add(inside ? new Part(piece.strip(), true) : new Part(piece, false));
+				String value = inside ? piece.strip() : piece;
+				parts.add(new Part(value, inside));
 			}
 			inside = !inside;
 		}

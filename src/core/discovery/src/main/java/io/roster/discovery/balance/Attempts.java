@@ -65,14 +65,24 @@ public final class Attempts {
 	 * @return the places, in order of preference
 	 */
 	public List<Place> places(boolean inLane, boolean registeredAtHome) {
-		List<Place> all = registeredAtHome ? List.of(Place.LANE, Place.HOME, Place.RESERVE)
-				: List.of(Place.LANE, Place.RESERVE, Place.HOME);
-		List<Place> places = inLane ? all : List.of(all.get(1), all.get(2));
-		if (this.counted > 0 && this.counted + 1 == this.most) {
+		List<Place> all = List.of(Place.LANE, Place.HOME, Place.RESERVE);
+		if (!registeredAtHome) {
+			all = List.of(Place.LANE, Place.RESERVE, Place.HOME);
+		}
+		List<Place> places = all;
+		if (!inLane) {
+			places = List.of(all.get(1), all.get(2));
+		}
+		boolean isLastRetry = this.counted > 0 && this.counted + 1 == this.most;
+		if (isLastRetry) {
 			places = new ArrayList<>(places);
-			places.sort(Comparator.comparing((place) -> failures((each) -> each.place() == place) >= COMMON_CAUSE));
+			places.sort(Comparator.comparing(this::hasFailedRepeatedlyIn));
 		}
 		return places;
+	}
+
+	private boolean hasFailedRepeatedlyIn(Place place) {
+		return failures((target) -> target.place() == place) >= COMMON_CAUSE;
 	}
 
 	/**
@@ -83,12 +93,27 @@ public final class Attempts {
 	 */
 	public boolean repeatAfter(Outcome outcome, long nanos) {
 		count(outcome, nanos);
-		return this.counted < this.most && switch (outcome.repeat) {
+		if (this.counted >= this.most) {
+			return false;
+		}
+		return switch (outcome.repeat) {
 			case ALWAYS -> true;
 			case IF_IDEMPOTENT -> this.idempotent;
-			case ONCE_IF_IDEMPOTENT -> this.idempotent && this.uploads++ == 0;
+			case ONCE_IF_IDEMPOTENT -> retryAfterDroppedUpload();
 			case NEVER -> false;
 		};
+	}
+
+	/**
+	 * Counts a dropped upload, and returns whether to retry. Only an idempotent request
+	 * is retried, and only once.
+	 */
+	private boolean retryAfterDroppedUpload() {
+		if (!this.idempotent) {
+			return false;
+		}
+		this.uploads++;
+		return this.uploads == 1;
 	}
 
 	/**

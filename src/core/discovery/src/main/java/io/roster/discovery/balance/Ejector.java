@@ -82,7 +82,8 @@ final class Ejector<T> {
 		if (outcome.verdict == Verdict.NONE || isEarly || isDroppedAgain) {
 			return;
 		}
-		if (outcome.verdict == Verdict.ALIVE || (outcome == Outcome.FAILED && !this.countsFailures)) {
+		boolean isIgnoredFailure = outcome == Outcome.FAILED && !this.countsFailures;
+		if (outcome.verdict == Verdict.ALIVE || isIgnoredFailure) {
 			succeeded(exchange, now);
 			return;
 		}
@@ -161,9 +162,11 @@ final class Ejector<T> {
 		Pause pause = exchange.load().pause();
 		long failingSince = exchange.load().isEjected() ? pause.begunAt() : exchange.begunAt();
 		long length = Pause.SHORTEST;
-		if (this.succeededAt - failingSince > 0) {
+		boolean hasSucceededSince = this.succeededAt - failingSince > 0;
+		if (hasSucceededSince) {
 			boolean hasWaited = now - exchange.begunAt() >= Pause.SHORTEST;
-			length = pause.nextLength(hasWaited ? Pause.AFTER_HARM : Pause.SHORTEST, now);
+			long minLength = hasWaited ? Pause.AFTER_HARM : Pause.SHORTEST;
+			length = pause.nextLength(minLength, now);
 		}
 		eject(exchange, Cause.CONNECTION, "it refused a connection, or dropped it without an answer", length, now);
 	}
@@ -183,7 +186,8 @@ final class Ejector<T> {
 		if (load.isEjected()) {
 			readmit(exchange.instance(), load, "it accepts connections", now);
 		}
-		if (++this.failuresInARow == FAILURES_IN_A_ROW) {
+		this.failuresInARow++;
+		if (this.failuresInARow == FAILURES_IN_A_ROW) {
 			readmitFailing(now);
 		}
 		// The requests of a sticky session reach no other instance, so they cannot be

@@ -55,11 +55,13 @@ final class FailureStreak {
 	 * @param now the current time
 	 */
 	void failed(int answer, boolean ejected, long now) {
-		if (this.failures == 0 || (!ejected && !isCurrent(now))) {
+		boolean hasExpired = !ejected && !isCurrent(now);
+		if (this.failures == 0 || hasExpired) {
 			this.failures = 0;
 			this.since = now;
 		}
-		if (this.troubledSince == null || (!ejected && now - this.failedAt >= LAPSE)) {
+		boolean followsQuietPeriod = !ejected && now - this.failedAt >= LAPSE;
+		if (this.troubledSince == null || followsQuietPeriod) {
 			this.troubledSince = now;
 		}
 		this.failedAt = now;
@@ -106,7 +108,10 @@ final class FailureStreak {
 		if (ejectedFor != null) {
 			return new Symptom(true, ejectedFor, this.status, this.since);
 		}
-		return (this.failures >= MANY) ? new Symptom(false, Cause.FAILURES, this.status, this.since) : null;
+		if (this.failures < MANY) {
+			return null;
+		}
+		return new Symptom(false, Cause.FAILURES, this.status, this.since);
 	}
 
 	/**

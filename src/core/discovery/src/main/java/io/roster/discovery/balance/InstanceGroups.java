@@ -59,11 +59,15 @@ final class InstanceGroups<T> {
 		if (this.instances == others) {
 			return true;
 		}
-		boolean same = this.instances.size() == others.size();
-		for (int i = 0; same && i < others.size(); i++) {
-			same = this.instances.get(i) == others.get(i);
+		if (this.instances.size() != others.size()) {
+			return false;
 		}
-		return same;
+		for (int i = 0; i < others.size(); i++) {
+			if (this.instances.get(i) != others.get(i)) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	List<Entry<T>> entries() {

@@ -76,7 +76,10 @@ final class InstanceLoad {
 		if (time.isNegative()) {
 			return 0;
 		}
-		return (time.compareTo(LONGEST_WARM_UP) < 0) ? time.toNanos() : LONGEST_WARM_UP.toNanos();
+		if (time.compareTo(LONGEST_WARM_UP) >= 0) {
+			return LONGEST_WARM_UP.toNanos();
+		}
+		return time.toNanos();
 	}
 
 	/**

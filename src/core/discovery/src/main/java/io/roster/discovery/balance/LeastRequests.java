@@ -115,7 +115,10 @@ public final class LeastRequests<T> {
 			this.ejector.listed(this.groups.entries());
 		}
 		forgetTheGone(now);
-		InstanceGroups<T> first = (preferred.size() < instances.size()) ? known(preferred) : null;
+		InstanceGroups<T> first = null;
+		if (preferred.size() < instances.size()) {
+			first = known(preferred);
+		}
 		boolean mayProbe = attempts.mayProbe(place);
 		Entry<T> chosen = nextUntried(first, (entry) -> isUsable(entry.load(), mayProbe, now), attempts, now);
 		if (chosen == null && place == null) {
@@ -143,7 +146,10 @@ public final class LeastRequests<T> {
 	 */
 	private @Nullable Entry<T> nextOfAll(@Nullable InstanceGroups<T> preferred, Attempts attempts, long now) {
 		Entry<T> untried = nextUntried(preferred, (entry) -> true, attempts, now);
-		return (untried != null) ? untried : next(preferred, (entry) -> true, now);
+		if (untried != null) {
+			return untried;
+		}
+		return next(preferred, (entry) -> true, now);
 	}
 
 	/**
@@ -155,7 +161,10 @@ public final class LeastRequests<T> {
 			Attempts attempts, long now) {
 		Predicate<Entry<T>> untried = usable.and((entry) -> !attempts.hasTried(entry.candidate()));
 		Entry<T> inGoodZone = next(preferred, untried.and((entry) -> !attempts.avoidsZoneOf(entry.candidate())), now);
-		return (inGoodZone != null) ? inGoodZone : next(preferred, untried, now);
+		if (inGoodZone != null) {
+			return inGoodZone;
+		}
+		return next(preferred, untried, now);
 	}
 
 	/**
@@ -163,8 +172,13 @@ public final class LeastRequests<T> {
 	 * instances. Returns {@code null} if there is none.
 	 */
 	private @Nullable Entry<T> next(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> eligible, long now) {
-		Entry<T> chosen = (preferred != null) ? preferred.next(eligible, now) : null;
-		return (chosen != null) ? chosen : this.groups.next(eligible, now);
+		if (preferred != null) {
+			Entry<T> chosen = preferred.next(eligible, now);
+			if (chosen != null) {
+				return chosen;
+			}
+		}
+		return this.groups.next(eligible, now);
 	}
 
 	/**
@@ -176,17 +190,22 @@ public final class LeastRequests<T> {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
 		for (T instance : instances) {
 			Candidate known = this.candidate.apply(instance);
-			if (times.merge(known.identity(), 1, Integer::sum) == 1) {
+			int count = times.merge(known.identity(), 1, Integer::sum);
+			if (count == 1) {
 				InstanceLoad load = this.loads.computeIfAbsent(known.identity(),
 						(identity) -> new InstanceLoad(known.age(), this.turns.new Turn(),
 								new RecentFailures(this.totals), now));
 				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
 			}
 		}
+		boolean hasDuplicates = entries.size() < instances.size();
 		for (Entry<T> entry : entries) {
 			Candidate known = entry.candidate();
-			boolean byRepetition = entries.size() < instances.size() && known.weight() > 0;
-			entry.load().listed(known, byRepetition ? times.getOrDefault(known.identity(), 1) : known.weight());
+			int weight = known.weight();
+			if (hasDuplicates && weight > 0) {
+				weight = times.getOrDefault(known.identity(), 1);
+			}
+			entry.load().listed(known, weight);
 		}
 		return new InstanceGroups<>(instances, entries);
 	}
@@ -200,7 +219,8 @@ public final class LeastRequests<T> {
 		for (T instance : instances) {
 			Candidate known = this.candidate.apply(instance);
 			InstanceLoad load = this.loads.get(known.identity());
-			if (load != null && !(known.suspect() && this.groups.hasRegistered())) {
+			boolean isAvoidableSuspect = known.suspect() && this.groups.hasRegistered();
+			if (load != null && !isAvoidableSuspect) {
 				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
 			}
 		}
@@ -273,7 +293,10 @@ public final class LeastRequests<T> {
 	 */
 	public synchronized Optional<Ejection> ejection(T instance) {
 		InstanceLoad load = loadOf(instance);
-		return Optional.ofNullable((load != null) ? load.pause().describe(this.ticker.getAsLong()) : null);
+		if (load == null) {
+			return Optional.empty();
+		}
+		return Optional.ofNullable(load.pause().describe(this.ticker.getAsLong()));
 	}
 
 	/**
@@ -283,8 +306,11 @@ public final class LeastRequests<T> {
 	 * request for a minute
 	 */
 	public synchronized Optional<Symptom> symptom(T instance) {
-		return Optional.ofNullable(loadOf(instance))
-			.map((load) -> load.streak().describe(load.pause().cause(), this.ticker.getAsLong()));
+		InstanceLoad load = loadOf(instance);
+		if (load == null) {
+			return Optional.empty();
+		}
+		return Optional.ofNullable(load.streak().describe(load.pause().cause(), this.ticker.getAsLong()));
 	}
 
 	private @Nullable InstanceLoad loadOf(T instance) {

@@ -74,7 +74,16 @@ public enum Outcome {
 	 * @return the corresponding outcome
 	 */
 	public static Outcome of(int status) {
-		return (status >= 500) ? FAILED : (status == 429) ? OVERLOADED : (status >= 400) ? REJECTED : ANSWERED;
+		if (status >= 500) {
+			return FAILED;
+		}
+		if (status == 429) {
+			return OVERLOADED;
+		}
+		if (status >= 400) {
+			return REJECTED;
+		}
+		return ANSWERED;
 	}
 
 	/**

@@ -119,8 +119,8 @@ final class RecentFailures {
 	 */
 	boolean isOutlier(boolean onProbation) {
 		double needed = onProbation ? PROOF / 2 : PROOF;
-		return this.failures >= LEAST_FAILURES && this.otherRequests > 0 && excess() > TOLERATED
-				&& evidence() >= needed;
+		boolean hasEnoughSamples = this.failures >= LEAST_FAILURES && this.otherRequests > 0;
+		return hasEnoughSamples && excess() > TOLERATED && evidence() >= needed;
 	}
 
 	/** Returns whether the instance has failed at least 12 of its last 20 requests. */

@@ -70,7 +70,8 @@ final class Rotation<T> {
 	private boolean takesTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
 		boolean isBusy = isBusy(index, eligible, now);
-		if ((isBusy && load.isStalled(now)) || !load.advanceWarmUp(now)) {
+		boolean isStalled = isBusy && load.isStalled(now);
+		if (isStalled || !load.advanceWarmUp(now)) {
 			load.turn().pass();
 			return false;
 		}
@@ -107,7 +108,8 @@ final class Rotation<T> {
 		}
 		// Instances with a lower weight are often idle by chance.
 		double margin = Math.max(1, load.turnsPerRound() / weights);
-		return load.isStalled(now) || own >= 2 * requests * load.turnsPerRound() / weights + margin;
+		double busyThreshold = 2 * requests * load.turnsPerRound() / weights + margin;
+		return load.isStalled(now) || own >= busyThreshold;
 	}
 
 	/**

@@ -96,10 +96,19 @@ public final class Directory implements AutoCloseable {
 	private Directory(List<MirroredRoot> roots, InstanceParser instanceParser, DirectoryOptions options) {
 		this.roots = roots;
 		this.indexBuilder = new IndexBuilder(instanceParser, roots, options, this.reads::containsKey);
-		this.keeper = (options.snapshotFile() != null) ? new SnapshotKeeper(
-				new SnapshotFile(options.snapshotFile(), instanceParser), options.ticker(), Clock.systemUTC()) : null;
+		if (options.snapshotFile() != null) {
+			SnapshotFile file = new SnapshotFile(options.snapshotFile(), instanceParser);
+			this.keeper = new SnapshotKeeper(file, options.ticker(), Clock.systemUTC());
+		}
+		else {
+			this.keeper = null;
+		}
 		SnapshotFile.Content stored = (this.keeper != null) ? this.keeper.read() : null;
-		Duration age = (stored != null) ? stored.age(Clock.systemUTC().instant()) : Duration.ofNanos(-1);
+		// A negative age means that no lists were restored.
+		Duration age = Duration.ofNanos(-1);
+		if (stored != null) {
+			age = stored.age(Clock.systemUTC().instant());
+		}
 		this.staleness = new Staleness(roots, () -> this.fromEnsemble, options.ticker(), age);
 		if (stored != null) {
 			publish(() -> this.indexBuilder.restore(stored.instances()));
@@ -127,13 +136,19 @@ public final class Directory implements AutoCloseable {
 	 */
 	public static Directory over(Mirror mirror, DirectoryOptions options) {
 		Mirror curator = options.curator();
-		boolean both = curator != null && curator.root().equals(mirror.root());
+		boolean sharesRoot = curator != null && curator.root().equals(mirror.root());
 		List<MirroredRoot> roots = new ArrayList<>();
-		roots.add(new MirroredRoot(mirror, both ? EnumSet.allOf(Layout.class) : EnumSet.of(Layout.SEQUENTIAL)));
-		if (curator != null && !both) {
-			roots.add(new MirroredRoot(curator, EnumSet.of(Layout.CURATOR)));
+		if (sharesRoot) {
+			roots.add(new MirroredRoot(mirror, EnumSet.allOf(Layout.class)));
 		}
-		InstanceParser instanceParser = new InstanceParser(mirror.root(), (curator != null) ? curator.root() : null);
+		else {
+			roots.add(new MirroredRoot(mirror, EnumSet.of(Layout.SEQUENTIAL)));
+			if (curator != null) {
+				roots.add(new MirroredRoot(curator, EnumSet.of(Layout.CURATOR)));
+			}
+		}
+		String curatorRoot = (curator != null) ? curator.root() : null;
+		InstanceParser instanceParser = new InstanceParser(mirror.root(), curatorRoot);
 		Directory directory = new Directory(List.copyOf(roots), instanceParser, options);
 		directory.start(roots);
 		return directory;
@@ -143,7 +158,10 @@ public final class Directory implements AutoCloseable {
 	 * Subscribes to the mirrors and schedules the periodic maintenance task.
 	 */
 	private void start(List<MirroredRoot> roots) {
-		roots.forEach((root) -> this.subscriptions.add(root.mirror().subscribe((event) -> onEvent(root, event))));
+		for (MirroredRoot root : roots) {
+			Subscription subscription = root.mirror().subscribe((event) -> onEvent(root, event));
+			this.subscriptions.add(subscription);
+		}
 		this.thread.repeat(this::tick, TICK);
 	}
 
@@ -246,11 +264,15 @@ public final class Directory implements AutoCloseable {
 		List<ServiceCatalog.Entry> entries = now.services()
 			.entrySet()
 			.stream()
-			.map((entry) -> new ServiceCatalog.Entry(entry.getKey(),
-					entry.getValue().loaded() ? entry.getValue().size() : ServiceCatalog.NOT_LOADED))
+			.map((entry) -> toCatalogEntry(entry.getKey(), entry.getValue()))
 			.toList();
 		return new ServiceCatalog(now.revisionText(), now.loaded(), this.staleness.stale(), this.staleness.age(),
 				entries);
+	}
+
+	private static ServiceCatalog.Entry toCatalogEntry(String name, ServiceIndex.Service service) {
+		int instanceCount = service.loaded() ? service.size() : ServiceCatalog.NOT_LOADED;
+		return new ServiceCatalog.Entry(name, instanceCount);
 	}
 
 	/**
@@ -414,8 +436,9 @@ public final class Directory implements AutoCloseable {
 			ServiceIndex now = update.index();
 			if (now.loaded() && now.differsFrom(before)) {
 				this.index = now;
-				this.subscribers
-					.forEach((each) -> each.putChanges(before, update, (service) -> snapshot(now, service)));
+				for (Subscriber subscriber : this.subscribers) {
+					subscriber.putChanges(before, update, (service) -> snapshot(now, service));
+				}
 			}
 		}
 		this.subscribers.forEach(Subscriber::deliver);

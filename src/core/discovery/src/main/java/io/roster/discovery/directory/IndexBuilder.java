@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
@@ -141,7 +140,9 @@ final class IndexBuilder {
 			return;
 		}
 		InstanceVersion known = known(root, node);
-		if (known != null && known.czxid() == node.czxid() && known.revision() == InstanceVersion.revision(node)) {
+		boolean isUnchanged = known != null && known.czxid() == node.czxid()
+				&& known.revision() == InstanceVersion.revision(node);
+		if (isUnchanged) {
 			return;
 		}
 		InstanceVersion instance = this.instanceParser.parseVersion(node);
@@ -163,7 +164,8 @@ final class IndexBuilder {
 		if (known != null && known.czxid() == deleted.node().czxid()) {
 			Stat stat = deleted.node().stat();
 			// A znode without a session has expired by its TTL, or was deleted.
-			if (deleted.finalWrite() || (stat != null && stat.getEphemeralOwner() == 0)) {
+			boolean hadNoSession = stat != null && stat.getEphemeralOwner() == 0;
+			if (deleted.finalWrite() || hadNoSession) {
 				changes.deregistered(known);
 			}
 			this.registeredNodes.remove(known, changes);
@@ -176,7 +178,10 @@ final class IndexBuilder {
 	 */
 	private @Nullable InstanceVersion known(MirroredRoot root, Node node) {
 		InstanceVersion known = this.registeredNodes.at(node.path());
-		return (known != null && root.holds(known.instance().layout())) ? known : null;
+		if (known == null || !root.holds(known.instance().layout())) {
+			return null;
+		}
+		return known;
 	}
 
 	/**
@@ -193,8 +198,10 @@ final class IndexBuilder {
 		event.changes().forEach(this.onDemandServices::countNodes);
 		compare(root, event.snapshot(), servicesReadFrom(root), changes);
 		root.markLoaded();
-		this.someReadAt = this.fromEnsemble ? this.someReadAt : this.ticker.getAsLong();
-		this.fromEnsemble |= this.roots.stream().allMatch(MirroredRoot::isLoaded);
+		if (!this.fromEnsemble) {
+			this.someReadAt = this.ticker.getAsLong();
+			this.fromEnsemble = this.roots.stream().allMatch(MirroredRoot::isLoaded);
+		}
 		return applyChanges(new Update(this.index), changes, firstReading);
 	}
 
@@ -203,12 +210,15 @@ final class IndexBuilder {
 	 * that they match the snapshot.
 	 */
 	private void compare(MirroredRoot root, Snapshot snapshot, Predicate<String> services, Changes changes) {
-		this.registeredNodes.all()
-			.stream()
-			.filter((each) -> root.holds(each.instance().layout()) && services.test(each.service())
-					&& !stands(each, snapshot))
-			.forEach((each) -> this.registeredNodes.remove(each, changes));
-		nodes(root, snapshot).forEach((node) -> readNode(root, node, services, changes));
+		for (InstanceVersion instance : this.registeredNodes.all()) {
+			boolean isInScope = root.holds(instance.instance().layout()) && services.test(instance.service());
+			if (isInScope && !stands(instance, snapshot)) {
+				this.registeredNodes.remove(instance, changes);
+			}
+		}
+		for (Node node : nodes(root, snapshot)) {
+			readNode(root, node, services, changes);
+		}
 	}
 
 	/**
@@ -232,10 +242,12 @@ final class IndexBuilder {
 		if (!services.isEmpty()) {
 			this.onDemandServices.markListed(services);
 			services.forEach(update::markLoaded);
-			this.roots.stream()
-				.filter(MirroredRoot::isLoaded)
-				.forEach((each) -> compare(each, each.mirror().snapshot(),
-						servicesReadFrom(each).and(services::contains), changes));
+			for (MirroredRoot root : this.roots) {
+				if (root.isLoaded()) {
+					Predicate<String> serviceFilter = servicesReadFrom(root).and(services::contains);
+					compare(root, root.mirror().snapshot(), serviceFilter, changes);
+				}
+			}
 		}
 		return applyChanges(update, changes, true);
 	}
@@ -248,14 +260,22 @@ final class IndexBuilder {
 		return snapshot.node(instance.path()).filter((node) -> node.czxid() == instance.czxid()).isPresent();
 	}
 
-	private Stream<Node> nodes(MirroredRoot root, Snapshot snapshot) {
-		Stream<Node> sequential = root.holds(Layout.SEQUENTIAL) ? snapshot.children(this.instanceParser.root()).stream()
-				: Stream.empty();
-		String above = this.instanceParser.curatorRoot();
-		Stream<Node> curator = (above != null && root.holds(Layout.CURATOR))
-				? snapshot.children(above).stream().flatMap((service) -> snapshot.children(service.path()).stream())
-				: Stream.empty();
-		return Stream.concat(sequential, curator);
+	/**
+	 * Returns the znodes of the snapshot that may be instances in the layouts of the
+	 * given root.
+	 */
+	private List<Node> nodes(MirroredRoot root, Snapshot snapshot) {
+		List<Node> nodes = new ArrayList<>();
+		if (root.holds(Layout.SEQUENTIAL)) {
+			nodes.addAll(snapshot.children(this.instanceParser.root()));
+		}
+		String curatorRoot = this.instanceParser.curatorRoot();
+		if (curatorRoot != null && root.holds(Layout.CURATOR)) {
+			for (Node service : snapshot.children(curatorRoot)) {
+				nodes.addAll(snapshot.children(service.path()));
+			}
+		}
+		return nodes;
 	}
 
 	/**
@@ -263,9 +283,9 @@ final class IndexBuilder {
 	 * and stores the new index.
 	 */
 	private Update applyChanges(Update update, Changes changes, boolean firstReading) {
-		apply(changes,
-				this.selfPreservation.judge(changes, this.registeredNodes, this.ticker.getAsLong(), firstReading),
-				update);
+		SelfPreservation.Verdict verdict = this.selfPreservation.judge(changes, this.registeredNodes,
+				this.ticker.getAsLong(), firstReading);
+		apply(changes, verdict, update);
 		return store(update);
 	}
 
@@ -274,11 +294,17 @@ final class IndexBuilder {
 	 * instance that becomes a suspect is updated in place rather than removed.
 	 */
 	static void apply(Changes changes, SelfPreservation.Verdict verdict, Update update) {
-		changes.gone().stream().filter((each) -> !verdict.suspects().contains(each)).forEach(update::remove);
+		for (InstanceVersion instance : changes.gone()) {
+			if (!verdict.suspects().contains(instance)) {
+				update.remove(instance);
+			}
+		}
 		verdict.cleared().forEach(update::remove);
 		changes.changed().forEach(update::put);
 		changes.came().forEach(update::put);
-		verdict.suspects().stream().map(InstanceVersion::asSuspect).forEach(update::put);
+		for (InstanceVersion instance : verdict.suspects()) {
+			update.put(instance.asSuspect());
+		}
 	}
 
 	/**
@@ -301,14 +327,16 @@ final class IndexBuilder {
 			this.someReadAt = now;
 			this.onDemandServices.waitAnew(now);
 		}
-		Set<String> late = this.fromEnsemble ? this.onDemandServices.late(now) : Set.of();
-		if (!late.isEmpty()) {
-			return listServices(late);
+		if (this.fromEnsemble) {
+			Set<String> overdue = this.onDemandServices.late(now);
+			if (!overdue.isEmpty()) {
+				return listServices(overdue);
+			}
 		}
 		Update update = new Update(this.index);
 		this.selfPreservation.expire(now).forEach(update::remove);
-		if (!this.fromEnsemble && this.roots.get(0).isLoaded()
-				&& now - this.someReadAt > this.roots.get(1).patience()) {
+		boolean awaitsCuratorRoot = !this.fromEnsemble && this.roots.get(0).isLoaded();
+		if (awaitsCuratorRoot && now - this.someReadAt > this.roots.get(1).patience()) {
 			log.warn("{} cannot be read yet: going on without the instances that are registered there",
 					this.instanceParser.curatorRoot());
 			this.fromEnsemble = true;
@@ -398,8 +426,12 @@ final class IndexBuilder {
 			}
 			this.index = this.index.with(after);
 			String revision = this.index.revisionText(after.service());
-			this.events.add((before != null) ? new ServiceEvent.Updated(revision, before.instance(), after.instance())
-					: new ServiceEvent.Added(revision, after.instance()));
+			if (before != null) {
+				this.events.add(new ServiceEvent.Updated(revision, before.instance(), after.instance()));
+			}
+			else {
+				this.events.add(new ServiceEvent.Added(revision, after.instance()));
+			}
 		}
 
 		/**

@@ -100,8 +100,23 @@ final class OnDemandServices {
 	 * Returns whether every mirror has either read the service or is no longer awaited.
 	 */
 	private boolean isComplete(String service, boolean fromEnsemble, long waited) {
-		return this.roots.stream()
-			.allMatch((root) -> root.isLoaded(service) || (root.isLoaded() ? waited > root.patience() : fromEnsemble));
+		for (MirroredRoot root : this.roots) {
+			if (!root.isLoaded(service) && shouldWaitFor(root, fromEnsemble, waited)) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Returns whether to keep waiting for a root to read a service. A loaded root is
+	 * awaited until its timeout, and any other root until the initial load has finished.
+	 */
+	private static boolean shouldWaitFor(MirroredRoot root, boolean fromEnsemble, long waited) {
+		if (root.isLoaded()) {
+			return waited <= root.patience();
+		}
+		return !fromEnsemble;
 	}
 
 	/**
@@ -117,11 +132,14 @@ final class OnDemandServices {
 	 * deleted.
 	 */
 	void countNodes(NodeChange change) {
-		boolean counts = this.enabled && !(change instanceof NodeChange.Updated);
-		String service = counts ? this.instanceParser.service(change.node().path()) : null;
+		if (!this.enabled || change instanceof NodeChange.Updated) {
+			return;
+		}
+		String service = this.instanceParser.service(change.node().path());
 		if (service != null && !isListed(service)) {
 			int difference = (change instanceof NodeChange.Created) ? 1 : -1;
-			if (this.nodes.merge(service, difference, Integer::sum) <= 0) {
+			int count = this.nodes.merge(service, difference, Integer::sum);
+			if (count <= 0) {
 				this.nodes.remove(service);
 			}
 			this.changed.add(service);
@@ -134,14 +152,17 @@ final class OnDemandServices {
 	 * znode but only expose its replacement after reading the service.
 	 */
 	void updateNames(IndexBuilder.Update update) {
-		this.changed.stream().filter((each) -> !isListed(each)).forEach((each) -> {
-			if (this.nodes.containsKey(each)) {
-				update.putName(each);
+		for (String service : this.changed) {
+			if (isListed(service)) {
+				continue;
 			}
-			else if (!this.beingRead.test(each)) {
-				update.removeName(each);
+			if (this.nodes.containsKey(service)) {
+				update.putName(service);
 			}
-		});
+			else if (!this.beingRead.test(service)) {
+				update.removeName(service);
+			}
+		}
 		this.changed.clear();
 	}
 

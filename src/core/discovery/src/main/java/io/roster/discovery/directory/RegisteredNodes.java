@@ -121,10 +121,17 @@ final class RegisteredNodes {
 		List<InstanceVersion> related = related(instance);
 		List<InstanceVersion> before = related.stream().filter(this::listed).toList();
 		change.run();
-		before.stream().filter((each) -> !listed(each)).forEach((each) -> unlist(each, changes));
-		related.stream()
-			.filter((each) -> listed(each) && before.stream().noneMatch(each::sameNode))
-			.forEach((each) -> list(each, changes));
+		for (InstanceVersion node : before) {
+			if (!listed(node)) {
+				unlist(node, changes);
+			}
+		}
+		for (InstanceVersion node : related) {
+			boolean isNewlyListed = listed(node) && before.stream().noneMatch(node::sameNode);
+			if (isNewlyListed) {
+				list(node, changes);
+			}
+		}
 	}
 
 	/**
@@ -136,7 +143,11 @@ final class RegisteredNodes {
 		related.removeIf(instance::sameNode);
 		related.add(instance);
 		if (!instance.isOfEurekaOrConsul()) {
-			sameEndpoint(instance).stream().filter(InstanceVersion::isOfEurekaOrConsul).forEach(related::add);
+			for (InstanceVersion other : sameEndpoint(instance)) {
+				if (other.isOfEurekaOrConsul()) {
+					related.add(other);
+				}
+			}
 		}
 		return related;
 	}
@@ -159,7 +170,13 @@ final class RegisteredNodes {
 	private void unlist(InstanceVersion instance, Changes changes) {
 		changes.unlisted(instance);
 		if (instance.routable()) {
-			this.routable.computeIfPresent(instance.service(), (service, count) -> (count > 1) ? count - 1 : null);
+			int count = routable(instance.service());
+			if (count > 1) {
+				this.routable.put(instance.service(), count - 1);
+			}
+			else {
+				this.routable.remove(instance.service());
+			}
 		}
 	}
 
@@ -190,8 +207,10 @@ final class RegisteredNodes {
 	 */
 	private Stream<InstanceVersion> sameRegistration(InstanceVersion instance) {
 		String id = instance.registrationId();
-		return (id != null) ? sameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()))
-				: Stream.empty();
+		if (id == null) {
+			return Stream.empty();
+		}
+		return sameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()));
 	}
 
 	private List<InstanceVersion> sameEndpoint(InstanceVersion instance) {
@@ -203,8 +222,11 @@ final class RegisteredNodes {
 	 * znode.
 	 */
 	private boolean listed(InstanceVersion instance) {
-		return has(instance) && !hasNodeOfItsOwn(instance)
-				&& sameRegistration(instance).limit(1).noneMatch((first) -> hides(first, instance));
+		if (!has(instance) || hasNodeOfItsOwn(instance)) {
+			return false;
+		}
+		InstanceVersion preferred = sameRegistration(instance).findFirst().orElse(null);
+		return preferred == null || !hides(preferred, instance);
 	}
 
 	/**

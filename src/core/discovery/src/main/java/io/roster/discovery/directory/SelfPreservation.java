@@ -7,11 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.roster.discovery.DeregistrationMarker;
+import io.roster.discovery.Endpoint;
 import io.roster.discovery.InstanceVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,8 +84,11 @@ final class SelfPreservation {
 	 */
 	private long window(long now) {
 		long sinceReturn = now - this.returnedAt;
-		boolean aftermath = this.everReturned && sinceReturn <= AFTERMATH.toNanos();
-		return aftermath ? Math.max(sinceReturn, WINDOW.toNanos()) : WINDOW.toNanos();
+		boolean isRecovering = this.everReturned && sinceReturn <= AFTERMATH.toNanos();
+		if (isRecovering) {
+			return Math.max(sinceReturn, WINDOW.toNanos());
+		}
+		return WINDOW.toNanos();
 	}
 
 	/**
@@ -102,8 +104,7 @@ final class SelfPreservation {
 	Verdict judge(RegisteredNodes.Changes changes, RegisteredNodes registeredNodes, long now, boolean firstReading) {
 		Map<String, ServiceLosses> losing = new LinkedHashMap<>();
 		for (InstanceVersion each : changes.gone()) {
-			if (this.grace > 0 && each.routable() && !changes.wasDeregistered(each) && !registeredNodes.has(each)
-					&& !registeredNodes.isServed(each)) {
+			if (this.grace > 0 && isLoss(each, changes, registeredNodes)) {
 				ServiceLosses losses = this.services.computeIfAbsent(each.service(), (service) -> new ServiceLosses());
 				losses.add(new Loss(each, now));
 				losing.put(each.service(), losses);
@@ -111,9 +112,24 @@ final class SelfPreservation {
 		}
 		List<InstanceVersion> cleared = clear(changes);
 		Set<InstanceVersion> suspects = new LinkedHashSet<>();
-		losing.forEach((service, losses) -> suspects
-			.addAll(judge(service, losses, registeredNodes.routable(service), now, firstReading)));
+		for (Map.Entry<String, ServiceLosses> entry : losing.entrySet()) {
+			String service = entry.getKey();
+			int remaining = registeredNodes.routable(service);
+			suspects.addAll(judge(service, entry.getValue(), remaining, now, firstReading));
+		}
 		return new Verdict(suspects, cleared);
+	}
+
+	/**
+	 * Returns whether an instance that is no longer listed is a loss, as defined in the
+	 * class documentation.
+	 */
+	private static boolean isLoss(InstanceVersion instance, RegisteredNodes.Changes changes,
+			RegisteredNodes registeredNodes) {
+		if (!instance.routable() || changes.wasDeregistered(instance)) {
+			return false;
+		}
+		return !registeredNodes.has(instance) && !registeredNodes.isServed(instance);
 	}
 
 	/**
@@ -123,12 +139,14 @@ final class SelfPreservation {
 	 */
 	private List<InstanceVersion> clear(RegisteredNodes.Changes changes) {
 		List<InstanceVersion> cleared = new ArrayList<>();
-		Stream.concat(changes.came().stream(), changes.changed().stream()).forEach((arrived) -> {
-			ServiceLosses losses = this.services.get(arrived.service());
+		List<InstanceVersion> addedOrUpdated = new ArrayList<>(changes.came());
+		addedOrUpdated.addAll(changes.changed());
+		for (InstanceVersion instance : addedOrUpdated) {
+			ServiceLosses losses = this.services.get(instance.service());
 			if (losses != null) {
-				cleared.addAll(losses.clear(arrived));
+				cleared.addAll(losses.clear(instance));
 			}
-		});
+		}
 		cleared.removeIf(changes::hasCome);
 		return cleared;
 	}
@@ -143,7 +161,14 @@ final class SelfPreservation {
 			boolean firstReading) {
 		long window = window(now);
 		int lost = losses.within(window, now);
-		if (firstReading ? left == 0 : lost > left) {
+		boolean isMassLoss;
+		if (firstReading) {
+			isMassLoss = left == 0;
+		}
+		else {
+			isMassLoss = lost > left;
+		}
+		if (isMassLoss) {
 			List<InstanceVersion> suspects = losses.suspect(Math.min(window, this.grace), now);
 			if (suspects.size() == lost) {
 				log.warn("{} of {} routable instances of {} are gone at once: they stay as suspects for {} s", lost,
@@ -164,7 +189,9 @@ final class SelfPreservation {
 	List<InstanceVersion> expire(long now) {
 		long window = window(now);
 		List<InstanceVersion> expired = new ArrayList<>();
-		this.services.values().forEach((losses) -> expired.addAll(losses.expire(window, this.grace, now)));
+		for (ServiceLosses losses : this.services.values()) {
+			expired.addAll(losses.expire(window, this.grace, now));
+		}
 		this.services.values().removeIf(ServiceLosses::isEmpty);
 		return expired;
 	}
@@ -224,8 +251,9 @@ final class SelfPreservation {
 
 		void add(Loss loss) {
 			this.unsuspected.add(loss);
-			traits(loss.instance)
-				.forEach((trait) -> this.byTrait.computeIfAbsent(trait, (key) -> new ArrayList<>(1)).add(loss));
+			for (Object trait : traits(loss.instance)) {
+				this.byTrait.computeIfAbsent(trait, (key) -> new ArrayList<>(1)).add(loss);
+			}
 		}
 
 		/**
@@ -234,8 +262,14 @@ final class SelfPreservation {
 		 */
 		private static List<Object> traits(InstanceVersion instance) {
 			List<Object> traits = new ArrayList<>(List.of(instance.key()));
-			Optional.ofNullable(instance.endpoint()).ifPresent(traits::add);
-			Optional.ofNullable(instance.registrationId()).map(RegistrationId::new).ifPresent(traits::add);
+			Endpoint endpoint = instance.endpoint();
+			if (endpoint != null) {
+				traits.add(endpoint);
+			}
+			String registrationId = instance.registrationId();
+			if (registrationId != null) {
+				traits.add(new RegistrationId(registrationId));
+			}
 			return traits;
 		}
 
@@ -247,7 +281,11 @@ final class SelfPreservation {
 		 * @return the removed losses that were suspects
 		 */
 		List<InstanceVersion> clear(InstanceVersion arrived) {
-			return remove(traits(arrived).stream().flatMap((trait) -> with(trait).stream()).distinct().toList());
+			Set<Loss> replaced = new LinkedHashSet<>();
+			for (Object trait : traits(arrived)) {
+				replaced.addAll(with(trait));
+			}
+			return remove(List.copyOf(replaced));
 		}
 
 		/**
@@ -256,7 +294,8 @@ final class SelfPreservation {
 		 */
 		private List<Loss> with(Object trait) {
 			List<Loss> losses = this.byTrait.getOrDefault(trait, List.of());
-			return (trait instanceof RegistrationId && losses.size() > 1) ? List.of() : losses;
+			boolean isAmbiguousId = trait instanceof RegistrationId && losses.size() > 1;
+			return isAmbiguousId ? List.of() : losses;
 		}
 
 		/**
@@ -270,10 +309,12 @@ final class SelfPreservation {
 				if (this.suspects.remove(loss)) {
 					removed.add(loss.instance);
 				}
-				traits(loss.instance).forEach((trait) -> this.byTrait.computeIfPresent(trait, (key, all) -> {
-					all.remove(loss);
-					return all.isEmpty() ? null : all;
-				}));
+				for (Object trait : traits(loss.instance)) {
+					this.byTrait.computeIfPresent(trait, (key, matches) -> {
+						matches.remove(loss);
+						return matches.isEmpty() ? null : matches;
+					});
+				}
 			}
 			return removed;
 		}

@@ -41,8 +41,11 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 	 * An absent service counts as loaded once all names are loaded.
 	 */
 	boolean isLoaded(String name) {
+		if (!this.loaded) {
+			return false;
+		}
 		Service service = this.services.get(name);
-		return this.loaded && ((service != null) ? service.loaded : this.namesLoaded);
+		return (service != null) ? service.loaded : this.namesLoaded;
 	}
 
 	/**
@@ -104,9 +107,10 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 	 */
 	private ServiceIndex replaced(String name, Service service) {
 		long total = this.revision - service(name).revision + service.revision;
-		boolean gone = service.loaded && service.size() == 0;
-		return new ServiceIndex(this.loaded, this.namesLoaded,
-				gone ? this.services.minus(name) : this.services.plus(name, service), total);
+		if (service.loaded && service.size() == 0) {
+			return new ServiceIndex(this.loaded, this.namesLoaded, this.services.minus(name), total);
+		}
+		return new ServiceIndex(this.loaded, this.namesLoaded, this.services.plus(name, service), total);
 	}
 
 	/**
@@ -169,7 +173,8 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 
 		private Service with(InstanceVersion instance) {
 			InstanceVersion before = this.byKey.get(instance.key());
-			long others = this.revision - ((before != null) ? before.revision() : 0);
+			long previousRevision = (before != null) ? before.revision() : 0;
+			long others = this.revision - previousRevision;
 			return new Service(this.byKey.plus(instance.key(), instance), others + instance.revision(), true);
 		}
 

@@ -61,7 +61,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			return null;
 		}
 		if (stored == null || !FORMAT.equals(stored.format()) || stored.instances() == null) {
-			throw new IOException("it is no snapshot of a directory");
+			throw new IOException("the file is not a snapshot of a directory");
 		}
 		if (!this.instanceParser.root().equals(stored.root())) {
 			throw new IOException("it is a snapshot of " + stored.root() + " and not of " + this.instanceParser.root());
@@ -75,7 +75,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			return new Content(instances, Instant.ofEpochMilli(stored.asOf()));
 		}
 		catch (RuntimeException ex) {
-			throw new IOException("it says what no instance can be: " + ex.getMessage(), ex);
+			throw new IOException("the file contains an invalid instance: " + ex.getMessage(), ex);
 		}
 	}
 
@@ -96,7 +96,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 		Stored stored = new Stored(FORMAT, this.instanceParser.root(), asOf.toEpochMilli(), instances);
 		Path folder = this.path.getParent();
 		if (folder == null) {
-			throw new IOException(this.path + " is no file");
+			throw new IOException(this.path + " is not a file");
 		}
 		Files.createDirectories(folder);
 		Path next = Files.createTempFile(folder, this.path.getFileName().toString(), ".tmp");
@@ -179,7 +179,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 		}
 
 		private static <T> T required(@Nullable T value) {
-			return Objects.requireNonNull(value, "something is missing");
+			return Objects.requireNonNull(value, "a required field is missing");
 		}
 
 	}

@@ -118,8 +118,8 @@ final class SnapshotKeeper implements AutoCloseable {
 		}
 		catch (IOException | RuntimeException ex) {
 			if (!this.failing.getAndSet(true)) {
-				log.warn("the snapshot {} cannot be written, so a restart while the ensemble is away will begin with "
-						+ "an older one or none", this.file.path(), ex);
+				log.warn("the snapshot {} cannot be written, so a restart while ZooKeeper is unreachable "
+						+ "will begin with an older snapshot or none", this.file.path(), ex);
 			}
 		}
 		finally {

@@ -77,7 +77,9 @@ final class Staleness {
 		for (MirroredRoot each : this.roots) {
 			if (counts(each)) {
 				Duration age = each.mirror().age();
-				oldest = (age.compareTo(oldest) > 0) ? age : oldest;
+				if (age.compareTo(oldest) > 0) {
+					oldest = age;
+				}
 			}
 		}
 		return oldest;

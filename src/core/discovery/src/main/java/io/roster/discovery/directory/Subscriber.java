@@ -45,8 +45,8 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	 * @param snapshot the function that creates the snapshot event of a service
 	 */
 	void putChanges(ServiceIndex before, IndexBuilder.Update update, Function<String, ServiceEvent> snapshot) {
-		boolean first = (this.service != null) ? !before.isLoaded(this.service) : !before.loaded();
-		if (first) {
+		boolean wasLoaded = (this.service != null) ? before.isLoaded(this.service) : before.loaded();
+		if (!wasLoaded) {
 			begin(update.index(), snapshot);
 			return;
 		}
@@ -54,11 +54,21 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 			update.renewed().forEach((each) -> put(snapshot.apply(each)));
 		}
 		for (ServiceEvent event : update.events()) {
-			if ((this.service != null) ? this.service.equals(event.service())
-					: !update.renewed().contains(event.service())) {
+			if (shouldReceive(event, update)) {
 				put(event);
 			}
 		}
+	}
+
+	/**
+	 * Returns whether the event concerns a subscribed service and is not already covered
+	 * by a snapshot event.
+	 */
+	private boolean shouldReceive(ServiceEvent event, IndexBuilder.Update update) {
+		if (this.service != null) {
+			return this.service.equals(event.service());
+		}
+		return !update.renewed().contains(event.service());
 	}
 
 }

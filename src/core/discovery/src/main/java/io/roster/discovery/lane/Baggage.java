@@ -38,13 +38,15 @@ public final class Baggage {
 	 * @return the first valid lane, or {@code null}
 	 */
 	public static @Nullable String lane(Collection<String> lines) {
-		return lines.isEmpty() ? null
-				: members(lines).map(LANE::matcher)
-					.filter(Matcher::matches)
-					.map((member) -> Lanes.parse(member.group(1)))
-					.filter(Objects::nonNull)
-					.findFirst()
-					.orElse(null);
+		if (lines.isEmpty()) {
+			return null;
+		}
+		return members(lines).map(LANE::matcher)
+			.filter(Matcher::matches)
+			.map((member) -> Lanes.parse(member.group(1)))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**
@@ -56,10 +58,9 @@ public final class Baggage {
 	 * empty list if no members remain
 	 */
 	public static List<String> withLane(Collection<String> lines, @Nullable String lane) {
-		String line = Stream
-			.concat(Stream.ofNullable(lane).map("lane="::concat),
-					members(lines).filter((member) -> !LANE.matcher(member).matches()))
-			.collect(Collectors.joining(","));
+		Stream<String> laneMember = Stream.ofNullable(lane).map("lane="::concat);
+		Stream<String> otherMembers = members(lines).filter((member) -> !LANE.matcher(member).matches());
+		String line = Stream.concat(laneMember, otherMembers).collect(Collectors.joining(","));
 		return line.isEmpty() ? List.of() : List.of(line);
 	}
 
@@ -71,7 +72,8 @@ public final class Baggage {
 	 * @return the header to send, as a single line
 	 */
 	public static String withDefaultLane(Collection<String> lines, String lane) {
-		return withLane(lines, Objects.requireNonNullElse(lane(lines), lane)).get(0);
+		String effectiveLane = Objects.requireNonNullElse(lane(lines), lane);
+		return withLane(lines, effectiveLane).get(0);
 	}
 
 	/**

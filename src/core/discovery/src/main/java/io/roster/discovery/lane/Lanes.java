@@ -69,7 +69,10 @@ public final class Lanes {
 	 */
 	public static @Nullable String laneOf(String registeredName) {
 		int at = registeredName.lastIndexOf('@');
-		return (at > 0) ? parse(registeredName.substring(at + 1)) : null;
+		if (at <= 0) {
+			return null;
+		}
+		return parse(registeredName.substring(at + 1));
 	}
 
 	/**
@@ -78,8 +81,10 @@ public final class Lanes {
 	 * @return the name without its lane
 	 */
 	public static String serviceOf(String registeredName) {
-		return (laneOf(registeredName) != null) ? registeredName.substring(0, registeredName.lastIndexOf('@'))
-				: registeredName;
+		if (laneOf(registeredName) == null) {
+			return registeredName;
+		}
+		return registeredName.substring(0, registeredName.lastIndexOf('@'));
 	}
 
 }

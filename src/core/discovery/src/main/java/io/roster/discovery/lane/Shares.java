@@ -58,7 +58,8 @@ public final class Shares {
 	public static Shares parse(byte @Nullable [] data) {
 		try {
 			Shares read = NONE;
-			for (Map.Entry<String, JsonNode> each : JSON.readTree((data != null) ? data : new byte[0]).properties()) {
+			byte[] json = (data != null) ? data : new byte[0];
+			for (Map.Entry<String, JsonNode> each : JSON.readTree(json).properties()) {
 				read = read.with(each.getKey(), each.getValue().decimalValue());
 			}
 			return read;
@@ -99,14 +100,15 @@ public final class Shares {
 	 * would exceed 100%, or if too many lanes would have a share
 	 */
 	public Shares with(String lane, BigDecimal percent) {
-		if (percent.signum() < 0 || percent.compareTo(BigDecimal.valueOf(100)) > 0
-				|| percent.stripTrailingZeros().scale() > 2) {
+		boolean isOutOfRange = percent.signum() < 0 || percent.compareTo(BigDecimal.valueOf(100)) > 0;
+		if (isOutOfRange || percent.stripTrailingZeros().scale() > 2) {
 			throw new IllegalArgumentException("A share is from 0% to 100%, with two decimals at most.");
 		}
 		SortedMap<String, Integer> changed = new TreeMap<>(this.shares);
 		changed.put(Lanes.require(lane), percent.movePointRight(2).intValue());
 		changed.values().removeIf((share) -> share == 0);
-		if (changed.values().stream().mapToInt(Integer::intValue).sum() > WHOLE) {
+		int total = changed.values().stream().mapToInt(Integer::intValue).sum();
+		if (total > WHOLE) {
 			throw new IllegalArgumentException(
 					"All shares together would be more than 100%. Lower another share first.");
 		}

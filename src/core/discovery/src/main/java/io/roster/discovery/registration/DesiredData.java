@@ -82,8 +82,8 @@ final class DesiredData {
 	 * @param statusSet whether the written data marks the status as explicitly set
 	 */
 	void overridden(String path, InstanceData before, InstanceData written, boolean statusSet) {
-		if (written.status() == InstanceStatus.UP && before.status() == this.own.status()
-				&& this.own.status() != InstanceStatus.UP) {
+		boolean isDownByOwnStatus = before.status() == this.own.status() && this.own.status() != InstanceStatus.UP;
+		if (written.status() == InstanceStatus.UP && isDownByOwnStatus) {
 			log.warn("Somebody else set {} to UP. The instance stays {}, because the application itself says so", path,
 					this.own.status());
 		}
@@ -92,10 +92,13 @@ final class DesiredData {
 			return;
 		}
 		if (after.status() != this.override.status()) {
-			log.info(
-					(after.status() != null) ? "somebody else set {} to {}: kept until UP is set there"
-							: "somebody else set {} to {}: the application's own status counts again",
-					path, written.status());
+			if (after.status() != null) {
+				log.info("somebody else set {} to {}: kept until UP is set there", path, written.status());
+			}
+			else {
+				log.info("somebody else set {} to {}: the application's own status applies again", path,
+						written.status());
+			}
 		}
 		this.override = after;
 		write();

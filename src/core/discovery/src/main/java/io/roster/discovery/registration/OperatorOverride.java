@@ -3,6 +3,7 @@ package io.roster.discovery.registration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,9 +30,19 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	 */
 	InstanceData applyTo(InstanceData own) {
 		Map<String, String> merged = new LinkedHashMap<>(own.metadata());
-		this.metadata.forEach((key, value) -> merged.compute(key, (same, before) -> value.orElse(null)));
+		this.metadata.forEach((key, value) -> {
+			if (value.isPresent()) {
+				merged.put(key, value.get());
+			}
+			else {
+				merged.remove(key);
+			}
+		});
 		InstanceData data = own.withMetadata(merged);
-		return (this.status != null && own.status() != InstanceStatus.DRAINING) ? data.withStatus(this.status) : data;
+		if (this.status == null || own.status() == InstanceStatus.DRAINING) {
+			return data;
+		}
+		return data.withStatus(this.status);
 	}
 
 	/**
@@ -45,8 +56,11 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	 */
 	OperatorOverride mergeForeignWrite(InstanceData before, InstanceData written, boolean statusSet, InstanceData own) {
 		boolean setsStatus = statusSet || written.status() != before.status();
-		InstanceStatus said = (written.status() != InstanceStatus.UP) ? written.status() : null;
-		return new OperatorOverride(setsStatus ? said : this.status, mergeMetadata(before, written, own));
+		InstanceStatus newStatus = this.status;
+		if (setsStatus) {
+			newStatus = (written.status() != InstanceStatus.UP) ? written.status() : null;
+		}
+		return new OperatorOverride(newStatus, mergeMetadata(before, written, own));
 	}
 
 	/**
@@ -59,13 +73,15 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 		Set<String> keys = new HashSet<>(before.metadata().keySet());
 		keys.addAll(written.metadata().keySet());
 		for (String key : keys) {
-			Optional<String> said = Optional.ofNullable(written.metadata().get(key));
-			if (!said.equals(Optional.ofNullable(before.metadata().get(key)))) {
-				result.put(key, said);
+			String writtenValue = written.metadata().get(key);
+			if (!Objects.equals(writtenValue, before.metadata().get(key))) {
+				result.put(key, Optional.ofNullable(writtenValue));
 			}
 		}
-		result.entrySet()
-			.removeIf((entry) -> entry.getValue().equals(Optional.ofNullable(own.metadata().get(entry.getKey()))));
+		result.entrySet().removeIf((entry) -> {
+			Optional<String> ownValue = Optional.ofNullable(own.metadata().get(entry.getKey()));
+			return entry.getValue().equals(ownValue);
+		});
 		return Map.copyOf(result);
 	}
 

@@ -21,7 +21,11 @@ final class OwnPaths {
 
 	synchronized void remove(String path, Reconciler reconciler) {
 		Set<Reconciler> all = this.byPath.get(path);
-		if (all != null && all.remove(reconciler) && all.isEmpty()) {
+		if (all == null) {
+			return;
+		}
+		boolean removed = all.remove(reconciler);
+		if (removed && all.isEmpty()) {
 			this.byPath.remove(path);
 		}
 	}

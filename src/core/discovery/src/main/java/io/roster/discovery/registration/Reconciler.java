@@ -180,7 +180,8 @@ final class Reconciler {
 			// The connection was lost again. Wait for the next synchronization.
 			return;
 		}
-		if (this.calls.resynced(session) && this.own == null) {
+		boolean replyWasLost = this.calls.resynced(session);
+		if (replyWasLost && this.own == null) {
 			this.nodeLocation.find(session).ifPresent((node) -> remember(this.writtenData.found(node)));
 		}
 		reconcile();
@@ -235,7 +236,9 @@ final class Reconciler {
 			return;
 		}
 		Optional<Node> shown = this.mirror.snapshot().node(node.path());
-		this.mirrorLags &= shown.isEmpty();
+		if (shown.isPresent()) {
+			this.mirrorLags = false;
+		}
 		if (mirrorContradicts(node, shown)) {
 			checkOwnNode(znodes, node);
 			return;
@@ -244,11 +247,12 @@ final class Reconciler {
 		OwnNode current = shown.map((each) -> this.writtenData.readForeignWrite(node, each)).orElse(node);
 		this.own = current;
 		if (this.closing) {
-			// Otherwise, the Registrar would call nodeGone for this delete.
+			// Otherwise, the Registrar would report this deletion back to this
+			// reconciler.
 			unfollow();
-			this.calls.await(znodes,
-					znodes.commitOrDelete(DeregistrationMarker.andDelete(current.path(), current.version()),
-							List.of(Op.delete(current.path(), current.version()))),
+			List<Op> markedDelete = DeregistrationMarker.andDelete(current.path(), current.version());
+			List<Op> plainDelete = List.of(Op.delete(current.path(), current.version()));
+			this.calls.await(znodes, znodes.commitOrDelete(markedDelete, plainDelete),
 					(reply) -> afterDelete(znodes, current, reply));
 		}
 		else if (this.writtenData.isWritten(current)) {
@@ -265,7 +269,10 @@ final class Reconciler {
 	 * although it should have caught up.
 	 */
 	private boolean mirrorContradicts(OwnNode node, Optional<Node> shown) {
-		return shown.isPresent() ? !node.isSameZnode(shown.get()) : !this.mirrorLags;
+		if (shown.isPresent()) {
+			return !node.isSameZnode(shown.get());
+		}
+		return !this.mirrorLags;
 	}
 
 	/**
@@ -406,7 +413,7 @@ final class Reconciler {
 				deletedByOthers(node);
 			}
 			else {
-				retry("look at " + node.path() + " of", reply);
+				retry("read " + node.path() + " of", reply);
 			}
 		});
 	}
@@ -419,8 +426,11 @@ final class Reconciler {
 	 * znode.
 	 */
 	private void stillOwn(OwnNode node, int version) {
-		remember(this.closing ? node.at(version, null) : node);
-		if (!this.mirror.snapshot().node(node.path()).filter((shown) -> node.isShown(shown, version)).isPresent()) {
+		OwnNode confirmed = this.closing ? node.at(version, null) : node;
+		remember(confirmed);
+		Optional<Node> shown = this.mirror.snapshot().node(node.path());
+		boolean mirrorHasVersion = shown.isPresent() && node.isShown(shown.get(), version);
+		if (!mirrorHasVersion) {
 			pause(this.refusals.next());
 		}
 		allowMirrorLag();
@@ -491,8 +501,9 @@ final class Reconciler {
 		}
 		else if (this.refusals.fresh()) {
 			KeeperException failure = reply.failure();
-			log.warn("cannot {} {} {}: the ensemble says {}; trying on", what, this.service, this.nodeLocation,
-					(failure != null) ? failure.code() : reply.outcome());
+			Object cause = (failure != null) ? failure.code() : reply.outcome();
+			log.warn("cannot {} {} {}: ZooKeeper returned {}. Trying again", what, this.service, this.nodeLocation,
+					cause);
 		}
 		pause(this.refusals.next());
 	}
@@ -523,7 +534,7 @@ final class Reconciler {
 	void abandon() {
 		endRegistration();
 		this.deregistered.completeExceptionally(new IllegalStateException("the registrar of " + this.service
-				+ " was closed before the ensemble confirmed; the node goes with its session"));
+				+ " was closed before the ensemble confirmed; the znode is deleted when its session ends"));
 	}
 
 	/**
@@ -532,7 +543,8 @@ final class Reconciler {
 	 */
 	private void endRegistration() {
 		IllegalStateException cause = new IllegalStateException("the registration of " + this.service + " has ended");
-		if (this.failureAtEnd.completeExceptionally(cause) && this.nodeLocation.path() != null) {
+		boolean isFirstCall = this.failureAtEnd.completeExceptionally(cause);
+		if (isFirstCall && this.nodeLocation.path() != null) {
 			this.ownPaths.remove(this.nodeLocation.path(), this);
 		}
 		this.identity.firstId().completeExceptionally(cause);

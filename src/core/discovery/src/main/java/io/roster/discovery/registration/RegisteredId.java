@@ -59,7 +59,8 @@ final class RegisteredId {
 	 * and, unless it is the first registration, runs {@link #again}.
 	 */
 	void stands(OwnNode node) {
-		if (this.current.filter(node.id()::equals).isEmpty()) {
+		boolean isNewId = !this.current.equals(Optional.of(node.id()));
+		if (isNewId) {
 			log.info("registered {} as {}", this.service, node.path());
 			if (wasRegistered()) {
 				this.again.run();

@@ -175,9 +175,16 @@ public final class Registrar implements AutoCloseable {
 	private List<Reconciler> reconcilers(InstanceWriter writer, DesiredData desiredData) {
 		List<Reconciler> reconcilers = new ArrayList<>();
 		this.mirrors.forEach((layout, mirror) -> {
-			NodeLocation location = (layout == Layout.SEQUENTIAL) ? new NodeLocation.Sequential(mirror, writer)
-					: new NodeLocation.Curator(mirror, writer);
-			Runnable again = reconcilers.isEmpty() ? this.reregistrations::increment : () -> {
+			NodeLocation location = switch (layout) {
+				case SEQUENTIAL -> new NodeLocation.Sequential(mirror, writer);
+				case CURATOR -> new NodeLocation.Curator(mirror, writer);
+			};
+			// Only the first layout counts, so that an instance is not counted twice.
+			boolean isFirstLayout = reconcilers.isEmpty();
+			Runnable again = () -> {
+				if (isFirstLayout) {
+					this.reregistrations.increment();
+				}
 			};
 			reconcilers.add(new Reconciler(location, this.tasks, this.ownPaths, new WrittenData(writer, desiredData),
 					new RegisteredId(writer.service(), again)));
@@ -256,7 +263,12 @@ public final class Registrar implements AutoCloseable {
 	private void onChange(NodeChange change) {
 		String path = change.node().path();
 		for (Reconciler each : this.ownPaths.reconcilers(path)) {
-			this.tasks.run((change instanceof NodeChange.Deleted) ? () -> each.nodeGone(path) : each::reconcile);
+			if (change instanceof NodeChange.Deleted) {
+				this.tasks.run(() -> each.nodeGone(path));
+			}
+			else {
+				this.tasks.run(each::reconcile);
+			}
 		}
 	}
 
@@ -265,7 +277,11 @@ public final class Registrar implements AutoCloseable {
 	 * registration.
 	 */
 	private void forEach(Consumer<Reconciler> task) {
-		this.tasks.run(() -> this.registrations.forEach((each) -> each.reconcilers().forEach(task)));
+		this.tasks.run(() -> {
+			for (Registration registration : this.registrations) {
+				registration.reconcilers().forEach(task);
+			}
+		});
 	}
 
 	/**
@@ -285,9 +301,10 @@ public final class Registrar implements AutoCloseable {
 		List<Registration> open = registrations();
 		forEach(Reconciler::close);
 		if (!open.isEmpty()) {
-			await(CompletableFuture
-				.allOf(open.stream().map(Registration::deregistered).toArray(CompletableFuture[]::new)),
-					open.get(0).currentTimeout());
+			CompletableFuture<?>[] deregistrations = open.stream()
+				.map(Registration::deregistered)
+				.toArray(CompletableFuture[]::new);
+			await(CompletableFuture.allOf(deregistrations), open.get(0).currentTimeout());
 		}
 		this.subscriptions.forEach(Subscription::close);
 		this.tasks.close();

@@ -62,7 +62,8 @@ final class RegistrarTasks implements AutoCloseable {
 	 * The task must not block, and any tasks that it submits run after it.
 	 */
 	void runHereIfIdle(Runnable task) {
-		if (this.unfinished.get() > 0 || this.turn.isHeldByCurrentThread() || !this.turn.tryLock()) {
+		boolean isBusy = this.unfinished.get() > 0 || this.turn.isHeldByCurrentThread();
+		if (isBusy || !this.turn.tryLock()) {
 			run(task);
 			return;
 		}

@@ -195,6 +195,9 @@ public final class Registration implements AutoCloseable {
 	 */
 	public synchronized CompletableFuture<Void> update(UnaryOperator<InstanceData> change) {
 		InstanceData updated = change.apply(this.data);
+
+		// Serialize the data now, so that the caller gets the exception if it is too
+		// large.
 		this.writer.write(updated);
 		this.data = updated;
 		this.tasks.run(() -> this.desiredData.changeOwn(updated));

@@ -2,7 +2,6 @@ package io.roster.discovery.registration;
 
 import java.util.UUID;
 
-import io.roster.discovery.InstanceData;
 import io.roster.discovery.ServiceName;
 import io.roster.discovery.UriSpec;
 

@@ -76,7 +76,8 @@ final class WrittenData {
 	OwnNode found(Node node) {
 		Written mine = this.unsure;
 		this.unsure = null;
-		return OwnNode.created(node, (mine != null) ? mine.data : null);
+		InstanceData data = (mine != null) ? mine.data : null;
+		return OwnNode.created(node, data);
 	}
 
 	/**
@@ -112,13 +113,20 @@ final class WrittenData {
 					node.path());
 			return null;
 		}
-		// If the version has grown by two, the own write came first, and was changed.
-		InstanceData before = (mine != null && version > node.version() + 1) ? mine.data : node.data();
+		InstanceData before = node.data();
+		if (mine != null && version > node.version() + 1) {
+			// Several new versions: the unconfirmed write succeeded and was then
+			// modified.
+			before = mine.data;
+		}
+		if (before == null) {
+			before = this.desiredData.effective();
+		}
 		InstanceData written = InstanceFormat.read(shown);
 		boolean statusSet = InstanceFormat.isStatusSet(shown);
-		this.markedVersion = (statusSet && written.status() != InstanceStatus.UP) ? version : NONE;
-		this.desiredData.overridden(node.path(), (before != null) ? before : this.desiredData.effective(), written,
-				statusSet);
+		boolean overridesStatus = statusSet && written.status() != InstanceStatus.UP;
+		this.markedVersion = overridesStatus ? version : NONE;
+		this.desiredData.overridden(node.path(), before, written, statusSet);
 		return written;
 	}
 

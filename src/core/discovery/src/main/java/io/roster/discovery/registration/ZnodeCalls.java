@@ -106,7 +106,9 @@ final class ZnodeCalls {
 	boolean resynced(long session) {
 		forgetOtherSessions(session);
 		boolean wasLost = this.sent != null && this.lost;
-		this.sent = wasLost ? null : this.sent;
+		if (wasLost) {
+			this.sent = null;
+		}
 		return wasLost;
 	}
 

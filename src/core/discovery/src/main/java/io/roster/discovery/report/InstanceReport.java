@@ -21,7 +21,10 @@ public sealed interface InstanceReport permits ReportOnCalls, ReportOnConfig {
 		if (!json.isObject()) {
 			return null;
 		}
-		return ReportOnCalls.matches(json) ? ReportOnCalls.read(json) : ReportOnConfig.read(json);
+		if (ReportOnCalls.matches(json)) {
+			return ReportOnCalls.read(json);
+		}
+		return ReportOnConfig.read(json);
 	}
 
 	/**

@@ -23,8 +23,11 @@ final class ReportJson {
 	 * Parses the data, returning a missing node if it is {@code null} or not valid JSON.
 	 */
 	static JsonNode parse(byte @Nullable [] data) {
+		if (data == null) {
+			return MissingNode.getInstance();
+		}
 		try {
-			return (data != null) ? MAPPER.readTree(data) : MissingNode.getInstance();
+			return MAPPER.readTree(data);
 		}
 		catch (IOException ex) {
 			return MissingNode.getInstance();
@@ -46,21 +49,27 @@ final class ReportJson {
 		if (!node.isTextual()) {
 			return null;
 		}
-		// Half of a surrogate pair cannot be written as UTF-8.
 		StringBuilder text = new StringBuilder();
-		node.textValue()
-			.codePoints()
-			.limit(longest)
-			.forEach((each) -> text.appendCodePoint((Character.getType(each) != Character.SURROGATE) ? each : '?'));
+		for (int codePoint : node.textValue().codePoints().limit(longest).toArray()) {
+			if (Character.getType(codePoint) == Character.SURROGATE) {
+				// An unpaired surrogate cannot be encoded as UTF-8.
+				text.append('?');
+			}
+			else {
+				text.appendCodePoint(codePoint);
+			}
+		}
 		return text.toString();
 	}
 
 	static int intValue(JsonNode node, int fallback) {
-		return (node.canConvertToExactIntegral() && node.canConvertToInt()) ? node.intValue() : fallback;
+		boolean isInt = node.canConvertToExactIntegral() && node.canConvertToInt();
+		return isInt ? node.intValue() : fallback;
 	}
 
 	static long longValue(JsonNode node, long fallback) {
-		return (node.canConvertToExactIntegral() && node.canConvertToLong()) ? node.longValue() : fallback;
+		boolean isLong = node.canConvertToExactIntegral() && node.canConvertToLong();
+		return isLong ? node.longValue() : fallback;
 	}
 
 }

@@ -118,8 +118,8 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 			String property = text(each.path("property"));
 			String reason = text(each.path("reason"));
 			if (context != null && property != null) {
-				refused.add(new Refused(context, property,
-						isPublic(reason, report) ? reason : "see the application's log"));
+				String safeReason = isPublic(reason, report) ? reason : "see the application's log";
+				refused.add(new Refused(context, property, safeReason));
 			}
 		}
 		return List.copyOf(refused);

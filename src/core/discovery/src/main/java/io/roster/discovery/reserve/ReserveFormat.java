@@ -59,9 +59,12 @@ public final class ReserveFormat {
 				.put("secure", data.secure());
 			new TreeMap<>(data.metadata()).forEach(one.putObject("metadata")::put);
 			int size = (each.getKey() + one).getBytes(StandardCharsets.UTF_8).length;
-			boolean isWanted = data.address() != null && data.status() == InstanceStatus.UP;
-			wanted += isWanted ? 1 : 0;
-			if (isWanted && bytes + size <= MOST_BYTES) {
+			boolean isRoutable = data.address() != null && data.status() == InstanceStatus.UP;
+			if (!isRoutable) {
+				continue;
+			}
+			wanted++;
+			if (bytes + size <= MOST_BYTES) {
 				all.set(each.getKey(), one);
 				bytes += size;
 			}
@@ -79,13 +82,13 @@ public final class ReserveFormat {
 	public static Map<String, InstanceData> read(Node node) {
 		Map<String, InstanceData> all = new LinkedHashMap<>();
 		try {
-			for (Map.Entry<String, JsonNode> each : JSON.readTree(Objects.requireNonNullElse(node.data(), new byte[0]))
-				.properties()) {
+			JsonNode json = JSON.readTree(Objects.requireNonNullElse(node.data(), new byte[0]));
+			for (Map.Entry<String, JsonNode> each : json.properties()) {
 				JsonNode one = each.getValue();
 				Map<String, String> metadata = new LinkedHashMap<>();
-				one.path("metadata")
-					.properties()
-					.forEach((entry) -> metadata.put(entry.getKey(), entry.getValue().asText()));
+				for (Map.Entry<String, JsonNode> entry : one.path("metadata").properties()) {
+					metadata.put(entry.getKey(), entry.getValue().asText());
+				}
 				metadata.put(CENTRE_KEY, node.name());
 				all.put(each.getKey(), new InstanceData(one.path("address").asText(), one.path("port").asInt(),
 						one.path("secure").asBoolean(), InstanceStatus.UP, metadata));

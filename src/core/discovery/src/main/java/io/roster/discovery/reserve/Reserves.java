@@ -140,8 +140,8 @@ public final class Reserves implements AutoCloseable {
 		List<Node> nodes = List.copyOf(snapshot.children(ReserveFormat.ROOT + "/" + service));
 		Parsed before = this.lists.get(service);
 		if (before == null || !before.nodes().equals(nodes)) {
-			this.lists.put(service, new Parsed(nodes,
-					List.copyOf(nodes.stream().flatMap((node) -> instances(service, node)).toList())));
+			List<Instance> instances = nodes.stream().flatMap((node) -> instances(service, node)).toList();
+			this.lists.put(service, new Parsed(nodes, List.copyOf(instances)));
 			this.reads.computeIfAbsent(service, (name) -> new CompletableFuture<>()).complete(null);
 			this.listeners.forEach((listener) -> listener.accept(service));
 		}

@@ -65,7 +65,7 @@ class FailureAnalysisTests {
 		assertThatException().isThrownBy(() -> start(WebApplicationType.SERVLET,
 				"spring.cloud.zookeeper.discovery.metadata.map=" + "x".repeat(100_000)));
 		assertThat(output).contains("APPLICATION FAILED TO START", "This application cannot be registered: ",
-				"at most 100000 are taken", "Action:", "spring.cloud.zookeeper.discovery.metadata");
+				"at most 100000 are allowed", "Action:", "spring.cloud.zookeeper.discovery.metadata");
 	}
 
 	@Test
