@@ -27,11 +27,12 @@
  * yet, {@code LockStore} creates that znode and retries the request. The new znode of the
  * lock contains no declaration, so {@code readLocks} is not necessary. ZooKeeper first
  * sends the watch event for the new node, and then the reply.</li>
- * <li>{@code StateUpdates} receives the event from {@code Replica}, and the reply from
- * {@code LeaseDriver}. The event adds the node to the {@code ReplicaState}, where the
- * {@code LockQueue} determines the holder of the lock. No rule matches the lease until
- * the reply arrives. Then {@code grant} chooses the answer, and {@code LeaseDriver}
- * completes the future that was returned to {@code LeaseCalls}.</li>
+ * <li>{@code StoreEventHandler} receives the event from {@code Replica}, and
+ * {@code StoreReplyHandler} receives the reply from {@code LeaseDriver}. The event adds
+ * the node to the {@code ReplicaState}, where the {@code LockQueue} determines the holder
+ * of the lock. No rule matches the lease until the reply arrives. Then {@code grant}
+ * chooses the answer, and {@code LeaseDriver} completes the future that was returned to
+ * {@code LeaseCalls}.</li>
  * <li>If the lock is not free, the steps depend on {@code wait} in the request. Without
  * {@code wait}, they are {@code refuseToWait}, {@code deleteRefused} and
  * {@code answerRefused}, and the client receives status 409.</li>
