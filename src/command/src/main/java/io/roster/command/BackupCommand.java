@@ -23,13 +23,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Saves the whole ensemble in a file.
+ * The {@code roster backup} command, which saves the znodes of the whole ensemble in a
+ * file.
  */
 @Command(name = "backup", description = "Save the znodes of the whole ZooKeeper ensemble in a file.",
 		footer = "The file has all secrets that applications keep in ZooKeeper. 'roster restore' brings the znodes back.")
 final class BackupCommand extends Subcommand implements Runnable {
 
-	/** The standard input or output, as the name of a file. */
+	/**
+	 * The file name that denotes standard input or standard output.
+	 */
 	static final String STREAM = "-";
 
 	@Parameters(index = "0", paramLabel = "FILE", description = "The new file, or - for the standard output.")
@@ -49,7 +52,11 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Writes beside the target, so that an older backup stays until the new one is whole.
+	 * Downloads a backup and writes it to the target. The download goes to a temporary
+	 * file next to the target, so that an older backup is kept until the new backup is
+	 * complete.
+	 * @param target the backup file, or {@code null} for standard output
+	 * @return a summary with the size and the numbers of saved and omitted znodes
 	 */
 	private JsonObject backUp(@Nullable Path target) throws IOException {
 		// Only its owner may read a temporary file.
@@ -66,7 +73,9 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/** Opens a backup, which may come from a pipe. */
+	/**
+	 * Opens a backup for reading. The name may denote a file, a pipe or standard input.
+	 */
 	static InputStream open(String file) {
 		try {
 			return file.equals(STREAM) ? System.in : new FileInputStream(file);
@@ -76,7 +85,14 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/** The first call never accepts a part, because its refusal names what is missing. */
+	/**
+	 * Downloads a backup into the temporary file and returns its summary.
+	 * <p>
+	 * The first request always asks for a complete backup, because the server's rejection
+	 * names the unreadable znodes. With {@code --partial}, this method prints that
+	 * message and then requests a partial backup.
+	 * @throws Failure if the backup is empty, or is incomplete without {@code --partial}
+	 */
 	private JsonObject receive(Path part, boolean isPartial) {
 		JsonObject saved = api().transfer("GET", "/ensemble/backup" + (isPartial ? "?partial=true" : ""),
 				(connection) -> receive(connection, part));
@@ -84,7 +100,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 			terminal().printError(saved.getString("missing"));
 			return receive(part, true);
 		}
-		// A server of an earlier release refuses nothing.
+		// Older servers send an incomplete backup instead of rejecting the request.
 		if (saved.getInt("znodes") == 0 || (saved.getInt("leftOut") > 0 && !this.partial)) {
 			throw new Failure(Failure.REFUSED, "Roster's ZooKeeper user may not read all znodes. Check its password. "
 					+ "To go on without them, add --partial");
@@ -92,6 +108,11 @@ final class BackupCommand extends Subcommand implements Runnable {
 		return saved;
 	}
 
+	/**
+	 * Saves the response body in the temporary file, verifies the backup and returns its
+	 * summary. If the server cannot make a complete backup and {@code --partial} is set,
+	 * the result contains only the server's message, in the field {@code missing}.
+	 */
 	private JsonObject receive(HttpURLConnection connection, Path part) throws IOException {
 		JsonObject saved = new JsonObject();
 		if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
@@ -120,8 +141,9 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * The data is on the disk before it replaces a file. A full disk is no fault of the
-	 * server.
+	 * Copies the stream to the temporary file and syncs it, so that the data is on disk
+	 * before it replaces an older backup. A write error, such as a full disk, is thrown
+	 * as a {@link Failure} so that it is not attributed to the server.
 	 */
 	private void save(InputStream in, Path part) throws IOException {
 		byte[] buffer = new byte[64 * 1024];
@@ -143,7 +165,11 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/** Not a link to it, which would be replaced. */
+	/**
+	 * Returns the absolute path of the backup file. Resolves symbolic links, because the
+	 * link itself would otherwise be replaced.
+	 * @throws Failure if the name denotes something other than a regular file
+	 */
 	private Path target() throws IOException {
 		Path target = Path.of(this.file).toAbsolutePath();
 		if (this.file.endsWith("/")
@@ -153,6 +179,10 @@ final class BackupCommand extends Subcommand implements Runnable {
 		return Files.exists(target) ? target.toRealPath() : target;
 	}
 
+	/**
+	 * Moves the temporary file to the target atomically, or copies it to standard output
+	 * if the target is {@code null}.
+	 */
 	private static void move(Path part, @Nullable Path target) throws IOException {
 		if (target != null) {
 			Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
@@ -168,6 +198,10 @@ final class BackupCommand extends Subcommand implements Runnable {
 				(failure instanceof NoSuchFileException) ? "its folder does not exist" : failure));
 	}
 
+	/**
+	 * Prints the summary. Uses standard error if the backup itself went to standard
+	 * output.
+	 */
 	private void print(JsonObject saved) {
 		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB)%s.", saved.getInt("znodes"),
 				saved.getLong("bytes") / 1024 + 1, (saved.getInt("leftOut") > 0) ? ", a part of the ensemble" : "");

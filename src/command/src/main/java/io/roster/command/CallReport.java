@@ -15,20 +15,26 @@ import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands say of who calls whom, of failing services, and of the instances that
- * callers have ejected.
+ * Formats the server's report on calls between services: the callers of each service, the
+ * failing services, and the instances that callers have ejected.
  *
- * @param json the answer of the server; empty if there is none
- * @param failure why there is no answer
+ * @param json the server's response, or an empty object if the request failed
+ * @param failure the reason why the request failed, or {@code null} if it succeeded
  */
 record CallReport(JsonObject json, @Nullable String failure) {
 
 	static final String OLD_SERVER = "the server has an older version";
 
-	/** The server lists at most so many applications for a failure or an ejection. */
+	/**
+	 * The maximum number of applications that the server lists for a failure or an
+	 * ejection.
+	 */
 	private static final int MOST_APPLICATIONS = 20;
 
-	/** Reads the calls from and to a service, or all calls. Does not fail. */
+	/**
+	 * Fetches the calls from and to a service, or all calls if the service is
+	 * {@code null}. An error is recorded in {@link #failure()} instead of being thrown.
+	 */
 	static CallReport read(Api api, @Nullable String service) {
 		try {
 			Api.Answer answer = api.read((service != null) ? Api.path("/calls?service=%s", service) : "/calls");
@@ -39,15 +45,26 @@ record CallReport(JsonObject json, @Nullable String failure) {
 		}
 	}
 
-	/** Such as "2 callers of 3 services". */
+	/**
+	 * Returns a one-line summary such as "2 callers of 3 services", with a note if data
+	 * is missing.
+	 */
 	String summary() {
 		return withGaps(count("caller") + " of " + count("service"));
 	}
 
+	/**
+	 * Counts the distinct values of a field in all calls, and returns a text such as "2
+	 * callers".
+	 */
 	private String count(String field) {
 		return Terminal.counted((int) all("calls").map((call) -> call.getString(field)).distinct().count(), field);
 	}
 
+	/**
+	 * Appends the notes about missing data to the text. If the report could not be
+	 * fetched, returns "unknown" and the reason instead.
+	 */
 	private String withGaps(String known) {
 		if (this.failure != null) {
 			return "unknown (" + this.failure + ")";
@@ -56,6 +73,10 @@ record CallReport(JsonObject json, @Nullable String failure) {
 		return gaps.isEmpty() ? known : known + "; " + String.join("; ", gaps);
 	}
 
+	/**
+	 * Returns notes about missing data: instances that do not report their calls, and a
+	 * truncated list.
+	 */
 	private List<String> gaps() {
 		List<String> gaps = new ArrayList<>();
 		int unknown = this.json.getInt("unknown");
@@ -81,7 +102,10 @@ record CallReport(JsonObject json, @Nullable String failure) {
 				"Affected callers: %s.".formatted(applications(failure)));
 	}
 
-	/** Returns the instances that are up, and that most callers have ejected. */
+	/**
+	 * Returns the instances that have the status UP although most callers have ejected
+	 * them.
+	 */
 	List<Trouble> sick() {
 		return all("ejections").filter((one) -> one.getBoolean("sick")).map(CallReport::ejectedInstance).toList();
 	}
@@ -94,7 +118,11 @@ record CallReport(JsonObject json, @Nullable String failure) {
 				"Ejected by %s: %s.".formatted(votes(ejection), applications(ejection)));
 	}
 
-	/** Returns the other trouble outside of lanes. */
+	/**
+	 * Returns the less severe problems outside of lanes: callers that are cut off,
+	 * failing or missing instances, and ejections that {@link #sick()} omits. Adds a
+	 * notice if the report could not be fetched from a server that supports it.
+	 */
 	List<Trouble> notices() {
 		List<Trouble> notices = new ArrayList<>(cutOff());
 		notices.addAll(inState("FAILING", "Requests to %s fail at an instance that cannot be ejected."));
@@ -109,7 +137,9 @@ record CallReport(JsonObject json, @Nullable String failure) {
 	}
 
 	/**
-	 * Returns one notice for each called service that is not already listed as failing.
+	 * Returns a notice for each service that has calls in the given state. Skips lanes,
+	 * and services that are already listed as failing.
+	 * @param text the format of the headline, with {@code %s} for the service name
 	 */
 	private List<Trouble> inState(String state, String text) {
 		Map<String, List<String>> callers = new LinkedHashMap<>();
@@ -127,6 +157,10 @@ record CallReport(JsonObject json, @Nullable String failure) {
 			.toList();
 	}
 
+	/**
+	 * Returns the callers outside of lanes that cannot reach any of the instances they
+	 * call.
+	 */
 	List<Trouble> cutOff() {
 		return all("cutOff").filter((one) -> !isInLane(one, "application"))
 			.map((one) -> new Trouble(
@@ -136,7 +170,10 @@ record CallReport(JsonObject json, @Nullable String failure) {
 			.toList();
 	}
 
-	/** Returns what the callers see of one instance. */
+	/**
+	 * Describes whether callers have ejected the given instance, and if so, why and since
+	 * when.
+	 */
 	String of(String service, String address) {
 		return where("ejections", "service", service).filter((one) -> address.equals(one.getString("address")))
 			.map((one) -> "%s, ejected by %s".formatted(reasonSince(one), votes(one)))
@@ -144,10 +181,17 @@ record CallReport(JsonObject json, @Nullable String failure) {
 			.orElse(this.json.getBoolean("truncated") ? "unknown" : "not ejected");
 	}
 
+	/**
+	 * Returns how many callers have ejected an instance, such as "2 of 3 callers".
+	 */
 	private static String votes(JsonObject ejection) {
 		return ejection.getInt("ejectedBy") + " of " + Terminal.counted(ejection.getInt("callers"), "caller");
 	}
 
+	/**
+	 * Returns the reason and start time of a failure or ejection, such as "status 503
+	 * since 12:00:00".
+	 */
 	private static String reasonSince(JsonObject entry) {
 		String reason = entry.getString("reason", "");
 		if (reason.isEmpty()) {
@@ -159,6 +203,9 @@ record CallReport(JsonObject json, @Nullable String failure) {
 		return reason + " since " + Terminal.time(entry.getString("since"));
 	}
 
+	/**
+	 * Returns an abbreviated list of the applications that report a failure or ejection.
+	 */
 	private static String applications(JsonObject entry) {
 		List<String> names = entry.getArray("applications").stream().map(String::valueOf).toList();
 		if (names.size() < MOST_APPLICATIONS) {
@@ -207,11 +254,19 @@ record CallReport(JsonObject json, @Nullable String failure) {
 		return caller(call, trouble);
 	}
 
+	/**
+	 * Returns the caller's name, followed by its instance count and the given suffix in
+	 * parentheses.
+	 */
 	private static String caller(JsonObject call, String trouble) {
 		return "%s (%s%s)".formatted(call.getString("caller"), Terminal.counted(call.getInt("instances"), "instance"),
 				trouble);
 	}
 
+	/**
+	 * Returns the name of the called service, followed by the problem with the calls, if
+	 * any.
+	 */
 	private static String target(JsonObject call) {
 		return call.getString("service") + switch (call.getString("state")) {
 			case "NO_INSTANCE" -> " (no instance)";
@@ -230,10 +285,16 @@ record CallReport(JsonObject json, @Nullable String failure) {
 		return LanesCommand.isInLane(entry.getString(field));
 	}
 
+	/**
+	 * Returns the entries of the named JSON array in which a field has the given value.
+	 */
 	private Stream<JsonObject> where(String list, String field, String name) {
 		return all(list).filter((one) -> name.equals(one.getString(field)));
 	}
 
+	/**
+	 * Returns the entries of the named JSON array, or none if the array is missing.
+	 */
 	private Stream<JsonObject> all(String list) {
 		return ValueUsage.objects(this.json, list).stream();
 	}

@@ -4,7 +4,8 @@ import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 
 /**
- * Lets a shell complete the command line.
+ * The {@code roster completion} command, which prints a completion script for bash and
+ * zsh.
  */
 @Command(name = "completion", description = "Print a script with which bash and zsh complete this command.",
 		footer = "In ~/.bashrc or ~/.zshrc: source <(roster completion)")

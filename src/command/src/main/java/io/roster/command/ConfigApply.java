@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes the files of a repository. Checks all files first, and then writes one step for
- * each application.
+ * The {@code roster config apply} command, which imports folders of configuration files.
+ * Validates all files first, and then writes each application's changes atomically.
  */
 @Command(name = "apply", description = "Import a folder of files, named as for Spring Cloud Config Server.",
 		footer = { "",
@@ -37,6 +37,9 @@ import picocli.CommandLine.Parameters;
 				"2:with --check, the stored values differ from the files" })
 final class ConfigApply extends Subcommand implements Callable<Integer> {
 
+	/**
+	 * The exit code of {@code --check} if the stored values differ from the files.
+	 */
 	private static final int DRIFT = 2;
 
 	@Parameters(arity = "1..*", paramLabel = "FOLDER",
@@ -105,6 +108,10 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		terminal().print("");
 	}
 
+	/**
+	 * Asks the server to compare each application's files with its stored values. The
+	 * shared files are included in every request. Writes nothing.
+	 */
 	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
 		Map<String, String> shared = texts(repository, ConfigRepository.SHARED);
 		List<ConfigDiff> diffs = new ArrayList<>();
@@ -126,6 +133,9 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		return diffs;
 	}
 
+	/**
+	 * Reads an application's files and returns their contents by file name.
+	 */
 	private Map<String, String> texts(ConfigRepository repository, String application) {
 		Map<String, String> texts = new HashMap<>();
 		for (ConfigRepository.Entry entry : repository.entries()) {
@@ -136,6 +146,10 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		return texts;
 	}
 
+	/**
+	 * Warns about each excluded file of the application, because {@code --prune} deletes
+	 * the values that only this file defines.
+	 */
 	private void warnOfExcludedFiles(ConfigDiff diff) {
 		for (String name : this.excluded) {
 			if (name.startsWith(diff.application() + ".") || name.startsWith(diff.application() + "-")) {
@@ -160,6 +174,10 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Reports the applications whose stored values differ from the files, and returns the
+	 * exit code of {@code --check}.
+	 */
 	private int reportDrift(List<ConfigDiff> diffs) {
 		printJson(diffs);
 		List<String> drifted = diffs.stream().filter(ConfigDiff::hasChanges).map(ConfigDiff::application).toList();
@@ -170,7 +188,11 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		return DRIFT;
 	}
 
-	/** Guards against a truncated file, and a wrong folder with an application.yml. */
+	/**
+	 * Fails if more than half of an application's stored values would be deleted. This
+	 * guards against a truncated file, and against a wrong folder that happens to contain
+	 * an {@code application.yml}.
+	 */
 	private static void requireMostValuesKept(ConfigDiff diff) {
 		if (diff.deletionCount() * 2 > diff.storedCount()) {
 			throw new Failure(Failure.REFUSED,
@@ -179,6 +201,10 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Writes the changes one application at a time. Stops at the first failure without
+	 * rolling back earlier applications.
+	 */
 	private void write(Api api, List<ConfigDiff> diffs) {
 		for (ConfigDiff diff : diffs.stream().filter(ConfigDiff::hasChanges).toList()) {
 			try {
@@ -193,6 +219,10 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Waits for the running instances to report whether they use the changes, prints the
+	 * result and returns the exit code.
+	 */
 	private int awaitUse(Api api, List<ConfigDiff> diffs) {
 		List<ConfigEdit> edits = diffs.stream()
 			.flatMap((diff) -> diff.edits(this.options.requireUse).stream())

@@ -23,7 +23,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * Reads and changes the configuration of applications.
+ * The {@code roster config} command, which reads and changes the configuration of
+ * applications.
  */
 @Command(name = "config", synopsisSubcommandLabel = "COMMAND",
 		subcommands = { ConfigImport.class, ConfigApply.class, ConfigExport.class },
@@ -34,7 +35,10 @@ final class ConfigCommand extends Subcommand {
 
 	private static final String KEY = "The name of the property.";
 
-	/** What curl and others read as a file. The macros of cron are values. */
+	/**
+	 * Matches values that curl and similar tools treat as a file reference. Cron macros
+	 * are excluded, because they are ordinary values.
+	 */
 	private static final Pattern LIKE_A_FILE = Pattern
 		.compile("-|@(?!(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$).+");
 
@@ -63,7 +67,10 @@ final class ConfigCommand extends Subcommand {
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
-	/** The standard output has only the value, for scripts. */
+	/**
+	 * Prints a single property and returns the exit code. Details about its usage go to
+	 * standard error, so that scripts can read the value from standard output.
+	 */
 	private int get(Api.Answer answer, String application, String key) {
 		JsonObject found = answer.require();
 		JsonObject property = found.getObject("properties").getObject(key);
@@ -84,6 +91,10 @@ final class ConfigCommand extends Subcommand {
 		return exitCodeAfter(found, false);
 	}
 
+	/**
+	 * Creates the failure for an application without properties, suggesting a similar
+	 * name if the server found one.
+	 */
 	static Failure noProperties(String application, JsonObject found) {
 		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + (found.has("nearest")
 				? "Did you mean " + found.getString("nearest") + "?" : "See: roster config get"));
@@ -143,8 +154,13 @@ final class ConfigCommand extends Subcommand {
 		return write(api, application, key, wanted.getString("value"), options);
 	}
 
+	/**
+	 * Fetches the history of a property. A 404 response is returned only if the server
+	 * has current data.
+	 */
 	private static Api.Answer versions(Api api, String application, String key) {
-		// A 404 does not say whether it is stale, so another answer chooses the server.
+		// A 404 response does not show whether it is stale, so select the server with
+		// another request first.
 		Api.Answer properties = api.read(Api.path("/config/%s", application));
 		Api.Answer versions = api.read(Api.path("/config/%s/%s/versions", application, key));
 		if (versions.status() == HttpURLConnection.HTTP_NOT_FOUND) {
@@ -153,7 +169,13 @@ final class ConfigCommand extends Subcommand {
 		return versions;
 	}
 
-	/** Shows the change, and writes only if nobody else has written since. */
+	/**
+	 * Prints the change to a property, writes it, and waits for the running instances to
+	 * report whether they use it. A concurrent modification makes the write fail. Nothing
+	 * is written in a dry run or if the value is unchanged.
+	 * @param value the new value, or {@code null} to delete the property
+	 * @return the exit code
+	 */
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));
 		JsonObject now = found.getObject("properties").getObject(key);
@@ -189,6 +211,11 @@ final class ConfigCommand extends Subcommand {
 		return wait.report(edits);
 	}
 
+	/**
+	 * Sends a PUT or DELETE request that succeeds only if the property has not changed
+	 * since it was read.
+	 * @param now the property as it was read, or {@code null} if it did not exist
+	 */
 	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject now, @Nullable String why) {
 		String value = edit.value();
 		String path = Api.path("/config/%s/%s", edit.application(), edit.key());

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Prints the configuration of an application as a file.
+ * The {@code roster config export} command, which prints an application's configuration
+ * as a YAML or properties file.
  */
 @Command(name = "export",
 		description = "Print the properties of an application as a file, with a document for each of its profiles.")
@@ -44,6 +45,9 @@ final class ConfigExport extends Subcommand implements Runnable {
 		lines(found).forEach(terminal()::print);
 	}
 
+	/**
+	 * Returns an application's property values by key, without their metadata.
+	 */
 	private static JsonObject values(JsonObject application) {
 		JsonObject values = new JsonObject();
 		application.getObject("properties")
@@ -51,6 +55,10 @@ final class ConfigExport extends Subcommand implements Runnable {
 		return values;
 	}
 
+	/**
+	 * Returns the lines of the exported file, with a separate document for each profile
+	 * and the keys in sorted order.
+	 */
 	private List<String> lines(JsonObject applications) {
 		List<String> lines = new ArrayList<>();
 		new TreeMap<>(applications).forEach((name, values) -> {

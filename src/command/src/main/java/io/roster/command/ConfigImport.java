@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes the values of a file in one step. The server reads the text, with the loaders of
- * Spring Boot.
+ * The {@code roster config import} command, which writes the values of a file atomically.
+ * The server parses the file with Spring Boot's loaders.
  */
 @Command(name = "import", description = "Write the properties of a YAML or properties file, all or none.",
 		footer = { "", "Values mean what Spring Boot reads: in YAML, 2.50 without quotes is 2.5. A document with "
@@ -66,7 +66,8 @@ final class ConfigImport extends Subcommand implements Callable<Integer> {
 			diff.write(api, this.options.why);
 			terminal().print("Written.");
 		}
-		// A script that runs again must not succeed because the values are stored.
+		// Check unchanged values too: a script that is run again must not succeed merely
+		// because the values are already stored.
 		List<ConfigEdit> edits = diff.edits(this.options.requireUse || !diff.hasChanges());
 		UsageWait wait = new UsageWait(terminal(), api, this.options);
 		wait.await(edits);
@@ -75,6 +76,10 @@ final class ConfigImport extends Subcommand implements Callable<Integer> {
 		return wait.report(edits);
 	}
 
+	/**
+	 * Asks the server to compare the file's content with the stored values. Writes
+	 * nothing.
+	 */
 	private JsonObject diff(Api api, String text) {
 		JsonObject body = new JsonObject();
 		body.put("text", text);

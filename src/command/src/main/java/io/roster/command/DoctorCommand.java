@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /**
- * Finds out why this machine cannot work with Roster.
+ * The {@code roster doctor} command, which diagnoses why this machine cannot work with
+ * Roster.
  */
 @Command(name = "doctor",
 		description = "Check this machine, its connection, its credentials, and what is open. Run this first if something fails.")
@@ -50,11 +51,19 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		report(true, terminal().good("ok  "), text, null);
 	}
 
+	/**
+	 * Reports a failed check, which makes the command exit with an error.
+	 */
 	private void bad(String text, String advice) {
 		this.isWell = false;
 		report(false, terminal().bad("BAD "), text, advice);
 	}
 
+	/**
+	 * Prints the result of a check and adds it to the JSON output. Does not affect the
+	 * exit code.
+	 * @return the check's JSON object, to which the caller may add fields
+	 */
 	private JsonObject report(boolean well, String label, String text, @Nullable String advice) {
 		JsonObject check = new JsonObject();
 		check.put("ok", well);
@@ -68,6 +77,9 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		return check;
 	}
 
+	/**
+	 * Checks that this machine can resolve its own host name.
+	 */
 	private void ownName() {
 		try {
 			InetAddress own = InetAddress.getLocalHost();
@@ -79,6 +91,10 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Tries to open a TCP connection to the server, reports the result and returns
+	 * whether it succeeded.
+	 */
 	private boolean isConnected(URI url) {
 		int port = (url.getPort() >= 0) ? url.getPort() : url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
 		try (Socket socket = new Socket()) {
@@ -100,6 +116,10 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Checks the clock, the credentials, the ensemble, the lock service and the access
+	 * settings through one server.
+	 */
 	private void server(URI url) {
 		Api api = roster().server.api(List.of(url));
 		try {
@@ -119,6 +139,10 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Checks that the local clock agrees with the server's clock.
+	 * @param date the server's time in epoch milliseconds, or 0 to skip the check
+	 */
 	private void clock(long date) {
 		Duration difference = Duration.ofMillis(date - System.currentTimeMillis()).abs();
 		if (date == 0) {
@@ -146,7 +170,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 			}
 		}
 		boolean isExplained = report.findings().stream().anyMatch(EnsembleReport.Finding::isCritical);
-		// The members may be well while they refuse this server.
+		// The members may be healthy and still reject this server.
 		if (!report.sessionWorks() && !isExplained) {
 			bad("The server has no current data from ZooKeeper.", "Read the log of the server.");
 		}
@@ -168,7 +192,10 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/** An open installation works, so scripts get the same exit code. */
+	/**
+	 * Reports what the server considers unprotected. An open installation still works, so
+	 * these findings do not affect the exit code.
+	 */
 	private void access(Api api) {
 		Api.Answer answer = api.read("/access");
 		terminal().print("Access");

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Takes an instance out of service.
+ * The {@code roster drain} command, which takes an instance out of service.
  */
 @Command(name = "drain",
 		description = "Take an instance out of service. It gets no new requests, and finishes those that it has.",
@@ -39,6 +39,12 @@ final class DrainCommand extends Subcommand implements Runnable {
 		set(this, this.service, this.instance, this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING", this.why);
 	}
 
+	/**
+	 * Sets the status of an instance and prints the result. Warns if this takes the
+	 * service's last available instance out of service.
+	 * @throws Failure if the instance's own status or health check overrides the new
+	 * status
+	 */
 	static void set(Subcommand command, String service, String instance, String status, @Nullable String why) {
 		Api api = command.api();
 		List<JsonObject> all = Api.entries(api.get(Api.path("/services/%s", service)), "instances");

@@ -9,11 +9,11 @@ import io.roster.command.api.Api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server reports of ZooKeeper's members. The server decides what is wrong.
- * Servers up to 0.1.0-preview.4 report only the members' roles, so this class derives
- * their findings.
+ * The server's report on the members of the ZooKeeper ensemble. The server normally
+ * diagnoses the problems. Servers up to 0.1.0-preview.4 report only the members' roles,
+ * so this class derives the findings for them.
  *
- * @param json the answer to {@code GET /ensemble}
+ * @param json the response to {@code GET /ensemble}
  * @param sessionWorks whether the server has current data from ZooKeeper
  */
 record EnsembleReport(JsonObject json, boolean sessionWorks) {
@@ -23,7 +23,9 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	/** The states of members that answer, but do not serve in the ensemble. */
 	private static final Set<String> NOT_SERVING = Set.of("waiting", "looking", "alone");
 
-	/** Returns {@code null} if it is unknown whether there is a quorum. */
+	/**
+	 * Returns whether the ensemble has a quorum, or {@code null} if that is unknown.
+	 */
 	@Nullable Boolean quorum() {
 		if (!hasFindings() && refusesNewConnections()) {
 			return null;
@@ -73,10 +75,18 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 			.toList();
 	}
 
+	/**
+	 * Returns whether the server is recent enough to send a list of findings, even an
+	 * empty one.
+	 */
 	private boolean hasFindings() {
 		return this.json.has("findings");
 	}
 
+	/**
+	 * Derives the findings for an older server from the quorum flag and the members'
+	 * roles.
+	 */
 	private List<Finding> derivedFindings() {
 		List<Finding> findings = new ArrayList<>();
 		if (refusesNewConnections()) {
@@ -103,8 +113,10 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	}
 
 	/**
-	 * The server asks each member over a new connection, which a member refuses at
-	 * {@code maxClientCnxns}. A session works only with a quorum.
+	 * Returns whether the quorum only appears to be lost because members refuse new
+	 * connections. The server queries each member over a new connection, which a member
+	 * refuses once {@code maxClientCnxns} is reached. A working session proves that there
+	 * is a quorum.
 	 */
 	private boolean refusesNewConnections() {
 		long silent = voters().stream().filter((voter) -> !answers(voter)).count();
@@ -119,13 +131,18 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		return member.getString("role", "");
 	}
 
-	/** For a member that serves, the role says more than the state. */
+	/**
+	 * Returns the member's state or, if the member is serving, its more informative role.
+	 */
 	private static String state(JsonObject member) {
 		String state = member.getString("state", "serving");
 		return state.equals("serving") ? role(member) : state;
 	}
 
-	/** Servers up to 0.1.0-preview.3 lack the field. */
+	/**
+	 * Returns whether the member responds. Falls back to the role for servers up to
+	 * 0.1.0-preview.3, which do not send the field {@code answers}.
+	 */
 	private static boolean answers(JsonObject member) {
 		return member.getBoolean("answers", !role(member).equals("unreachable"));
 	}

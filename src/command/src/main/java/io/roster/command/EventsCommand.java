@@ -23,14 +23,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Tells what happened: to instances and locks, by operators, and in the ensemble.
+ * The {@code roster events} command, which lists instance events, changes by operators,
+ * lock revocations and leader elections.
  */
 @Command(name = "events",
 		description = "Show what happened: instances that came and went, changes of operators, revoked locks, and elections.",
 		footer = "Equal events are one line, with the time of the last one. --json has each event.")
 final class EventsCommand extends Subcommand implements Callable<Integer> {
 
-	/** The name of the events of the ensemble. */
+	/**
+	 * The name under which the ensemble's events are listed.
+	 */
 	private static final String ZOOKEEPER = "ZooKeeper";
 
 	private static final String SHARE = "share of the lane: ";
@@ -46,7 +49,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Api api = api();
-		// The lists of events do not say whether they are stale.
+		// Event lists do not show whether they are stale, so probe the server first.
 		Api.Answer config = api.read(Api.PROBE);
 		JsonObject applications = config.require();
 		List<Event> all = (this.name != null) ? read(api, this.name) : read(api);
@@ -68,8 +71,9 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * A service also has the events of its instances in lanes, and of these lanes'
-	 * shares.
+	 * Fetches the events of the given service, application or lock. For a service,
+	 * includes the events of its instances in lanes, and changes to the shares of those
+	 * lanes.
 	 */
 	private List<Event> read(Api api, String name) {
 		List<Event> all = read(api);
@@ -84,6 +88,10 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			.toList();
 	}
 
+	/**
+	 * Fetches the events of all kinds, unsorted. Prints a warning and continues if the
+	 * revocations cannot be read.
+	 */
 	private List<Event> read(Api api) {
 		List<Event> all = new ArrayList<>();
 		InstanceEvent.read(api, Instant.MIN)
@@ -98,12 +106,15 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			});
 		}
 		catch (Failure ex) {
-			// The other events need neither an operator nor a lock service.
+			// The other events require neither the operator role nor a lock service.
 			terminal().printError("revocations are not shown: " + ex.getMessage());
 		}
 		return all;
 	}
 
+	/**
+	 * Fails unless the name denotes the ensemble, a configured application or a service.
+	 */
 	private static void requireKnown(Api api, JsonObject applications, String name) {
 		if (!name.equals(ZOOKEEPER) && !Api.hasNamed(applications, "applications", name)
 				&& !Api.hasNamed(api.get("/services"), "services", name)) {
@@ -140,11 +151,15 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
 	}
 
+	/**
+	 * Prints the events as a table. Repeated events share one row, which shows their
+	 * count and the time of the last occurrence.
+	 */
 	private void print(List<Event> events) {
 		Map<List<String>, List<Event>> lines = new LinkedHashMap<>();
 		for (Event event : events) {
 			List<String> key = List.of(event.name(), event.text());
-			// The line moves to the end.
+			// Remove and reinsert the entry to move its row to the end.
 			List<Event> equal = lines.containsKey(key) ? lines.remove(key) : new ArrayList<>();
 			equal.add(event);
 			lines.put(key, equal);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Checks a backup, without a server.
+ * The {@code roster inspect} command, which verifies a backup without a server.
  */
 @Command(name = "inspect", description = "Check a backup, and list its znodes. Needs no server.")
 final class InspectCommand extends Subcommand implements Runnable {
@@ -45,6 +45,10 @@ final class InspectCommand extends Subcommand implements Runnable {
 		}
 	}
 
+	/**
+	 * Prints a znode's size and path, or collects the path for the JSON output. Does
+	 * nothing without {@code --list}.
+	 */
 	private void take(String path, int bytes) {
 		if (this.list && terminal().isJson) {
 			this.paths.add(path);

@@ -20,33 +20,46 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the lanes, and sets their shares. */
+/**
+ * The {@code roster lanes} command, which lists the lanes and sets their shares of the
+ * requests.
+ */
 @Command(name = "lanes", synopsisSubcommandLabel = "[COMMAND]",
 		description = "Show the lanes, with their instances. Send a share of the requests into a lane.")
 final class LanesCommand extends Subcommand implements Callable<Integer> {
 
-	/** People also write "5 %" and "0,5%". */
+	/**
+	 * Matches a percentage, including spellings such as "5 %" and "0,5%".
+	 */
 	private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:[.,]\\d{1,2})?)\\h?%");
 
 	private static final Pattern IN_LANE = Pattern.compile(".+@[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?",
 			Pattern.CASE_INSENSITIVE);
 
-	/** Whether a name is {@code service@lane}. */
+	/**
+	 * Returns whether a name has the form {@code service@lane}.
+	 */
 	static boolean isInLane(String service) {
 		return IN_LANE.matcher(service).matches();
 	}
 
-	/** The lane in a name, if the name is that of this service in a lane. */
+	/**
+	 * Returns the lower-case lane of a name of the form {@code service@lane}, or
+	 * {@code null} if the name has no lane or belongs to another service.
+	 */
 	static @Nullable String laneOf(String name, String service) {
 		return (isInLane(name) && name.substring(0, name.lastIndexOf('@')).equals(service))
 				? name.substring(service.length() + 1).toLowerCase(Locale.ROOT) : null;
 	}
 
-	/** The lanes in which a service has instances, with these instances only. */
+	/**
+	 * Fetches the lanes in which a service has instances, omitting the instances of other
+	 * services. If the request fails, prints a warning and returns an empty list.
+	 */
 	static List<JsonObject> of(Api api, String service, Terminal terminal) {
 		try {
 			Api.Answer answer = api.read("/lanes");
-			// An earlier server has no lanes.
+			// Older servers do not support lanes.
 			List<JsonObject> lanes = (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) ? List.of()
 					: ValueUsage.objects(answer.require(), "lanes");
 			lanes.forEach((lane) -> lane.getArray("instances")
@@ -59,7 +72,10 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/** Whether a lane has a share, and no instance that takes it. */
+	/**
+	 * Returns whether a lane has a share of the requests although none of its instances
+	 * is up.
+	 */
 	static boolean hasIdleShare(JsonObject lane) {
 		return lane.getDouble("percent") > 0
 				&& ValueUsage.objects(lane, "instances").stream().noneMatch(Instances::isUp);
@@ -79,6 +95,10 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
+	/**
+	 * Returns a table row for each instance of the lane, or a placeholder row if it has
+	 * none.
+	 */
 	private static List<List<String>> rows(JsonObject lane) {
 		List<List<String>> rows = ValueUsage.objects(lane, "instances")
 			.stream()
@@ -93,7 +113,7 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 			@Parameters(paramLabel = "SHARE", description = "Such as 5%% or 0.25%%.") String share,
 			@Option(names = "--why", paramLabel = "REASON",
 					description = "The reason, for the console and the change log.") @Nullable String why) {
-		// Without its sign, 0.05 could mean 5%.
+		// The percent sign is required except for 0, because 0.05 could mean 5%.
 		Matcher number = SHARE.matcher(share.strip().equals("0") ? "0%" : share.strip());
 		if (!number.matches()) {
 			throw new Failure(Failure.USAGE, "a share is a percentage such as 5% or 0.25%, and not '" + share + "'");

@@ -6,9 +6,18 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Failure;
 
-/** What {@code roster status} says of the limits of ZooKeeper. */
+/**
+ * The part of {@code roster status} that covers ZooKeeper's limits.
+ *
+ * @param warnings a message for each limit that is nearly reached
+ * @param unknown descriptions of what could not be checked
+ */
 record LimitReport(List<String> warnings, List<String> unknown) {
 
+	/**
+	 * Fetches the report. An error is recorded in {@link #unknown()} instead of being
+	 * thrown.
+	 */
 	static LimitReport read(Api api) {
 		try {
 			JsonObject limits = api.read("/ensemble/limits").requireFound(CallReport.OLD_SERVER).require();

@@ -37,7 +37,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
- * Runs a command while it holds a lock.
+ * The {@code roster lock} command, which runs another command while holding a lock.
  */
 @Command(name = "lock", customSynopsis = "roster lock [OPTIONS] LOCK -- COMMAND [ARGUMENTS]",
 		description = "Run a command while holding a lock.",
@@ -85,7 +85,10 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 					+ LOCK_SERVICE_PORT + " of its host.")
 	@Nullable String lockService;
 
-	/** What runs under the lock. Guarded by this. */
+	/**
+	 * The job that runs under the lock, or {@code null} until it starts. Guarded by
+	 * {@code this}.
+	 */
 	private @Nullable GuardedProcess process;
 
 	@Override
@@ -112,7 +115,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		for (StopSignal signal : StopSignal.values()) {
 			signal.handle(this::stop);
 		}
-		// Also a place in the queue is given up, or somebody would wait for its TTL.
+		// Closing the client also leaves the lock's queue. Otherwise, other waiters would
+		// be blocked until the TTL expires.
 		Runtime.getRuntime().addShutdownHook(new Thread(client::close));
 		try (client) {
 			return run(acquire(client)
@@ -126,7 +130,10 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/** Without a job, this method keeps the monitor to the end, so no job starts. */
+	/**
+	 * Forwards the signal to the job, or exits the JVM if no job has started. The monitor
+	 * is held during the exit, so that no job can start.
+	 */
 	private synchronized void stop(StopSignal signal) {
 		if (this.process != null) {
 			this.process.stop(signal);
@@ -136,7 +143,11 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/** The replicas of the lock service, one of which has just answered. */
+	/**
+	 * Returns the URLs of the lock service's replicas, after verifying that one of them
+	 * responds. Uses {@code --lock-service} or the environment if set, and otherwise
+	 * derives the URLs from those of the server.
+	 */
 	private List<URI> lockServices() throws InterruptedException {
 		Server server = roster().server;
 		Map<String, String> environment = System.getenv();
@@ -146,7 +157,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		List<URI> urls = told.isBlank() ? server.urls() : Server.parse(told);
 		Api.Answer answer = firstAnswer(server.api(urls));
 		if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && told.isBlank()) {
-			// A registry-server alone: its lock-service is beside it.
+			// This is a standalone registry-server, so try lock-service on the same host.
 			urls = urls.stream()
 				.map((url) -> URI.create(url.getScheme() + "://" + url.getHost() + ":" + LOCK_SERVICE_PORT))
 				.toList();
@@ -156,7 +167,10 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		return urls;
 	}
 
-	/** A server may be starting again. */
+	/**
+	 * Sends a test request to the lock API and returns the response. Retries for up to
+	 * {@link #PATIENCE} while no server responds, because a server may be restarting.
+	 */
 	private static Api.Answer firstAnswer(Api api) throws InterruptedException {
 		long giveUpAt = System.nanoTime() + PATIENCE.toNanos();
 		while (true) {
@@ -172,8 +186,13 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Acquires the lock, and prints a notice if it is still waiting after a second.
+	 * @return the held lock, or empty if the lock did not become free in time
+	 */
 	private Optional<HeldLock> acquire(LockClient client) throws Exception {
-		// A waiter would get a kept lock afterwards, and run the job a second time.
+		// With --keep, do not wait by default: a waiter would get the lock afterwards and
+		// run the job a second time.
 		Duration byDefault = (this.keep != null) ? Duration.ZERO : AcquireOptions.FOREVER;
 		Duration maxWait = (this.wait != null) ? this.wait : byDefault;
 		CompletableFuture<Optional<HeldLock>> acquired = client.tryAcquireAsync(this.lock,
@@ -197,12 +216,17 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Runs the job to its end, releases the lock subject to {@code --keep}, and returns
+	 * the job's exit code.
+	 */
 	private int run(HeldLock held) throws IOException, InterruptedException {
 		if (this.keep != null) {
 			held.keepAtLeast(this.keep);
 		}
 		GuardedProcess job;
-		// Also a lease that was revoked is released: others wait for its end.
+		// Release the lease even if it was revoked, because others are waiting for it to
+		// end.
 		try (held) {
 			job = start(held);
 			job.await();
@@ -210,6 +234,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		return job.exitCode();
 	}
 
+	/**
+	 * Starts the job, or fails if the lock has already been lost.
+	 */
 	private synchronized GuardedProcess start(HeldLock held) {
 		if (!held.isHeld()) {
 			throw new Failure(Failure.LOST, "the lock %s was lost before the command began".formatted(this.lock));
@@ -225,8 +252,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Takes all words from the command on. Without {@code --}, an option among them could
-	 * be meant for the command or for roster.
+	 * Consumes all remaining arguments as the command to run. Rejects options among them
+	 * unless {@code --} precedes the command, because they could be meant either for that
+	 * command or for {@code roster}.
 	 */
 	static final class CommandWords implements IParameterConsumer {
 

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * Lists the locks in use and the scheduled tasks, or the queue of one lock.
+ * The {@code roster locks} command, which lists the locks in use and the scheduled tasks,
+ * or the queue of one lock.
  */
 @Command(name = "locks",
 		description = "List the locks in use and the scheduled tasks, or the holders and waiters of one lock.")
@@ -68,6 +69,9 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints a scheduled task and the claims on its due times.
+	 */
 	private void printClaims(JsonObject queue) {
 		terminal().print(Terminal.shown("Scheduled task " + TaskReport.Task.of(queue).line()));
 		List<List<String>> rows = new ArrayList<>();
@@ -85,6 +89,9 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		printTable(rows, "Nobody holds " + this.lock + ".");
 	}
 
+	/**
+	 * Prints the table, or the given message if the table has only a header row.
+	 */
 	private void printTable(List<List<String>> rows, String ifEmpty) {
 		if (rows.size() == 1) {
 			terminal().print(ifEmpty);
@@ -94,6 +101,10 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Adds a table row for each holder or waiter in the given field of the lock.
+	 * @param word the text of the first column
+	 */
 	private static void places(JsonObject lock, String field, String word, List<List<String>> rows) {
 		Api.entries(lock, field)
 			.forEach((one) -> rows
@@ -101,6 +112,10 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 						span(one, "sinceMs"), one.getString("lease", one.getString("node", "")))));
 	}
 
+	/**
+	 * Formats a field in milliseconds as a duration. Returns an empty string if the field
+	 * is missing.
+	 */
 	private static String span(JsonObject from, String field) {
 		return from.has(field) ? Terminal.span(Duration.ofMillis(from.getLong(field))) : "";
 	}

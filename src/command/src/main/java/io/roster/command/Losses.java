@@ -14,26 +14,39 @@ import io.roster.command.api.InstanceEvent;
 import io.roster.command.terminal.Terminal;
 
 /**
- * Finds what the list of services does not show: services that have lost all instances,
- * and instances that come and go. The numbers are those of the console's overview.
+ * Analyzes instance events for problems that the service list does not show: services
+ * that have lost all instances, and flapping instances. A loss is a departure without a
+ * normal stop. The thresholds match those of the console's overview.
  *
- * @param events the history, the oldest event first
+ * @param events the history, oldest event first
  */
 record Losses(List<InstanceEvent> events) {
 
-	/** A lost service is reported for this time. */
+	/**
+	 * The period for which a lost service is reported.
+	 */
 	static final Duration RECENT = Duration.ofHours(1);
 
-	/** So many losses make an instance come and go. */
+	/**
+	 * The number of losses at which an instance counts as flapping.
+	 */
 	private static final int FLAPPING = 3;
 
-	/** After a longer pause, the count of losses begins again. */
+	/**
+	 * The time without a loss after which the count of losses is reset.
+	 */
 	private static final Duration PAUSE = Duration.ofMinutes(10);
 
-	/** An instance that stays for this time, and longer than it used to, is well. */
+	/**
+	 * The minimum time for which an instance must stay registered to count as stable
+	 * again.
+	 */
 	private static final Duration STEADY = Duration.ofMinutes(1);
 
-	/** The services that an instance has left, also in the normal way. */
+	/**
+	 * Returns a mutable set of the services that an instance has left, including by a
+	 * normal stop.
+	 */
 	Set<String> services() {
 		return this.events.stream()
 			.filter(InstanceEvent::hasLeft)
@@ -42,8 +55,8 @@ record Losses(List<InstanceEvent> events) {
 	}
 
 	/**
-	 * One sentence for each service whose last instance was lost.
-	 * @param present the services that have instances now
+	 * Returns a message for each service whose last instance was lost.
+	 * @param present the services that currently have instances
 	 */
 	List<String> ofServices(Set<String> present) {
 		Map<String, InstanceEvent> last = new LinkedHashMap<>();
@@ -60,8 +73,8 @@ record Losses(List<InstanceEvent> events) {
 	}
 
 	/**
-	 * One sentence for each instance that comes and goes.
-	 * @param now by the clock of the server
+	 * Returns a message for each instance that is flapping.
+	 * @param now the current time on the server's clock
 	 */
 	List<String> ofInstances(Instant now) {
 		Map<List<String>, List<InstanceEvent>> instances = new LinkedHashMap<>();
@@ -80,7 +93,10 @@ record Losses(List<InstanceEvent> events) {
 		return found;
 	}
 
-	/** Back to the last pause, the newest first. */
+	/**
+	 * Returns an instance's current series of losses, newest first. The series goes back
+	 * to the last period of {@link #PAUSE} without a loss.
+	 */
 	private static List<InstanceEvent> latestLosses(List<InstanceEvent> events, Instant now) {
 		List<InstanceEvent> losses = new ArrayList<>();
 		Instant next = now;
@@ -93,6 +109,11 @@ record Losses(List<InstanceEvent> events) {
 		return losses;
 	}
 
+	/**
+	 * Returns whether an instance has stopped flapping: it is registered, and the time
+	 * since its last event exceeds both {@link #STEADY} and a multiple of the usual time
+	 * between its losses.
+	 */
 	private static boolean stays(InstanceEvent last, List<InstanceEvent> losses, Instant now) {
 		Duration usual = Duration.between(losses.get(losses.size() - 1).at(), losses.get(0).at())
 			.dividedBy(losses.size());

@@ -10,7 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 
 /**
- * Writes the page that {@code man roster} shows. The packages contain it.
+ * The hidden {@code roster manual} command, which prints the man page that is shipped in
+ * the packages.
  */
 @Command(name = "manual", hidden = true, description = "Print the page for man.")
 final class ManualCommand extends Subcommand implements Runnable {
@@ -34,7 +35,10 @@ final class ManualCommand extends Subcommand implements Runnable {
 		});
 	}
 
-	/** The help, as it is: people know it. */
+	/**
+	 * Prints a command's help with bold headings, keeping the layout that users know from
+	 * {@code --help}.
+	 */
 	private void print(CommandLine command) {
 		PrintStream out = terminal().out;
 		List<String> lines = command.getUsageMessage(Help.Ansi.OFF).lines().toList();
@@ -43,7 +47,10 @@ final class ManualCommand extends Subcommand implements Runnable {
 		out.println(".fi\n.PP");
 	}
 
-	/** Lines that begin with a dot or an apostrophe would be requests. */
+	/**
+	 * Escapes a line for roff, which would treat a leading dot or apostrophe as a
+	 * formatting request.
+	 */
 	private static String text(String line) {
 		String escaped = line.replace("\\", "\\e").replace("-", "\\-");
 		return (escaped.startsWith(".") || escaped.startsWith("'")) ? "\\&" + escaped : escaped;

@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Raises the floor of the fencing tokens.
+ * The {@code roster raise-tokens} command, which raises the lower bound for new fencing
+ * tokens.
  */
 @Command(name = "raise-tokens",
 		description = "Raise the fencing tokens above all earlier ones, after ZooKeeper has lost data.",

@@ -12,15 +12,19 @@ import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 
 /**
- * What {@code roster status} says of imports and other data centres.
+ * The part of {@code roster status} that covers imported services and the reserves in
+ * other data centres.
  *
- * @param centres as the server lists them
+ * @param centres the other data centres, as listed by the server
  * @param failing the imports that the server cannot read
  */
 record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 
 	private static final int MOST_NAMED = 5;
 
+	/**
+	 * Fetches the report. Returns an empty report if the request fails.
+	 */
 	static ReserveReport read(Api api) {
 		try {
 			JsonObject answer = api.read("/reserves").require();
@@ -28,12 +32,15 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 					ValueUsage.objects(answer, "failingImports"));
 		}
 		catch (Failure ex) {
-			// An earlier server has no reserves, and other calls report other failures.
+			// Older servers do not support reserves. Any other failure is reported by the
+			// other requests.
 			return new ReserveReport(List.of(), List.of());
 		}
 	}
 
-	/** Such as "west: 12 services, in use for bikes". */
+	/**
+	 * Returns a one-line summary such as "west: 12 services, in use for bikes".
+	 */
 	String summary() {
 		return this.centres.stream().map((centre) -> {
 			List<String> used = inUse(centre);
@@ -44,8 +51,10 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 	}
 
 	/**
-	 * The warnings. A service that only runs elsewhere gets none.
-	 * @param troubled the services that have had instances at home lately
+	 * Returns warnings about stale reserves, services that have failed over to a reserve,
+	 * and failing imports. A service that only ever runs in another data centre causes no
+	 * warning.
+	 * @param troubled the services that recently had instances in this data centre
 	 */
 	List<String> warnings(Set<String> troubled) {
 		List<String> warnings = new ArrayList<>();
@@ -64,6 +73,9 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 		return warnings;
 	}
 
+	/**
+	 * Returns the names of the services whose reserve in the given data centre is in use.
+	 */
 	private static List<String> inUse(JsonObject centre) {
 		return ValueUsage.objects(centre, "services")
 			.stream()

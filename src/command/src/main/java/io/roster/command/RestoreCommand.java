@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Brings back what a backup has.
+ * The {@code roster restore} command, which restores znodes from a backup.
  */
 @Command(name = "restore",
 		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays.",
@@ -54,7 +54,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Api api = api();
-		// A refusal in the middle of a large file would look like a lost connection.
+		// Check the role first, because a rejection during a large upload would look like
+		// a lost connection.
 		if (!api.get("/caller").getString("role", "").equals("operator")) {
 			throw new Failure(Failure.REFUSED, "a restore needs the API key of an operator");
 		}
@@ -71,12 +72,16 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
 	}
 
-	/** A backup is sent twice, and a pipe can be read once. */
+	/**
+	 * Copies the backup to a temporary file, because it may be uploaded twice and a pipe
+	 * can be read only once.
+	 */
 	private Path copyOfPipe() {
 		try (InputStream in = BackupCommand.open(this.file)) {
 			Path backup = Files.createTempFile("roster-", ".snapshot");
 			backup.toFile().deleteOnExit();
-			// Only its owner may read this file. Files.copy would replace it.
+			// Only the owner can read the temporary file. Files.copy would replace the
+			// file and lose these permissions.
 			try (OutputStream out = Files.newOutputStream(backup)) {
 				in.transferTo(out);
 			}
@@ -87,10 +92,16 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints what a restore would change. Then asks for confirmation and restores the
+	 * backup, unless this is a dry run or there is nothing to do.
+	 * @return the result of the restore, or the plan if nothing was restored
+	 */
 	private JsonObject plan(Api api, Path backup) {
 		JsonObject plan = send(api, backup, true);
 		if (this.dryRun || !(raisesTokens(plan) || writes(plan))) {
-			// Without --dry-run, nothing is to be done, and so the plan is the result.
+			// Unless this is a dry run, there is nothing to do, so the plan is also the
+			// result.
 			print(plan, this.dryRun, "would be");
 			return plan;
 		}
@@ -99,6 +110,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return restore(api, backup);
 	}
 
+	/**
+	 * Restores the backup, and prints and returns the result. If the server becomes
+	 * unavailable, the error advises repeating the restore.
+	 */
 	private JsonObject restore(Api api, Path backup) {
 		try {
 			JsonObject result = send(api, backup, false);
@@ -113,6 +128,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Uploads the backup and returns the result of the restore, or the plan for a dry
+	 * run.
+	 */
 	private JsonObject send(Api api, Path backup, boolean isDryRun) {
 		String call = "/ensemble/restore?dryRun=" + isDryRun + (this.dryRun ? "&all=true" : "")
 				+ (this.partial ? "&partial=true" : "") + ((this.path != null) ? Api.path("&path=%s", this.path) : "");
@@ -133,15 +152,25 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return count(plan, "created") + count(plan, "changed") > 0;
 	}
 
-	/** A server of an earlier release raises them only for another ensemble. */
+	/**
+	 * Returns whether the restore raises the fencing tokens. Older servers do so only for
+	 * a backup of another ensemble.
+	 */
 	private static boolean raisesTokens(JsonObject plan) {
 		return plan.getBoolean("tokensRaised", plan.getBoolean("otherEnsemble"));
 	}
 
+	/**
+	 * Returns the number of znodes in a category: "created", "changed" or "refused".
+	 */
 	private static int count(JsonObject plan, String znodes) {
 		return plan.getObject(znodes).getInt("count");
 	}
 
+	/**
+	 * Prints the plan or the result of a restore.
+	 * @param tense the verb for the messages: "would be", "will be" or "were"
+	 */
 	private void print(JsonObject result, boolean isPlan, String tense) {
 		result.put("dryRun", isPlan);
 		terminal().printJson(result);
@@ -162,6 +191,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints the number and the paths of the znodes in a category, if there are any. The
+	 * list is shortened, except in a dry run and for refused znodes.
+	 */
 	private void list(JsonObject result, String znodes, String what) {
 		int count = count(result, znodes);
 		if (count == 0) {

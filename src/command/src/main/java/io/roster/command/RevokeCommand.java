@@ -16,13 +16,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Takes a lock away from its holder.
+ * The {@code roster revoke} command, which revokes the lease of a lock's holder or
+ * waiter.
  */
 @Command(name = "revoke", description = "Take a lock away from its holder, who learns of it.",
 		footer = "The lock passes on when the holder releases it, or when its TTL has passed.")
 final class RevokeCommand extends Subcommand implements Runnable {
 
-	/** Marks a lease that was named, and is not in the queue. */
+	/**
+	 * The JSON field that marks a lease that the user specified but that is not in the
+	 * lock's queue.
+	 */
 	private static final String UNLISTED = "unlisted";
 
 	@Parameters(index = "0", paramLabel = "LOCK", description = "The name of the lock.")
@@ -60,7 +64,10 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		terminal().print(Terminal.shown(text(place, answer.getString("state", ""))));
 	}
 
-	/** The server answers the same for a lease that has ended and for a mistyped name. */
+	/**
+	 * Fails unless the audit trail mentions the lease. This detects a mistyped name, for
+	 * which the server sends the same response as for a lease that has ended.
+	 */
 	private void requireInAuditTrail(Api api, String lease) {
 		List<JsonObject> trail = new ArrayList<>();
 		api.readPages(Api.AUDIT_TRAIL, "records", trail::add);
@@ -70,7 +77,10 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/** For a client of ZooKeeper, "roster locks" shows the znode as the lease. */
+	/**
+	 * Returns whether the name is the entry's lease id or znode name. For a direct
+	 * ZooKeeper client, {@code roster locks} shows the znode in place of the lease.
+	 */
 	private static boolean isNamed(JsonObject place, String name) {
 		return name.equals(place.getString("lease")) || name.equals(place.getString("node"));
 	}
@@ -88,7 +98,13 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		return text + ". The lease stays until its owner releases it, at most for " + rest + ". --force ends it now.";
 	}
 
-	/** Who is meant: the only holder, if no lease is named. */
+	/**
+	 * Returns the holder or waiter to revoke, which defaults to the only holder. If the
+	 * specified lease is not in the queue, returns a placeholder marked as
+	 * {@link #UNLISTED}.
+	 * @throws Failure if no lease is specified and the lock does not have exactly one
+	 * holder
+	 */
 	private JsonObject place(Api api) {
 		JsonObject queue = api.get(Api.path("/lock-service/locks/%s", this.lock));
 		List<JsonObject> holders = Api.entries(queue, "holders");

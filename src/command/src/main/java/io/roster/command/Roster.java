@@ -20,7 +20,8 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * The command line. {@code roster} without a subcommand shows them all.
+ * The entry point of the {@code roster} command. Lists all subcommands if it is run
+ * without arguments.
  */
 @Command(name = "roster", sortOptions = false, sortSynopsis = false, usageHelpAutoWidth = true,
 		synopsisSubcommandLabel = "COMMAND", versionProvider = Roster.Version.class,
@@ -33,7 +34,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 				"64:the command line is wrong", "69:no server answers, or none reaches ZooKeeper" })
 public final class Roster {
 
-	/** In the order of the help. */
+	/**
+	 * The subcommand factories by name, in the order in which the help lists them.
+	 */
 	private static final Map<String, Supplier<Subcommand>> COMMANDS = new LinkedHashMap<>();
 
 	static {
@@ -74,20 +77,20 @@ public final class Roster {
 	}
 
 	/**
-	 * Runs a command, and ends the process with its exit code.
-	 * @param args the arguments; the first one that is no option is the subcommand
+	 * Runs a subcommand and exits the JVM with its exit code.
+	 * @param args the arguments, of which the first non-option names the subcommand
 	 */
 	public static void main(String[] args) {
 		int exitCode = run(args);
-		// At its exit, the JVM waits 300 ms for threads that are in a system call. The
-		// HTTP client of Java 17 has such a thread, and cannot be closed.
+		// On exit, the JVM waits 300 ms for threads that are in a system call. Java 17's
+		// HTTP client has such a thread and cannot be closed, so interrupt it.
 		Thread.currentThread().getThreadGroup().interrupt();
 		System.exit(exitCode);
 	}
 
 	/**
-	 * Whether a word is the name of a command.
-	 * @param word for example the first argument
+	 * Returns whether a word is the name of a subcommand.
+	 * @param word the word to check, such as the first argument
 	 * @return {@code true} for {@code status}, {@code services} and so on
 	 */
 	public static boolean isCommand(String word) {
@@ -100,13 +103,14 @@ public final class Roster {
 	}
 
 	static int run(Terminal terminal, String... args) {
-		// The command says itself what people need to know.
+		// Disable logging, because the command prints its own messages.
 		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
 		System.setProperty("slf4j.internal.verbosity", "WARN");
-		// No option has such a type, and picocli would load all of them.
+		// No option needs these converters, and picocli would load all of them.
 		System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
 		Roster roster = new Roster(terminal);
-		// The others are read only for the help and for suggestions.
+		// Load only the requested subcommand. The others are needed only for the help and
+		// for suggestions.
 		CommandLine line = Stream.of(args)
 			.filter(Roster::isCommand)
 			.findFirst()
@@ -121,11 +125,13 @@ public final class Roster {
 			return Failure.USAGE;
 		}
 		int code = line.execute(args);
-		// A full disk, or a reader that has gone.
+		// The output may have been lost to a full disk or a closed pipe.
 		return (code == 0 && roster.terminal.out.checkError()) ? Failure.REFUSED : code;
 	}
 
-	/** With all commands. */
+	/**
+	 * Creates a parser with all subcommands.
+	 */
 	CommandLine commandLine() {
 		return commandLine(COMMANDS.keySet());
 	}
@@ -139,13 +145,16 @@ public final class Roster {
 		});
 		line.setOut(new PrintWriter(this.terminal.out, true, StandardCharsets.UTF_8));
 		line.setErr(new PrintWriter(this.terminal.err, true, StandardCharsets.UTF_8));
-		// An argument may begin with '@', as for curl.
+		// Keep arguments that begin with '@', such as those for curl, as they are.
 		line.setExpandAtFiles(false);
 		line.setParameterExceptionHandler((ex, arguments) -> wrongCall(ex));
 		line.setExecutionExceptionHandler((ex, failed, parsed) -> failed(ex));
 		return line;
 	}
 
+	/**
+	 * Prints a usage error with suggestions and the synopsis, and returns the exit code.
+	 */
 	private int wrongCall(ParameterException ex) {
 		this.terminal.err.println("roster: " + ex.getMessage());
 		UnmatchedArgumentException.printSuggestions(ex, this.terminal.err);
@@ -154,13 +163,18 @@ public final class Roster {
 		return Failure.USAGE;
 	}
 
+	/**
+	 * Prints the exception that a subcommand has thrown, and returns the exit code.
+	 */
 	private int failed(Exception ex) {
 		String message = (ex instanceof Failure) ? String.valueOf(ex.getMessage()) : "this was not expected: " + ex;
 		this.terminal.printError(message);
 		return (ex instanceof Failure failure) ? failure.exitCode() : Failure.REFUSED;
 	}
 
-	/** That of the archive with this class. */
+	/**
+	 * Provides the version from the manifest of the JAR that contains this class.
+	 */
 	static final class Version implements CommandLine.IVersionProvider {
 
 		@Override

@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Lists services, or the instances of one.
+ * The {@code roster services} command, which lists the services or the instances of one
+ * service.
  */
 @Command(name = "services", description = "List the services, or the instances, callers and lanes of one.",
 		footer = "An unknown service gives the exit code 1. With --json or --watch, it has an empty list.")
@@ -41,7 +42,8 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		while (this.watch) {
 			Thread.sleep(PAUSE_MS);
 			try {
-				// What callers report does not end the wait.
+				// Keep the long poll short, because a change in the callers' reports does
+				// not end it.
 				String revision = shown.json().getString("revision");
 				Listing next = list(api, "?wait=3s&revision=" + revision);
 				if (!next.json().getString("revision").equals(revision) || next.isStale() != shown.isStale()
@@ -52,20 +54,25 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 				shown = next;
 			}
 			catch (Failure ex) {
-				// It may be starting again.
+				// Keep watching, because the server may be restarting.
 				terminal().printError(ex.getMessage());
 			}
 		}
-		// JSON has a field for it.
+		// The JSON output marks stale data with a field instead of the exit code.
 		return (shown.isStale() && !terminal().isJson) ? Failure.UNAVAILABLE : 0;
 	}
 
+	/**
+	 * Fetches the list of services, or the instances of the selected service.
+	 * @param query the query string, which is used only if a service is selected
+	 */
 	private Listing list(Api api, String query) {
 		JsonObject list = api
 			.read((this.service != null) ? Api.path("/services/%s", this.service) + query : "/services")
 			.require();
 		if (terminal().isJson && this.watch) {
-			// A program follows the instances, and is not woken for anything else.
+			// A program that watches the instances should not be notified of other
+			// changes.
 			return new Listing(list, List.of(), List.of());
 		}
 		return (this.service != null) ? ofOne(api, this.service, list) : ofAll(list);
@@ -78,6 +85,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return new Listing(list, rows, List.of());
 	}
 
+	/**
+	 * Creates the listing of a service's instances. Also fetches the service's calls and
+	 * lanes, and adds them to the notes and to the given JSON.
+	 */
 	private Listing ofOne(Api api, String service, JsonObject list) {
 		CallReport calls = CallReport.read(api, service);
 		List<JsonObject> lanes = LanesCommand.of(api, service, terminal());
@@ -107,7 +118,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 				String.join(", ", instances));
 	}
 
-	/** The server has an empty list for every name. */
+	/**
+	 * Fails unless the service is listed or has past events. The server itself returns an
+	 * empty instance list for an unknown name.
+	 */
 	private static void requireKnown(Api api, String service) {
 		if (!Api.hasNamed(api.get("/services"), "services", service)
 				&& api.get(Api.path("/events?limit=1&service=%s", service)).getArray("events").isEmpty()) {
@@ -130,11 +144,18 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Returns a count as text, or "?" if the count is unknown.
+	 */
 	private static String number(JsonObject service, String field) {
 		int number = service.getInt(field, -1);
 		return (number < 0) ? "?" : Integer.toString(number);
 	}
 
+	/**
+	 * Returns an instance's status for display. Includes the operator who set the status
+	 * and the data centre of a reserve instance, where applicable.
+	 */
 	static String status(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");
 		String centre = instance.getObject("metadata", new JsonObject()).getString("roster-reserve");
@@ -143,6 +164,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 				+ ((centre != null) ? " in " + centre : "");
 	}
 
+	/**
+	 * The command's output, both as JSON and as a table with notes below it.
+	 */
 	private record Listing(JsonObject json, List<List<String>> rows, List<String> notes) {
 
 		boolean isStale() {

@@ -13,27 +13,32 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * What a backup contains. It is a snapshot in ZooKeeper's format ({@code FileSnap}), and
- * may be compressed with gzip.
+ * A summary of a backup file. A backup is a snapshot in ZooKeeper's format
+ * ({@code FileSnap}), optionally compressed with gzip.
  *
- * @param znodes how many znodes it has
- * @param lastChange when the newest one was written
- * @param isOfServer whether a ZooKeeper server has written it, beside a transaction log
+ * @param znodes the number of znodes in the backup
+ * @param lastChange the latest modification time of any znode
+ * @param isOfServer whether the snapshot was written by a ZooKeeper server, which keeps a
+ * separate transaction log
  */
 record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 
-	/** "ZKSN" */
+	/**
+	 * The first four bytes of a snapshot, "ZKSN".
+	 */
 	private static final int MAGIC = 0x5a4b534e;
 
 	private static final int GZIP = 0x1f8b;
 
-	/** A longer path is a damaged length. */
+	/**
+	 * The maximum length of a string in bytes. A greater length indicates a corrupt file.
+	 */
 	private static final int LONGEST_PATH = 1 << 20;
 
 	/**
-	 * Reads a backup to its end, and checks it.
-	 * @param listener takes the path of each znode, and the bytes of its data
-	 * @throws IOException if the backup is damaged
+	 * Reads a whole backup, verifies its checksum and returns its summary.
+	 * @param listener receives the path and the data size in bytes of each znode
+	 * @throws IOException if the backup is corrupt
 	 */
 	static SnapshotFile read(InputStream file, ObjIntConsumer<String> listener) throws IOException {
 		try {
@@ -58,7 +63,7 @@ record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 			throw new IOException(
 					"it does not begin as a snapshot of ZooKeeper. To check the archive of a member, use 'roster restore --dry-run'");
 		}
-		// The version and the id of the database.
+		// Skip the format version and the database id.
 		in.skipNBytes(Integer.BYTES + Long.BYTES);
 		int sessions = in.readInt();
 		in.skipNBytes((long) sessions * (Long.BYTES + Integer.BYTES));
@@ -67,10 +72,10 @@ record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 		long lastChange = 0;
 		for (String path = text(in); !path.equals("/"); path = text(in)) {
 			int size = Math.max(0, in.readInt());
-			// The data, the number of the ACL, czxid, mzxid and ctime.
+			// Skip the data, the ACL reference, czxid, mzxid and ctime.
 			in.skipNBytes(size + 4L * Long.BYTES);
 			lastChange = Math.max(lastChange, in.readLong());
-			// Three versions, the owner and pzxid.
+			// Skip the three versions, the ephemeral owner and pzxid.
 			in.skipNBytes(3 * Integer.BYTES + 2 * Long.BYTES);
 			listener.accept(path.isEmpty() ? "/" : path, size);
 			znodes++;
@@ -93,6 +98,9 @@ record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 		}
 	}
 
+	/**
+	 * Reads a length-prefixed UTF-8 string.
+	 */
 	private static String text(DataInputStream in) throws IOException {
 		int length = in.readInt();
 		if (length > LONGEST_PATH) {

@@ -23,7 +23,8 @@ import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Command;
 
 /**
- * Says in a few lines whether all is well.
+ * The {@code roster status} command, which summarizes the health of an installation. The
+ * exit code is the level of the most severe finding.
  */
 @Command(name = "status", description = "Say whether all is well, for people and for monitoring.", footer = { "",
 		"If ZooKeeper has a problem, the command lists the state of each member, and names the cause and the remedy. "
@@ -37,7 +38,9 @@ import picocli.CommandLine.Command;
 				"2:something does not work, no server answers, or the API key is refused" })
 final class StatusCommand extends Subcommand implements Callable<Integer> {
 
-	/** Is named, and leaves the exit code as it is. */
+	/**
+	 * The level of findings that are printed but do not affect the exit code.
+	 */
 	private static final int NOTICE = 0;
 
 	private static final int WARNING = 1;
@@ -47,8 +50,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
 	/**
-	 * So many services are asked for the reason, and so many findings of a kind are
-	 * named.
+	 * The limit for the findings of one kind that are listed, and for the services whose
+	 * instances are fetched to explain why they are not up.
 	 */
 	private static final int MOST = 5;
 
@@ -56,7 +59,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private static final String TASKS = "Tasks";
 
-	/** One line for each topic. */
+	/**
+	 * The summary line of each topic, in display order.
+	 */
 	private final Map<String, String> summary = new LinkedHashMap<>();
 
 	/** The state of each member. Empty if ZooKeeper has no problem. */
@@ -75,7 +80,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			read(api);
 		}
 		catch (Failure ex) {
-			// Nothing is known, so anything may be broken.
+			// The state is unknown, so assume the worst.
 			terminal().printError(ex.getMessage());
 			return CRITICAL;
 		}
@@ -89,6 +94,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return this.findings.stream().mapToInt(Finding::level).max().orElse(0);
 	}
 
+	/**
+	 * Queries the server and collects the summary lines and findings of all topics.
+	 */
 	private void read(Api api) {
 		Api.Answer answer = api.read("/services");
 		if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
@@ -136,6 +144,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		findIdleShares(api);
 	}
 
+	/**
+	 * Prints a topic's summary line, followed by the details for ZooKeeper's members or
+	 * the scheduled tasks.
+	 */
 	private void printTopic(String topic, String text) {
 		terminal().print("%-11s%s".formatted(topic, Terminal.shown(text)));
 		if (topic.equals(ZOOKEEPER)) {
@@ -167,6 +179,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		this.findings.add(new Finding(level, new Trouble(text, null)));
 	}
 
+	/**
+	 * Adds the ensemble's summary and findings, and the state of each member if there is
+	 * a problem.
+	 */
 	private void readEnsemble(EnsembleReport report) {
 		this.summary.put(ZOOKEEPER, report.summary());
 		this.ensembleFields.put("quorum", report.quorum());
@@ -180,6 +196,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Adds findings for services in which no instance is up and for instances that
+	 * operators have taken out of service.
+	 * @return the summary line with the numbers of services and instances
+	 */
 	private String ofServices(Api api, List<JsonObject> services) {
 		int instances = 0;
 		int up = 0;
@@ -191,7 +212,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			instances += all;
 			up += there;
 			if (LanesCommand.isInLane(name)) {
-				// Its requests go to the normal instances.
+				// A lane's requests fall back to the normal instances.
 				continue;
 			}
 			if (all > 0 && there == 0) {
@@ -205,6 +226,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				Terminal.counted(instances, "instance"), up);
 	}
 
+	/**
+	 * Adds a warning for each instance of the service whose status was set by an
+	 * operator.
+	 */
 	private void takenOut(Api api, String service) {
 		JsonObject found = api.read(Api.path("/services/%s", service)).require();
 		for (JsonObject instance : Api.entries(found, "instances")) {
@@ -220,7 +245,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Returns the services that have lost an instance lately, or have one that is not up.
+	 * Adds findings for services that have lost all instances and for flapping instances.
+	 * @return the services that an instance has recently left or that have an instance
+	 * that is not up; empty if the history is unavailable
 	 */
 	private Set<String> findLosses(Api api, List<JsonObject> services, Instant now) {
 		Losses losses;
@@ -231,7 +258,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				.toList());
 		}
 		catch (Failure ex) {
-			// A server that has just started is well, and does not have the history yet.
+			// This is not a finding: a healthy server has no history yet just after its
+			// start.
 			terminal().printError("lost instances are not shown: " + ex.getMessage());
 			return Set.of();
 		}
@@ -250,10 +278,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return troubled;
 	}
 
+	/**
+	 * Adds warnings for configuration values that running instances have rejected.
+	 */
 	private void findRefusals(Api api) {
 		JsonObject refused;
 		try {
-			// An earlier server does not have the field.
+			// Older servers do not send this field.
 			refused = api.read("/config").require().getObject("refused", new JsonObject());
 		}
 		catch (Failure ex) {
@@ -274,6 +305,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Adds a warning for each lane that has a share of the requests but no instance that
+	 * is up.
+	 */
 	private void findIdleShares(Api api) {
 		try {
 			ValueUsage.objects(api.read("/lanes").require(), "lanes")
@@ -283,14 +318,23 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 					.formatted(lane.getString("name"), LanesCommand.percent(lane))));
 		}
 		catch (Failure ex) {
-			// An earlier server has no lanes, and other failures are reported above.
+			// Older servers do not support lanes. Any other failure is reported by the
+			// earlier checks.
 		}
 	}
 
+	/**
+	 * Adds one-line findings, with the same limit as {@link #foundTroubles}.
+	 */
 	private void foundSome(int level, List<String> texts, String more) {
 		foundTroubles(level, texts.stream().map((text) -> new Trouble(text, null)).toList(), more);
 	}
 
+	/**
+	 * Adds the first few problems as findings, and one further finding that counts the
+	 * rest.
+	 * @param more the text that follows "N more" in that finding
+	 */
 	private void foundTroubles(int level, List<Trouble> troubles, String more) {
 		// A line that counts one further finding would be no shorter than the finding.
 		int shown = (troubles.size() == MOST + 1) ? MOST + 1 : MOST;
@@ -300,6 +344,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Adds findings for deadlocks, long waits or an unavailable lock service, and stores
+	 * the scheduled tasks.
+	 * @return the summary line with the numbers of holders and waiters
+	 */
 	private String ofLocks(Api api) {
 		JsonObject locks;
 		Set<String> deadlocked = new HashSet<>();

@@ -9,7 +9,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * What all subcommands of {@link Roster} use: the server, and the terminal.
+ * Base class for the subcommands of {@link Roster}, providing access to the server and
+ * the terminal.
  */
 abstract class Subcommand {
 
@@ -21,7 +22,9 @@ abstract class Subcommand {
 		return (Roster) this.spec.root().userObject();
 	}
 
-	/** Makes a new client, which reads the key and the certificates. */
+	/**
+	 * Creates a new API client. Each call loads the API key and the trusted certificates.
+	 */
 	Api api() {
 		Server server = roster().server;
 		return server.api(server.urls());
@@ -32,9 +35,10 @@ abstract class Subcommand {
 	}
 
 	/**
-	 * Ends a command that has shown an answer. Stale data gets a warning.
-	 * @param isMarked whether the output has the field {@code stale}. Otherwise a script
-	 * needs the exit code to recognize stale data
+	 * Returns the exit code for a command that has printed a response, and prints a
+	 * warning if the data is stale.
+	 * @param isMarked whether the output includes the field {@code stale}. If not, stale
+	 * data results in {@link Failure#UNAVAILABLE} so that scripts can detect it
 	 */
 	int exitCodeAfter(JsonObject shown, boolean isMarked) {
 		if (!shown.getBoolean("stale")) {

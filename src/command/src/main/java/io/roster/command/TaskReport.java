@@ -48,6 +48,10 @@ record TaskReport(List<Task> tasks, int count) {
 		return lines;
 	}
 
+	/**
+	 * A scheduled task, with its last due time and the name of the lock that stores its
+	 * claims.
+	 */
 	record Task(String name, Instant due, String lock) {
 
 		static Task of(JsonObject lock) {

@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import com.grack.nanojson.JsonObject;
 
 /**
- * What the processes of a team need, ready to be copied.
+ * Formats the settings for a team's servers and applications, ready to be copied.
  *
- * @param team the answer of the server
+ * @param team the server's response, which includes the team's credentials
  */
 record TeamSettings(JsonObject team) {
 
@@ -18,11 +18,18 @@ record TeamSettings(JsonObject team) {
 			spring.ssl.bundle.pem.zookeeper.truststore.certificate=/etc/roster/ca.crt
 			""";
 
+	/**
+	 * Returns the instructions for a new team: notes, properties, a Kubernetes Secret and
+	 * Helm values.
+	 */
 	String text() {
 		return String.join("\n", notes(), ofServers(), ofApplications(), secret(), values());
 	}
 
-	/** What the team adds in the first step of a replacement. */
+	/**
+	 * Returns the instructions and the settings that a team adds in the first step of
+	 * replacing its passwords.
+	 */
 	String ofNewPasswords() {
 		return """
 				Old and new passwords are now valid. The team follows 'Replace a ZooKeeper user or password'.
@@ -112,6 +119,9 @@ record TeamSettings(JsonObject team) {
 		return field("name") + "-ensemble";
 	}
 
+	/**
+	 * Returns the text if the ensemble uses TLS, and an empty string otherwise.
+	 */
 	private String withTls(String text) {
 		return this.team.getBoolean("tls") ? text : "";
 	}

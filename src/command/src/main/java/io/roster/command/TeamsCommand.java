@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Lists, adds and removes the teams that share an ensemble, and replaces their passwords.
+ * The {@code roster teams} command, which lists, adds and removes the teams that share an
+ * ensemble, and replaces their passwords.
  */
 @Command(name = "teams", synopsisSubcommandLabel = "[COMMAND]",
 		description = "Show the teams that share the ensemble, with their use and quota. Add and remove teams.")
@@ -29,7 +30,9 @@ final class TeamsCommand extends Subcommand implements Runnable {
 
 	private static final Pattern SIZE = Pattern.compile("(\\d{1,9}) ?(B|KB|MB|GB)");
 
-	/** Each is a thousand times the one before. */
+	/**
+	 * The size units, in steps of 1,000.
+	 */
 	private static final List<String> UNITS = List.of("B", "KB", "MB", "GB");
 
 	@Override
@@ -102,15 +105,18 @@ final class TeamsCommand extends Subcommand implements Runnable {
 				.formatted(team.getString("path"), count(team, "znodes"));
 			terminal().requireYes(question, System.in);
 		}
-		// While the question waits, another team may get the name.
+		// Send the id, because another team may have taken the name while the prompt was
+		// open.
 		String id = team.has("id") ? Api.path("&id=%s", team.getString("id")) : "";
 		send("DELETE", Api.path("/teams/%s?force=%s", name, force) + id, why);
 		report(Map.of("removed", name), "Removed the team " + name + ".");
 	}
 
 	/**
-	 * Finds a team that was added.
-	 * @param advice for a team in the properties
+	 * Fetches a team that was added through the API.
+	 * @param advice the text to append to the error if the team is defined in the
+	 * server's properties
+	 * @throws Failure if the team does not exist or is defined in the server's properties
 	 */
 	private JsonObject added(String name, String advice) {
 		JsonObject team = Api.entries(api().get("/teams"), "teams")
@@ -125,17 +131,26 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		return team;
 	}
 
-	/** Many znodes take their time. */
+	/**
+	 * Sends a request without a body. Uses the long timeout of file transfers, because a
+	 * team may have many znodes.
+	 */
 	private JsonObject send(String method, String call, @Nullable String why) {
 		String path = Api.withReason(call, why);
 		return api().transfer(method, path, (connection) -> Api.exchange(connection, null)).require();
 	}
 
+	/**
+	 * Prints the JSON if {@code --json} is set, and the text otherwise.
+	 */
 	private void report(Map<String, ?> json, String text) {
 		terminal().printJson(json);
 		text.lines().map(Terminal::shown).forEach(terminal()::print);
 	}
 
+	/**
+	 * Parses a size such as {@code 100MB} into bytes.
+	 */
 	private static long bytes(String text) {
 		Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
 		if (!size.matches()) {

@@ -16,13 +16,15 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 /**
- * Runs the commands that scripts use most, so that {@code roster --prepare} can archive
- * their classes. No server of Roster runs during an installation, so this process answers
- * its own calls.
+ * Runs the commands that scripts use most, so that {@code roster --prepare} can put their
+ * classes into a class data sharing archive. No Roster server is running during an
+ * installation, so the commands call a stub server in this process.
  */
 final class TrainingRun {
 
-	/** Has the fields of all answers that the commands read. */
+	/**
+	 * The stub's response to all requests, containing every field that the commands read.
+	 */
 	private static final String ANSWER = """
 			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],"findings":[],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
@@ -47,7 +49,7 @@ final class TrainingRun {
 		HttpServer server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
 		server.createContext("/", TrainingRun::answer);
 		server.createContext("/api/v1/connection", TrainingRun::acceptWebSocket);
-		// A thread stays with the WebSocket.
+		// The WebSocket occupies a thread, so more than one is needed.
 		server.setExecutor(Executors.newCachedThreadPool());
 		server.start();
 		String url = new URI("http", null, loopback.getHostAddress(), server.getAddress().getPort(), null, null, null)
@@ -58,8 +60,9 @@ final class TrainingRun {
 	}
 
 	/**
-	 * Answers the handshake (RFC 6455, section 4.2.2), and no message. So the lock client
-	 * loads the classes of its WebSocket, and then those of HTTP.
+	 * Completes the WebSocket handshake (RFC 6455, section 4.2.2) but does not respond to
+	 * messages. The lock client therefore loads its WebSocket classes first, and then its
+	 * HTTP classes.
 	 */
 	private static void acceptWebSocket(HttpExchange exchange) throws IOException {
 		try (exchange) {
@@ -79,7 +82,8 @@ final class TrainingRun {
 		try (exchange) {
 			exchange.getRequestBody().readAllBytes();
 			byte[] body = ANSWER.getBytes(StandardCharsets.UTF_8);
-			// The servers answer in chunks, and with a length.
+			// Real servers send both chunked and fixed-length responses. A length of 0
+			// selects chunked encoding.
 			exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK,
 					exchange.getRequestMethod().equals("GET") ? 0 : body.length);
 			exchange.getResponseBody().write(body);

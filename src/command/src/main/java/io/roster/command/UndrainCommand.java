@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Puts an instance back into service.
+ * The {@code roster undrain} command, which puts an instance back into service.
  */
 @Command(name = "undrain", description = "Put an instance back into service.")
 final class UndrainCommand extends Subcommand implements Runnable {

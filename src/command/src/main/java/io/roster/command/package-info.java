@@ -1,12 +1,13 @@
 /**
- * The command {@code roster}, for operators and scripts. Begin with
+ * The {@code roster} command, for operators and scripts. Begin with
  * {@link io.roster.command.Roster}. Each subcommand is a class that calls the public HTTP
- * API by {@link io.roster.command.api.Api}.
+ * API through {@link io.roster.command.api.Api}.
  * <p>
- * A command must start within 300 ms. So a run makes only the subcommand that was asked
- * for, and calls by {@link java.net.HttpURLConnection}: Java's newer HTTP client needs
- * 300 ms more. Only {@code roster lock} uses that client, through the lock client, and
- * must start its command within 600 ms.
+ * A command must start within 300 ms. Each run therefore creates only the requested
+ * subcommand and uses {@link java.net.HttpURLConnection}, because Java's newer HTTP
+ * client takes another 300 ms to start. That client is used only for PATCH requests and,
+ * through the lock client, by {@code roster lock}, which must start its command within
+ * 600 ms.
  */
 @NullMarked
 package io.roster.command;

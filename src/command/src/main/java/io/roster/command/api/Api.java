@@ -35,9 +35,9 @@ import io.roster.command.terminal.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the HTTP API. A read goes from server to server until one has a current answer. A
- * change is sent once, to such a server: a change that has failed may still have been
- * made.
+ * A client for the HTTP API. A read tries one server after another until it receives
+ * current data. A change is sent only once, preferably to a server with current data,
+ * because a failed request may still have taken effect.
  */
 public final class Api {
 
@@ -45,16 +45,27 @@ public final class Api {
 
 	private static final int ANSWER_MS = 30_000;
 
-	/** A server reads all znodes before it answers. */
+	/**
+	 * The read timeout for transfers, which is long because the server reads all znodes
+	 * before it responds.
+	 */
 	private static final int TRANSFER_MS = 600_000;
 
-	/** Is short, and says {@code stale} unless the server has just reached ZooKeeper. */
+	/**
+	 * The path for probing a server. The response is short, and is marked as
+	 * {@code stale} unless the server has just reached ZooKeeper.
+	 */
 	public static final String PROBE = "/config";
 
-	/** The pages with what has happened to leases. Only operators may read them. */
+	/**
+	 * The path template for the pages of the lease audit trail, which only operators may
+	 * read.
+	 */
 	public static final String AUDIT_TRAIL = "/lock-service/audit?after=%s";
 
-	/** The server that has answered last comes first. */
+	/**
+	 * The server URLs, beginning with the server whose response was used last.
+	 */
 	private final List<URI> urls;
 
 	private final Set<URI> impaired = new LinkedHashSet<>();
@@ -69,7 +80,10 @@ public final class Api {
 		this.trusted = trusted;
 	}
 
-	/** Puts texts into a path or a query: each {@code %s} gets one of them. */
+	/**
+	 * Builds a path or query by replacing each {@code %s} in the template with a
+	 * URL-encoded value.
+	 */
 	public static String path(String template, Object... texts) {
 		Object[] encoded = new Object[texts.length];
 		for (int i = 0; i < texts.length; i++) {
@@ -83,26 +97,32 @@ public final class Api {
 		return (reason != null) ? call + (call.contains("?") ? "&" : "?") + path("reason=%s", reason) : call;
 	}
 
-	/** The objects of a list that the answer must have. */
+	/**
+	 * Returns the objects in the named array, which the response must contain.
+	 */
 	public static List<JsonObject> entries(JsonObject answer, String list) {
 		return answer.getArray(list).stream().map(JsonObject.class::cast).toList();
 	}
 
-	/** Whether a list in an answer has an entry with this name. */
+	/**
+	 * Returns whether an array in the response contains an entry with the given name.
+	 */
 	public static boolean hasNamed(JsonObject answer, String list, String name) {
 		return entries(answer, list).stream().anyMatch((one) -> name.equals(one.getString("name")));
 	}
 
 	/**
-	 * Reads something that is current.
-	 * @throws Failure if the server refuses, or none has a current answer
+	 * Sends a GET request and returns the body from the first server that has current
+	 * data.
+	 * @throws Failure if a server rejects the request, or no server has current data
 	 */
 	public JsonObject get(String path) {
 		return first((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
 	}
 
 	/**
-	 * Reads a list page by page, the oldest entry first. Fails as {@link #get} does.
+	 * Reads a list page by page and passes each entry to the consumer, oldest first.
+	 * Fails as {@link #get} does.
 	 * @param template the path, with {@code %s} for the last revision that was read
 	 */
 	public void readPages(String template, String list, Consumer<JsonObject> reader) {
@@ -119,10 +139,11 @@ public final class Api {
 	}
 
 	/**
-	 * Reads something, also if no server has a current answer.
-	 * @return the current answer or a refusal; else the least stale answer; else the
-	 * error of a server
-	 * @throws Failure if no server answers
+	 * Sends a GET request and returns the best available response, even if no server has
+	 * current data.
+	 * @return in order of preference: a current response or a rejection, the least stale
+	 * response, or a server error
+	 * @throws Failure if no server responds
 	 */
 	public Answer read(String path) {
 		Map<URI, Answer> rejected = new LinkedHashMap<>();
@@ -147,31 +168,34 @@ public final class Api {
 	}
 
 	/**
-	 * The servers that have answered a read, but with stale data or an error of theirs.
+	 * Returns the servers that have responded to a read with stale data or a server
+	 * error.
 	 */
 	public List<URI> impaired() {
 		return List.copyOf(this.impaired);
 	}
 
 	/**
-	 * Changes something.
-	 * @param body is sent as JSON; {@code null} for none
-	 * @throws Failure if the server refuses, or none answers
+	 * Sends a modifying request once and returns the body of the successful response.
+	 * @param body the content to send as JSON, or {@code null} for none
+	 * @throws Failure if the server rejects the request, or no server responds
 	 */
 	public JsonObject change(String method, String path, @Nullable Map<String, ?> body) {
 		return call(method, path, body, Map.of()).require();
 	}
 
-	/** Sends a change, and returns the answer with any status. */
+	/**
+	 * Sends a modifying request once and returns the response regardless of its status.
+	 */
 	public Answer call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
 		return once((url) -> method.equals("PATCH") ? patch(address(url, path), body, headers)
 				: exchange(open(url, method, path, headers), body));
 	}
 
 	/**
-	 * Sends or receives a file, which may take long.
-	 * @param transfer does it. For {@code GET}, it is repeated with another server if the
-	 * first one is unavailable
+	 * Executes a request with a long timeout, such as a file upload or download.
+	 * @param transfer the callback that performs the exchange. For {@code GET}, it is
+	 * retried with the next server if a server is unavailable
 	 */
 	public <T> T transfer(String method, String path, Attempt<HttpURLConnection, T> transfer) {
 		Attempt<URI, T> attempt = (url) -> {
@@ -182,6 +206,11 @@ public final class Api {
 		return method.equals("GET") ? first(attempt) : once(attempt);
 	}
 
+	/**
+	 * Tries each server in turn and returns the first result. The successful server is
+	 * tried first from then on.
+	 * @throws Failure if a server rejects the request, or all servers are unavailable
+	 */
 	private <T> T first(Attempt<URI, T> attempt) {
 		StringJoiner failures = new StringJoiner("; ");
 		for (URI url : List.copyOf(this.urls)) {
@@ -204,9 +233,13 @@ public final class Api {
 		throw new Failure(Failure.UNAVAILABLE, failures + ". For another address, use --url or $ROSTER_URL");
 	}
 
+	/**
+	 * Sends a change to the preferred server without retrying. After an I/O error, the
+	 * failure states whether the change may have been applied.
+	 */
 	private <T> T once(Attempt<URI, T> change) {
 		if (this.urls.size() > 1) {
-			// Brings a server with ZooKeeper to the front.
+			// The probe moves a server that is connected to ZooKeeper to the front.
 			read(PROBE);
 		}
 		URI url = this.urls.get(0);
@@ -221,6 +254,9 @@ public final class Api {
 		}
 	}
 
+	/**
+	 * Moves a server to the front of the list, so that it is tried first.
+	 */
 	private void prefer(URI url) {
 		this.urls.remove(url);
 		this.urls.add(0, url);
@@ -230,6 +266,10 @@ public final class Api {
 		return URI.create(server + "/api/v1" + path);
 	}
 
+	/**
+	 * Describes a connection or certificate error, as a phrase to append to the server's
+	 * URL.
+	 */
 	private static String problem(IOException failure) {
 		Throwable innermost = failure;
 		boolean isOfCertificate = false;
@@ -247,6 +287,10 @@ public final class Api {
 				: (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
 	}
 
+	/**
+	 * Prepares a connection with the timeouts, headers, credentials and trusted
+	 * certificates. Sends nothing yet.
+	 */
 	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
 			throws IOException {
 		HttpURLConnection connection = (HttpURLConnection) address(url, path).toURL().openConnection();
@@ -264,13 +308,16 @@ public final class Api {
 		return connection;
 	}
 
-	/** Makes a call, with JSON as its body or without a body. */
+	/**
+	 * Sends the request with an optional JSON body and reads the response.
+	 */
 	public static Answer exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
 		if (!connection.getRequestMethod().equals("GET")) {
 			byte[] bytes = ((body != null) ? JsonWriter.string(body) : "").getBytes(StandardCharsets.UTF_8);
 			connection.setRequestProperty("Content-Type", "application/json");
 			connection.setDoOutput(true);
-			// Otherwise Java sends a request again if its connection breaks.
+			// Streaming mode prevents Java from resending the request if the connection
+			// breaks.
 			connection.setFixedLengthStreamingMode(bytes.length);
 			try (OutputStream out = connection.getOutputStream()) {
 				out.write(bytes);
@@ -279,7 +326,10 @@ public final class Api {
 		return Answer.read(connection);
 	}
 
-	/** {@link HttpURLConnection} does not know this method. */
+	/**
+	 * Sends a PATCH request with {@link HttpClient}, because {@link HttpURLConnection}
+	 * does not support this method.
+	 */
 	private Answer patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(url)
 			.timeout(Duration.ofMillis(ANSWER_MS))
@@ -306,13 +356,13 @@ public final class Api {
 	}
 
 	/**
-	 * What a server answered.
+	 * An HTTP response from a server.
 	 *
-	 * @param url what was called
+	 * @param url the requested URL
 	 * @param status the HTTP status
 	 * @param body the body as text
-	 * @param date when the server answered, in milliseconds by its own clock; 0 if it
-	 * does not say
+	 * @param date the server's time of the response in epoch milliseconds, or 0 if
+	 * unknown
 	 */
 	public record Answer(URI url, int status, String body, long date) {
 
@@ -328,27 +378,34 @@ public final class Api {
 			}
 		}
 
-		/** The lock service says in a header what the registry says in a field. */
+		/**
+		 * Returns a copy whose body has the field {@code stale} set. The registry sends
+		 * this field itself, whereas the lock service uses a header.
+		 */
 		private Answer markedStale() {
 			JsonObject marked = json();
 			marked.put("stale", true);
 			return new Answer(this.url, this.status, JsonWriter.string(marked), this.date);
 		}
 
-		/** By the clock of the server, if it has said so. */
+		/**
+		 * Returns the server's time of the response, or the current local time if that is
+		 * unknown.
+		 */
 		public Instant now() {
 			return (this.date != 0) ? Instant.ofEpochMilli(this.date) : Instant.now();
 		}
 
 		/**
-		 * The body of an answer that is no error.
-		 * @throws Failure if the server has refused the call, or is none of Roster's
+		 * Returns the JSON body of a successful response.
+		 * @throws Failure if the response is an error or does not come from a Roster
+		 * server
 		 */
 		public JsonObject require() {
 			if (this.status == HttpURLConnection.HTTP_NO_CONTENT) {
 				return new JsonObject();
 			}
-			// Java drops the body of this answer to a change.
+			// Java discards the body of a 401 response to a modifying request.
 			JsonObject read = (this.status == HttpURLConnection.HTTP_UNAUTHORIZED && this.body.isEmpty())
 					? new JsonObject() : json();
 			if (this.status < HttpURLConnection.HTTP_MULT_CHOICE) {
@@ -363,20 +420,26 @@ public final class Api {
 					isNotReadYet() ? "no data from ZooKeeper yet. " + problem() + " See: roster status" : problem());
 		}
 
-		/** Returns what the server says about an error. */
+		/**
+		 * Returns the detail of an error response, falling back to its title and then to
+		 * its status.
+		 */
 		public String problem() {
 			JsonObject problem = json();
 			return problem.getString("detail", problem.getString("title", "status " + this.status));
 		}
 
-		/** Whether the server has had no data from ZooKeeper since its start. */
+		/**
+		 * Returns whether the server has received no data from ZooKeeper since it
+		 * started.
+		 */
 		public boolean isNotReadYet() {
 			return "urn:roster:problem:not-read-yet".equals(json().getString("type"));
 		}
 
 		/**
-		 * The same as {@link #require()}.
-		 * @throws Failure also if the answer is stale
+		 * Returns the JSON body of a successful response with current data.
+		 * @throws Failure if the data is stale, or if {@link #require()} fails
 		 */
 		public JsonObject requireCurrent() {
 			JsonObject read = require();
@@ -386,7 +449,9 @@ public final class Api {
 			return read;
 		}
 
-		/** Fails with this message if the server does not know the path. */
+		/**
+		 * Returns this response, or fails with the given message if the status is 404.
+		 */
 		public Answer requireFound(String message) {
 			if (this.status == HttpURLConnection.HTTP_NOT_FOUND) {
 				throw new Failure(Failure.REFUSED, message);
@@ -394,16 +459,25 @@ public final class Api {
 			return this;
 		}
 
-		/** Whether the server has lost ZooKeeper, and answers what it knew last. */
+		/**
+		 * Returns whether the server has lost contact with ZooKeeper and has sent its
+		 * last known data.
+		 */
 		public boolean isStale() {
 			return this.status == HttpURLConnection.HTTP_OK && json().getBoolean("stale");
 		}
 
-		/** Whether the answer is stale, or an error of the server. */
+		/**
+		 * Returns whether the response is stale or a server error.
+		 */
 		public boolean isImpaired() {
 			return this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR || isStale();
 		}
 
+		/**
+		 * Returns the age of stale data, or {@link Long#MAX_VALUE} for any other response
+		 * so that server errors rank last.
+		 */
 		private long ageMs() {
 			return isStale() ? json().getLong("ageMs") : Long.MAX_VALUE;
 		}
@@ -420,7 +494,10 @@ public final class Api {
 
 	}
 
-	/** One try at one server. */
+	/**
+	 * A callback that performs a request against one server, given its URL or a
+	 * connection.
+	 */
 	@FunctionalInterface
 	public interface Attempt<A, T> {
 

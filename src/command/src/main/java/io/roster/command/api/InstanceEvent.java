@@ -8,20 +8,20 @@ import java.util.Locale;
 import com.grack.nanojson.JsonObject;
 
 /**
- * Something that happened to an instance.
+ * An event in the history of a service instance.
  *
- * @param at when, by the clock of a server
+ * @param at the time of the event on a server's clock
  * @param service the name of the service
  * @param address the address with the port, which stays the same after a restart
  * @param change JOINED, UPDATED or LEFT
- * @param cause why it left, or its new status
+ * @param cause the reason why the instance left, or its new status
  */
 public record InstanceEvent(Instant at, String service, String address, String change, String cause) {
 
 	/**
-	 * Reads the history, the oldest event first.
-	 * @param since older events are left out
-	 * @throws Failure if the server refuses, or none answers
+	 * Fetches the history, oldest event first.
+	 * @param since the earliest time to include
+	 * @throws Failure if the server rejects the request, or no server responds
 	 */
 	public static List<InstanceEvent> read(Api api, Instant since) {
 		List<InstanceEvent> events = new ArrayList<>();
@@ -45,12 +45,16 @@ public record InstanceEvent(Instant at, String service, String address, String c
 		return this.change.equals("LEFT");
 	}
 
-	/** Whether the instance has left without a normal stop. */
+	/**
+	 * Returns whether the instance has left without a normal stop.
+	 */
 	public boolean isLoss() {
 		return hasLeft() && !this.cause.equals("CLOSED");
 	}
 
-	/** In the words of the console. */
+	/**
+	 * Describes the event with the same wording as the console.
+	 */
 	public String text() {
 		if (!hasLeft()) {
 			return this.change.equals("JOINED") ? "registered" : "changed, status " + this.cause;

@@ -7,14 +7,17 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.terminal.Failure;
 
 /**
- * The instances of a service, as people name them.
+ * Utility methods for displaying and finding the service instances in a response.
  */
 public final class Instances {
 
 	private Instances() {
 	}
 
-	/** Such as {@code 10.1.2.3:8080}; an IPv6 address is in brackets. */
+	/**
+	 * Returns an instance's address and port, such as {@code 10.1.2.3:8080}, or its id if
+	 * it has no address. An IPv6 address is enclosed in brackets.
+	 */
 	public static String address(JsonObject instance) {
 		String address = instance.getString("address");
 		if (address == null) {
@@ -23,7 +26,10 @@ public final class Instances {
 		return (address.contains(":") ? "[" + address + "]" : address) + ":" + instance.getInt("port");
 	}
 
-	/** Whether an instance is registered, and gets requests. */
+	/**
+	 * Returns whether an instance is registered and receives requests: its status is UP
+	 * and it is not suspect.
+	 */
 	public static boolean isUp(JsonObject instance) {
 		return "UP".equals(instance.getString("status")) && !instance.getBoolean("suspect");
 	}

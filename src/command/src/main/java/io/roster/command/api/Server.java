@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * Where the server is, and what the caller shows it.
+ * The options for connecting to a server: its URLs, the API key and the trusted
+ * certificates.
  */
 public final class Server {
 
@@ -39,11 +40,17 @@ public final class Server {
 
 	private final InputFile cacertContent = new InputFile();
 
+	/**
+	 * Creates a client for the given servers, with the configured key and certificates.
+	 */
 	public Api api(List<URI> urls) {
 		return new Api(urls, key(), trusted(urls));
 	}
 
-	/** {@code null} if no file is named, or no address needs it. */
+	/**
+	 * Loads the certificates from {@code --cacert} or {@code $ROSTER_CACERT}. Returns
+	 * {@code null} if neither is set or no URL uses HTTPS.
+	 */
 	public @Nullable TrustedCertificates trusted(List<URI> urls) {
 		String variable = System.getenv().getOrDefault("ROSTER_CACERT", "");
 		if ((this.cacert == null && variable.isBlank())
@@ -54,12 +61,18 @@ public final class Server {
 				: new TrustedCertificates(Path.of(variable), this.cacertContent, "$ROSTER_CACERT");
 	}
 
+	/**
+	 * Returns the server URLs from {@code --url} or {@code $ROSTER_URL}, defaulting to
+	 * the local server.
+	 */
 	public List<URI> urls() {
 		String told = (this.url != null) ? this.url : System.getenv().getOrDefault("ROSTER_URL", "");
 		return parse(told.isBlank() ? HERE : told);
 	}
 
-	/** Reads addresses that are separated by commas. */
+	/**
+	 * Parses a comma-separated list of server addresses.
+	 */
 	public static List<URI> parse(String text) {
 		List<URI> urls = Stream.of(text.split(","))
 			.map(String::strip)
@@ -72,6 +85,10 @@ public final class Server {
 		return urls;
 	}
 
+	/**
+	 * Parses a server address and removes trailing slashes. An address without a scheme
+	 * defaults to HTTP and port 8760.
+	 */
 	private static URI parseOne(String text) {
 		String url = text.contains("://") ? text : "http://" + text;
 		try {
@@ -87,7 +104,12 @@ public final class Server {
 		throw new Failure(Failure.USAGE, "'" + text + "' is no address of a server, such as " + HERE);
 	}
 
-	/** The API key, or a JSON Web Token; {@code null} for none. */
+	/**
+	 * Returns the API key or JSON Web Token from {@code --key-file} or
+	 * {@code $ROSTER_KEY}, or {@code null} if there is none.
+	 * @throws Failure if the key cannot be read or is not a single line of printable
+	 * ASCII
+	 */
 	public @Nullable String key() {
 		try {
 			String key = ((this.keyFile != null)
@@ -97,7 +119,8 @@ public final class Server {
 			if (key.lines().count() > 1) {
 				throw new Failure(Failure.USAGE, "the API key has more than one line");
 			}
-			// Java would print the whole header in its error.
+			// Validate the key here, because Java's own error would reveal the whole
+			// header.
 			for (int i = 0; i < key.length(); i++) {
 				char character = key.charAt(i);
 				if (character < ' ' || character > '~') {

@@ -22,20 +22,24 @@ import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.InputFile;
 
 /**
- * The certificates of a PEM file, which replace those that Java trusts. Only a command
- * with such a file uses this class, because TLS takes long to start.
+ * The certificates of a PEM file, which replace Java's default trust store. This class is
+ * used only if such a file is configured, because initializing TLS is slow.
  */
 public final class TrustedCertificates {
 
 	private final SSLContext context;
 
-	/** Java reuses a connection only with the same factory. */
+	/**
+	 * The socket factory, cached because Java reuses a connection only with the same
+	 * factory.
+	 */
 	private final SSLSocketFactory sockets;
 
 	/**
-	 * Reads a file.
-	 * @param source the option or the variable that names the file
-	 * @throws Failure if the file has no certificates
+	 * Creates an SSL context that trusts the certificates in the given file.
+	 * @param source the option or environment variable that names the file, for error
+	 * messages
+	 * @throws Failure if the file cannot be read or contains no certificates
 	 */
 	TrustedCertificates(Path file, InputFile content, String source) {
 		try {

@@ -11,7 +11,8 @@ import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What files would change in one application and its profiles.
+ * The differences between configuration files and the stored values of one application
+ * and its profiles.
  *
  * @param application the name of the application
  * @param json the server's comparison, to which the results of the command are added
@@ -27,6 +28,9 @@ public record ConfigDiff(String application, JsonObject json) {
 		return edits(true).stream().anyMatch((edit) -> edit.value() != null);
 	}
 
+	/**
+	 * Returns how many of the compared properties already have a stored value.
+	 */
 	public long storedCount() {
 		return edits(true).stream().filter((edit) -> edit.before() != null).count();
 	}
@@ -62,7 +66,10 @@ public record ConfigDiff(String application, JsonObject json) {
 		edits(true).forEach((edit) -> PlainPasswords.warn(edit, terminal));
 	}
 
-	/** Writes all changes in one step, unless somebody else has changed these values. */
+	/**
+	 * Writes all changes atomically and adds the response to the JSON. Fails if one of
+	 * the values has been modified concurrently.
+	 */
 	public void write(Api api, @Nullable String reason) {
 		JsonObject body = new JsonObject();
 		body.put("reason", reason);
@@ -75,7 +82,10 @@ public record ConfigDiff(String application, JsonObject json) {
 		this.json.putAll(api.change("POST", Api.path("/config/%s", this.application), body));
 	}
 
-	/** Adds the answers of the instances to the JSON. */
+	/**
+	 * Adds the usage that the instances have reported to the JSON entry of each awaited
+	 * edit.
+	 */
 	public void addUsage(UsageWait wait, List<ConfigEdit> awaited) {
 		Set<ConfigEdit> known = Set.copyOf(awaited);
 		for (JsonObject line : lines(true)) {
@@ -86,6 +96,10 @@ public record ConfigDiff(String application, JsonObject json) {
 		}
 	}
 
+	/**
+	 * Returns the JSON entries of the changed properties, optionally followed by the
+	 * unchanged ones.
+	 */
 	private List<JsonObject> lines(boolean withUnchanged) {
 		List<JsonObject> lines = new ArrayList<>(ValueUsage.objects(this.json, "changes"));
 		if (withUnchanged) {

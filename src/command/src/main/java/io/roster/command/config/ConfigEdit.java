@@ -6,15 +6,19 @@ import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command changes of one property.
+ * A change to one configuration property.
  *
  * @param application the application, with its profile
  * @param key the name of the property
- * @param before the stored value, {@code null} for none
- * @param value the new value, {@code null} for a deletion
+ * @param before the stored value, or {@code null} if there is none
+ * @param value the new value, or {@code null} for a deletion
  */
 public record ConfigEdit(String application, String key, @Nullable String before, @Nullable String value) {
 
+	/**
+	 * Prints the old value as a removed line and the new value as an added line, where
+	 * present.
+	 */
 	public void printDiff(Terminal terminal) {
 		line("- ", this.before).map(terminal::bad).forEach(terminal::print);
 		line("+ ", this.value).map(terminal::good).forEach(terminal::print);

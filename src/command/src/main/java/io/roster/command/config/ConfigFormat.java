@@ -12,15 +12,25 @@ import picocli.CommandLine.TypeConversionException;
  */
 public enum ConfigFormat {
 
-	/** Values are in quotes, so that {@code 2.50} and {@code 010} stay as they are. */
+	/**
+	 * YAML with quoted values, so that {@code 2.50} and {@code 010} are preserved.
+	 */
 	YAML,
 
-	/** In ASCII, because Spring Boot reads such a file as ISO 8859-1. */
+	/**
+	 * A properties file, written in ASCII because Spring Boot reads it as ISO 8859-1.
+	 */
 	PROPERTIES;
 
-	/** Without a dot, a key may be a word that YAML reads as another type, such as no. */
+	/**
+	 * Matches keys that need no quotes in YAML. A dot is required, because YAML reads
+	 * some single words, such as {@code no}, as another type.
+	 */
 	private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z][\\w-]*\\.[\\w.\\[\\]-]+");
 
+	/**
+	 * Formats a property as one line, with the necessary quoting and escaping.
+	 */
 	public String line(String key, String value) {
 		if (this == YAML) {
 			return (PLAIN_KEY.matcher(key).matches() ? key : quoted(key)) + ": " + quoted(value);
@@ -28,12 +38,17 @@ public enum ConfigFormat {
 		return escaped(key, " =:#!", true) + "=" + escaped(value, "", true).replaceFirst("^ ", "\\\\ ");
 	}
 
-	/** The line between two documents. */
+	/**
+	 * Returns the line that separates two documents.
+	 */
 	public String separator() {
 		return (this == YAML) ? "---" : "#---";
 	}
 
-	/** The format of a file name or an extension, or {@code null}. */
+	/**
+	 * Returns the format for a file name or extension, or {@code null} if it is not
+	 * recognized.
+	 */
 	public static @Nullable ConfigFormat of(String name) {
 		return switch (name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT)) {
 			case "yaml", "yml" -> YAML;
@@ -46,6 +61,10 @@ public enum ConfigFormat {
 		return '"' + escaped(text, "\"", false) + '"';
 	}
 
+	/**
+	 * Escapes backslashes, invisible characters and the given special characters.
+	 * @param isAscii whether to escape all non-ASCII characters as well
+	 */
 	private static String escaped(String text, String special, boolean isAscii) {
 		StringBuilder escaped = new StringBuilder();
 		for (int i = 0; i < text.length(); i++) {
@@ -75,7 +94,9 @@ public enum ConfigFormat {
 		};
 	}
 
-	/** Reads the option {@code --format}. */
+	/**
+	 * Converter for the value of {@code --format}.
+	 */
 	public static final class Converter implements ITypeConverter<ConfigFormat> {
 
 		@Override

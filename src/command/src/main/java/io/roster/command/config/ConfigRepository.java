@@ -22,7 +22,9 @@ import io.roster.command.terminal.Names;
  */
 public final class ConfigRepository {
 
-	/** The name that stands for all applications. */
+	/**
+	 * The application name whose configuration applies to all applications.
+	 */
 	public static final String SHARED = "application";
 
 	private static final Pattern CONFIG_FILE = Pattern.compile(".+\\.(yml|yaml|properties)");
@@ -62,6 +64,11 @@ public final class ConfigRepository {
 		}
 	}
 
+	/**
+	 * Returns the configuration files directly inside the folders, except hidden and
+	 * excluded ones, and records the skipped subfolders.
+	 * @throws Failure if there are no such files, or two have the same name
+	 */
 	private List<Path> list(List<Path> folders, Collection<String> excluded) {
 		Map<String, Path> files = new TreeMap<>();
 		List<Path> listed = folders.stream().map(ConfigRepository::absolute).toList();
@@ -110,6 +117,9 @@ public final class ConfigRepository {
 		return String.valueOf(file.getFileName());
 	}
 
+	/**
+	 * Returns the file name without its extension.
+	 */
 	private static String stem(Path file) {
 		String name = nameOf(file);
 		return name.substring(0, name.lastIndexOf('.'));
@@ -148,11 +158,11 @@ public final class ConfigRepository {
 	}
 
 	/**
-	 * One configuration file.
+	 * A configuration file.
 	 *
-	 * @param file its path
-	 * @param application the application in its name
-	 * @param profile the profile in its name; empty for none
+	 * @param file the path of the file
+	 * @param application the application, derived from the file name
+	 * @param profile the profile, derived from the file name, or an empty string for none
 	 */
 	public record Entry(Path file, String application, String profile) {
 

@@ -10,7 +10,7 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.terminal.Terminal;
 
 /**
- * Prints the applications, or the properties of one, for people.
+ * Prints the list of applications, or the properties of one application, as a table.
  */
 public final class ConfigTables {
 
@@ -24,7 +24,10 @@ public final class ConfigTables {
 		terminal.printTable(rows);
 	}
 
-	/** The deleted properties of which instances keep the old value. */
+	/**
+	 * Returns the sorted keys of the deleted properties whose old value is still in use,
+	 * because an instance has rejected the deletion or needs a restart.
+	 */
 	public static List<String> kept(JsonObject application) {
 		JsonObject deleted = application.getObject("deleted", new JsonObject());
 		return deleted.keySet().stream().sorted().filter((key) -> {
@@ -33,7 +36,10 @@ public final class ConfigTables {
 		}).toList();
 	}
 
-	/** Below the table stands who does not use a value, and why. */
+	/**
+	 * Prints an application's properties as a table, followed by the instances that do
+	 * not use a value and their reasons.
+	 */
 	public static void printProperties(JsonObject application, Terminal terminal) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("PROPERTY", "VALUE", "SINCE", "BY", "USE")));
 		Set<String> details = new LinkedHashSet<>();
@@ -52,10 +58,15 @@ public final class ConfigTables {
 		details.forEach((line) -> terminal.print(terminal.warn(Terminal.shown(line))));
 	}
 
+	/**
+	 * Returns the usage summary of a property, and adds its warnings and the instances
+	 * that do not use it to {@code details}.
+	 */
 	private static String use(String key, JsonObject json, Set<String> details) {
 		ValueUsage usage = new ValueUsage(json);
 		usage.warnings().forEach((warning) -> details.add("! " + warning));
-		// Instances that do not report would be named for each property.
+		// Skip instances that do not report their usage, because they would be listed for
+		// every property.
 		usage.details(false)
 			.stream()
 			.filter((line) -> !line.startsWith(ValueUsage.UNKNOWN_WORDS))

@@ -10,11 +10,16 @@ import io.roster.command.terminal.Terminal;
  */
 public final class PlainPasswords {
 
-	/** Matches the letters of a key, in lower case. */
+	/**
+	 * Matches a key that suggests a secret, once the key is reduced to lower-case
+	 * letters.
+	 */
 	private static final Pattern SECRET_KEY = Pattern.compile(
 			"(password|passwd|pwd|passphrase|secret|credential|(api|secret|access|private|signing|encrypt)key)s?$|token$");
 
-	/** An empty value, a switch, an encrypted value, or the location of a file. */
+	/**
+	 * Matches an empty value, a boolean, an encrypted value or a file location.
+	 */
 	private static final Pattern HARMLESS = Pattern
 		.compile("(?s)|true|false|\\{cipher}.*|ENC\\(.*\\)|(classpath|file):.*");
 
@@ -24,6 +29,9 @@ public final class PlainPasswords {
 	private PlainPasswords() {
 	}
 
+	/**
+	 * Prints a warning if the edit sets a value that looks like a password in plain text.
+	 */
 	public static void warn(ConfigEdit edit, Terminal terminal) {
 		String value = edit.value();
 		if (value != null && isSecret(edit.key()) && isPlain(value)) {
@@ -38,6 +46,10 @@ public final class PlainPasswords {
 		return !key.startsWith("logging.level.") && SECRET_KEY.matcher(letters).find();
 	}
 
+	/**
+	 * Returns whether a value could be a secret in plain text. For a placeholder, checks
+	 * its default value.
+	 */
 	private static boolean isPlain(String value) {
 		String literal = value.startsWith("${") ? PLACEHOLDER.matcher(value).replaceAll("") : value;
 		return !HARMLESS.matcher(literal).matches();

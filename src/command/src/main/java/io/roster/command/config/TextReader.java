@@ -43,6 +43,10 @@ public final class TextReader {
 		}
 	}
 
+	/**
+	 * Decodes a non-Unicode file with the charset of {@code --encoding}. Without that
+	 * option, uses windows-1252 and prints a warning.
+	 */
 	private String notUnicode(byte[] bytes, String file, Terminal terminal) {
 		Charset charset = (this.encoding != null) ? this.encoding : Charset.forName("windows-1252");
 		try {

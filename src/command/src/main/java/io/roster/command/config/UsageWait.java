@@ -17,15 +17,16 @@ import io.roster.command.terminal.Names;
 import io.roster.command.terminal.Terminal;
 
 /**
- * Waits until the running instances have answered a change, and says what they do with
- * it.
+ * Waits for the running instances to respond to a configuration change, and reports
+ * whether they use it.
  */
 public final class UsageWait {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
 	/**
-	 * Earlier versions of the starter report only a refusal, and do so within this time.
+	 * The time to wait for instances whose usage is unknown. Earlier versions of the
+	 * starter report only a rejection, and do so within this time.
 	 */
 	private static final Duration SILENCE = Duration.ofMillis(1_500);
 
@@ -41,7 +42,9 @@ public final class UsageWait {
 
 	private final Map<ConfigEdit, ValueUsage> usages = new LinkedHashMap<>();
 
-	/** Why nothing is known about a property. */
+	/**
+	 * Messages that explain why the usage of a property is unknown.
+	 */
 	private final List<String> unknown = new ArrayList<>();
 
 	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
@@ -50,11 +53,18 @@ public final class UsageWait {
 		this.options = options;
 	}
 
-	/** Whether a server that has given this view of an application knows who uses it. */
+	/**
+	 * Returns whether the server that sent this application's configuration supports
+	 * usage reports.
+	 */
 	public static boolean isSupported(JsonObject application) {
 		return application.has("instances");
 	}
 
+	/**
+	 * Polls the server until the instances have responded to the edits or {@code --wait}
+	 * has elapsed. A failed request ends the wait and is recorded for {@link #report}.
+	 */
 	public void await(List<ConfigEdit> edits) {
 		long began = System.nanoTime();
 		try {
@@ -65,7 +75,7 @@ public final class UsageWait {
 			}
 		}
 		catch (Failure ex) {
-			// The change is written, so this is no failure of the command.
+			// The change has been written, so the command itself has not failed.
 			this.usages.clear();
 			this.unknown.add("who uses the change is not known: " + ex.getMessage());
 		}
@@ -74,15 +84,25 @@ public final class UsageWait {
 		}
 	}
 
+	/**
+	 * Returns whether an instance may still respond and the timeout has not elapsed.
+	 */
 	private boolean isOpen(Duration waited) {
 		return waited.compareTo(this.options.wait) < 0
 				&& (has("PENDING") || (has("UNKNOWN") && waited.compareTo(SILENCE) < 0));
 	}
 
+	/**
+	 * Returns whether any instance is in the given state for any edited property.
+	 */
 	private boolean has(String state) {
 		return this.usages.values().stream().anyMatch((usage) -> usage.has(state));
 	}
 
+	/**
+	 * Fetches the current usage of each edit, replacing the previous results. The usage
+	 * of a property that has since been overwritten is recorded as unknown.
+	 */
 	private void read(List<ConfigEdit> edits) {
 		this.applications.clear();
 		this.usages.clear();
@@ -102,13 +122,19 @@ public final class UsageWait {
 		}
 	}
 
-	/** What is known of one property; empty if nothing is. */
+	/**
+	 * Returns the usage of an edited property as JSON, or an empty object if it is
+	 * unknown.
+	 */
 	public JsonObject json(ConfigEdit edit) {
 		ValueUsage usage = this.usages.get(edit);
 		return (usage != null) ? usage.json() : new JsonObject();
 	}
 
-	/** Prints the answers, in one line if all properties have the same good one. */
+	/**
+	 * Prints the usage of the first few properties, problems first. Prints a single line
+	 * if all properties have the same usage and no problems.
+	 */
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
 		if (this.unknown.isEmpty() && summaries.size() == 1
@@ -127,6 +153,10 @@ public final class UsageWait {
 		}
 	}
 
+	/**
+	 * Returns the sort key, which puts rejected values first and values that all
+	 * instances use last.
+	 */
 	private static int rank(ValueUsage usage) {
 		return usage.has(ValueUsage.REFUSED) ? 0 : !usage.isUsedByAll() ? 1 : 2;
 	}
@@ -138,7 +168,10 @@ public final class UsageWait {
 		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.shown(detail)));
 	}
 
-	/** Names the applications that no instance imports, several of them in one line. */
+	/**
+	 * Warns about applications whose configuration no running instance imports.
+	 * Applications for which the server suggests no similar name share one line.
+	 */
 	private void hintAtNames() {
 		List<String> idle = new ArrayList<>();
 		this.applications.forEach((name, application) -> {
@@ -156,8 +189,9 @@ public final class UsageWait {
 	}
 
 	/**
-	 * Prints the answers, and then hints to the standard error.
-	 * @return the exit code
+	 * Prints the usage of the edits, followed by warnings and hints on standard error.
+	 * @return the exit code, which is 0 unless {@code --require-use} is set and not all
+	 * instances are known to use all edits
 	 */
 	public int report(List<ConfigEdit> edits) {
 		print();

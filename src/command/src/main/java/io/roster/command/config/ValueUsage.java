@@ -11,7 +11,7 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.terminal.Terminal;
 
 /**
- * What the running instances do with a value, in words.
+ * Describes whether the running instances use a configuration value.
  *
  * @param json the field {@code usage} of a property
  */
@@ -27,7 +27,10 @@ public record ValueUsage(JsonObject json) {
 			"taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from", "UNREAD",
 			"not read by");
 
-	/** Prints a hint if no instance of an application runs. */
+	/**
+	 * Prints a warning if no running instance imports the application's configuration,
+	 * suggesting a similar name if the server found one.
+	 */
 	public static void hintAtName(JsonObject application, Terminal terminal) {
 		if (application.getInt("instances", -1) == 0) {
 			String nearest = application.getString("nearest");
@@ -36,15 +39,23 @@ public record ValueUsage(JsonObject json) {
 		}
 	}
 
+	/**
+	 * Returns whether any instance is in the given usage state.
+	 */
 	public boolean has(String state) {
 		return groups().stream().anyMatch((group) -> state.equals(group.getString("state")));
 	}
 
+	/**
+	 * Returns whether at least one instance is running and all instances use the value.
+	 */
 	boolean isUsedByAll() {
 		return !groups().isEmpty() && groups().stream().allMatch((group) -> IN_USE.equals(group.getString("state")));
 	}
 
-	/** One line, such as {@code refused by 1 of 3, in use by 2 of 3}. */
+	/**
+	 * Returns a one-line summary such as {@code refused by 1 of 3, in use by 2 of 3}.
+	 */
 	public String summary() {
 		return groups().isEmpty() ? "no instance runs"
 				: groups().stream().map(this::counted).collect(Collectors.joining(", "));
@@ -55,7 +66,10 @@ public record ValueUsage(JsonObject json) {
 		return this.json.getArray("warnings", new JsonArray()).stream().map(String::valueOf).toList();
 	}
 
-	/** A line for each state and reason, with the names of the instances. */
+	/**
+	 * Returns a line for each state and reason, with the names of the instances.
+	 * @param withUsers whether to include the instances that use the value
+	 */
 	public List<String> details(boolean withUsers) {
 		List<String> lines = new ArrayList<>();
 		for (JsonObject group : groups()) {
@@ -78,6 +92,9 @@ public record ValueUsage(JsonObject json) {
 		}
 	}
 
+	/**
+	 * Returns a group's state and size, such as {@code in use by 2 of 3}.
+	 */
 	private String counted(JsonObject group) {
 		return "%s %d of %d".formatted(words(group), group.getInt("count"), this.json.getInt("instances"));
 	}
@@ -86,10 +103,17 @@ public record ValueUsage(JsonObject json) {
 		return WORDS.getOrDefault(group.getString("state", ""), UNKNOWN_WORDS);
 	}
 
+	/**
+	 * Returns the groups of instances, one for each usage state.
+	 */
 	private List<JsonObject> groups() {
 		return objects(this.json, "states");
 	}
 
+	/**
+	 * Returns the objects in the named JSON array, or an empty list if the array is
+	 * missing.
+	 */
 	public static List<JsonObject> objects(JsonObject from, String field) {
 		return from.getArray(field, new JsonArray()).stream().map(JsonObject.class::cast).toList();
 	}

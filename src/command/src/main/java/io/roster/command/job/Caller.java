@@ -13,12 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Gives a job what the caller has given to {@code roster}, and what a shell or Java would
- * take away.
+ * Passes the environment and the pipes with which {@code roster} was invoked on to a job.
+ * The start script's shell and Java would otherwise alter or drop them.
  */
 final class Caller {
 
-	/** The start script saves the environment in these variables, numbered from 1. */
+	/**
+	 * The prefix of the variables, numbered from 1, in which the start script saves the
+	 * original environment.
+	 */
 	private static final String SAVED = "ROSTER_ENVIRONMENT_";
 
 	private static final Pattern DESCRIPTOR = Pattern.compile("(.*=|)/(?:dev|proc/self)/fd/([3-9]|\\d{2,})");
@@ -26,7 +29,10 @@ final class Caller {
 	private Caller() {
 	}
 
-	/** Undoes all changes of the start script and its shell. */
+	/**
+	 * Restores the original environment in the given map, undoing all changes by the
+	 * start script and its shell. Does nothing if no environment was saved.
+	 */
 	static void restoreEnvironment(Map<String, String> environment) {
 		StringBuilder saved = new StringBuilder();
 		for (int part = 1; environment.containsKey(SAVED + part); part++) {
@@ -44,14 +50,17 @@ final class Caller {
 			}
 		}
 		environment.keySet().removeIf((name) -> !original.containsKey(name));
-		// An untouched value keeps its bytes, also if they are not UTF-8.
+		// Do not rewrite unchanged values, so that they keep their bytes even if these
+		// are not UTF-8.
 		original.entrySet().removeIf((entry) -> entry.getValue().equals(environment.get(entry.getKey())));
 		environment.putAll(original);
 	}
 
 	/**
-	 * Java passes only three file descriptors on. So an argument such as the
-	 * {@code /dev/fd/63} of bash's {@code <(…)} becomes the pipe's path in this process.
+	 * Returns the command with references to inherited pipes replaced by their paths
+	 * under this process's {@code /proc} directory. Java passes on only the three
+	 * standard file descriptors, so the job could not open an argument such as the
+	 * {@code /dev/fd/63} of bash's {@code <(…)}.
 	 */
 	static List<String> withPipes(List<String> command) throws IOException {
 		List<String> words = new ArrayList<>();
@@ -62,6 +71,10 @@ final class Caller {
 		return words;
 	}
 
+	/**
+	 * Returns the matched argument with the descriptor's path under {@code /proc}, or
+	 * unchanged if the descriptor is not a pipe.
+	 */
 	private static String withPipe(Matcher word) throws IOException {
 		Path link = Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + word.group(2));
 		boolean isPipe = Files.isSymbolicLink(link) && Files.readSymbolicLink(link).toString().startsWith("pipe:");

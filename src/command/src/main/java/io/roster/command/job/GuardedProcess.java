@@ -16,25 +16,32 @@ import io.roster.locks.client.HeldLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that never works for longer than its lock is held. The job is a command and all
- * processes that it starts. A {@link Watchdog} takes over if this Java process is killed
- * or suspended.
+ * A job that never runs for longer than its lock is held. The job consists of a command
+ * and all processes that it starts. A {@link Watchdog} takes over if this Java process is
+ * killed or suspended.
  * <p>
- * Any thread may call {@link #stop}. One thread does everything else.
+ * Any thread may call {@link #stop}. All other methods must be called by a single thread.
  */
 public final class GuardedProcess {
 
-	/** A shell counts in seconds, and a short pause of a busy machine is no death. */
+	/**
+	 * The minimum TTL of the lock. The watchdog's shell counts in whole seconds, and must
+	 * not mistake a short pause on a busy machine for a crash.
+	 */
 	public static final Duration SHORTEST_TTL = Duration.ofSeconds(10);
 
 	private static final long LONGEST_GRACE_S = 5;
 
 	private static final long LOOK_MS = 100;
 
-	/** The time for finding and killing the processes. */
+	/**
+	 * The time reserved for finding and killing the processes.
+	 */
 	private static final Duration MARGIN = Duration.ofMillis(500);
 
-	/** Processes that outlive the command for so many looks are reported. */
+	/**
+	 * The number of polls after which processes that outlive the command are reported.
+	 */
 	private static final int QUIET_LOOKS = 10;
 
 	private final JobProcesses processes = new JobProcesses();
@@ -47,7 +54,9 @@ public final class GuardedProcess {
 
 	private final Consumer<String> messages;
 
-	/** How long the watchdog waits for a heartbeat: a third of the TTL. */
+	/**
+	 * The time that the watchdog waits for a heartbeat, which is a third of the TTL.
+	 */
 	private final Duration silence;
 
 	/** The time between two heartbeats. */
@@ -60,7 +69,10 @@ public final class GuardedProcess {
 
 	private final Process command;
 
-	/** Until when the lock cannot pass on, by {@code System.nanoTime()}. */
+	/**
+	 * The {@code System.nanoTime()} until which the lock cannot be granted to another
+	 * owner.
+	 */
 	private long deadline;
 
 	private long nextHeartbeat = System.nanoTime();
@@ -72,15 +84,16 @@ public final class GuardedProcess {
 	private volatile @Nullable StopSignal stoppedBy;
 
 	/**
-	 * Starts a job.
-	 * @param messages gets what the user should know meanwhile
-	 * @throws IOException if this machine lacks a program of util-linux
+	 * Starts the watchdog and the job.
+	 * @param messages receives messages for the user while the job runs
+	 * @throws IOException if a required util-linux program is missing
 	 */
 	public GuardedProcess(List<String> command, HeldLock held, Consumer<String> messages) throws IOException {
 		this.held = held;
 		this.messages = messages;
 		this.deadline = System.nanoTime() + held.remaining().toNanos();
-		// Whole seconds. Renewals leave two thirds of the TTL.
+		// Round down to whole seconds. Regular renewals keep two thirds of the TTL
+		// remaining.
 		this.silence = Duration.ofSeconds(held.ttl().toSeconds() / 3);
 		this.interval = this.silence.dividedBy(3);
 		this.grace = Duration.ofSeconds(Math.min(LONGEST_GRACE_S, this.silence.toSeconds() / 2));
@@ -92,16 +105,19 @@ public final class GuardedProcess {
 		this.command = this.processes.start(builder);
 	}
 
-	/** Passes a signal on to the job. The job may take its time, under the lock. */
+	/**
+	 * Queues a signal to be forwarded to the job. The lock remains held for as long as
+	 * the job takes to stop.
+	 */
 	public void stop(StopSignal signal) {
 		this.signals.add(signal);
 		this.stoppedBy = signal;
 	}
 
 	/**
-	 * Waits for the end of the job. Ends the job if the lock is lost, and before any
-	 * exception.
-	 * @throws Failure if the job has not ended under the lock
+	 * Waits for the job to finish. Terminates the job if the lock is lost, and before
+	 * throwing any exception.
+	 * @throws Failure if the job did not finish while the lock was held
 	 */
 	public void await() throws IOException, InterruptedException {
 		try (this.watchdog) {
@@ -109,7 +125,8 @@ public final class GuardedProcess {
 			boolean isWatched;
 			try {
 				ended = supervise();
-				// Also after the job's end: this process may have been suspended.
+				// Check this even if the job has finished, because this process may have
+				// been suspended.
 				isWatched = this.watchdog.isWatching();
 			}
 			finally {
@@ -128,13 +145,20 @@ public final class GuardedProcess {
 		}
 	}
 
-	/** A job that was stopped has not succeeded, even if its command exits with 0. */
+	/**
+	 * Returns the command's exit code, or the signal's exit code if the job was stopped.
+	 * A stopped job has not succeeded, even if its command exits with 0.
+	 */
 	public int exitCode() {
 		StopSignal signal = this.stoppedBy;
 		return (signal != null) ? signal.exitCode() : this.command.exitValue();
 	}
 
-	/** Returns {@code true} at the end of the job, {@code false} if the job must end. */
+	/**
+	 * Forwards signals and sends heartbeats while the job runs.
+	 * @return {@code true} if the job has finished, or {@code false} if it must be
+	 * terminated because the lock or the watchdog is lost
+	 */
 	private boolean supervise() throws IOException, InterruptedException {
 		while (this.command.isAlive() || hasProcessesLeft() || !this.signals.isEmpty()) {
 			for (StopSignal signal = this.signals.poll(); signal != null; signal = this.signals.poll()) {
@@ -153,12 +177,18 @@ public final class GuardedProcess {
 		return true;
 	}
 
-	/** Returns {@code false} if the lock is lost, or is about to be lost. */
+	/**
+	 * Checks the lock's remaining time and updates the deadline. Sends a heartbeat to the
+	 * watchdog if one is due and the watchdog could still terminate the job in time
+	 * afterwards.
+	 * @return {@code false} if the lock is lost or about to be lost
+	 */
 	private boolean heartbeat() {
 		String pids = pids(this.processes.known());
 		long now = System.nanoTime();
 		Duration remaining = this.held.remaining();
-		// Before the watchdog fires, which waits since the last heartbeat.
+		// Give up before the watchdog fires. Its timeout has been running since the last
+		// heartbeat.
 		if (remaining.compareTo(this.grace.plus(this.interval).plus(MARGIN)) < 0) {
 			return false;
 		}
@@ -172,6 +202,10 @@ public final class GuardedProcess {
 		return true;
 	}
 
+	/**
+	 * Returns whether there are still processes to wait for after the command has exited.
+	 * Reports them to the user once, after {@link #QUIET_LOOKS} polls.
+	 */
 	private boolean hasProcessesLeft() {
 		List<Stat> left = awaited(this.processes.known());
 		if (left.isEmpty()) {
@@ -184,9 +218,12 @@ public final class GuardedProcess {
 	}
 
 	/**
-	 * A command that ends by itself may have started a server on purpose. One that a
-	 * signal has ended leaves its work behind. Then only daemons such as gpg-agent run
-	 * on.
+	 * Returns the processes to wait for after the command has exited.
+	 * <p>
+	 * After {@link #stop}, these are all processes of the job. If the command exited by
+	 * itself, there are none, because it may have started a server on purpose. A command
+	 * that was killed by a signal leaves unfinished work behind, so the processes in this
+	 * session are awaited, and only daemons such as gpg-agent keep running.
 	 */
 	private List<Stat> awaited(List<Stat> job) {
 		if (this.stoppedBy != null) {
@@ -196,10 +233,15 @@ public final class GuardedProcess {
 		return job.stream().filter((process) -> isKilled && process.session() == this.self.session()).toList();
 	}
 
+	/**
+	 * Sends a signal to the job's processes, except those that have already received it
+	 * from the terminal. Sends SIGTERM instead once processes have been reported for
+	 * outliving the command.
+	 */
 	private void forward(StopSignal signal) throws IOException, InterruptedException {
 		List<Stat> job = new ArrayList<>(this.processes.search());
 		if (this.looksAfterCommand >= QUIET_LOOKS) {
-			// What a script starts in the background ignores SIGINT.
+			// Processes that a script starts in the background ignore SIGINT.
 			kill("TERM", job);
 			return;
 		}
@@ -210,7 +252,11 @@ public final class GuardedProcess {
 		kill(signal.name(), job);
 	}
 
-	/** Returns when no process of the job is left. */
+	/**
+	 * Terminates the job and blocks until none of its processes is left. Sends SIGTERM
+	 * first, and SIGKILL after the grace period or shortly before the lock's deadline,
+	 * whichever comes first.
+	 */
 	private void end() throws InterruptedException {
 		for (Stat process : this.processes.search()) {
 			ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
@@ -231,7 +277,10 @@ public final class GuardedProcess {
 		}
 	}
 
-	/** Java itself sends only SIGTERM and SIGKILL. */
+	/**
+	 * Sends the named signal to the processes. Uses a shell, because Java can send only
+	 * SIGTERM and SIGKILL.
+	 */
 	private static void kill(String signal, List<Stat> job) throws IOException, InterruptedException {
 		new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + pids(job))
 			.redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -239,6 +288,9 @@ public final class GuardedProcess {
 			.waitFor();
 	}
 
+	/**
+	 * Returns the process ids, separated by spaces.
+	 */
 	private static String pids(List<Stat> job) {
 		return job.stream().map((process) -> Long.toString(process.pid())).collect(Collectors.joining(" "));
 	}

@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the processes of a job in {@code /proc}.
  * <p>
- * The job stays in the caller's session, because the terminal belongs to that session. So
- * the job has a mark instead: a random number as its limit of file locks. Linux does not
- * enforce this limit (see getrlimit(2)). Each process inherits the limit, also with a new
- * session, a new parent or an empty environment.
+ * The job cannot be identified by a session of its own, because the terminal belongs to
+ * the caller's session. Instead, the job is marked by setting its file lock limit to a
+ * random number. Linux does not enforce this limit (see getrlimit(2)), and every process
+ * inherits it, even with a new session, a new parent or an empty environment.
  * <p>
- * {@code su} and a nested {@code roster lock} can replace the limit. So the mark is also
- * in the environment, and the children of the job's processes belong to the job.
+ * {@code su} and a nested {@code roster lock} can replace the limit. The mark is
+ * therefore also stored in the environment, and all children of the job's processes count
+ * as part of the job.
  */
 final class JobProcesses {
 
@@ -34,7 +35,10 @@ final class JobProcesses {
 
 	private static final String VARIABLE = "ROSTER_JOB_";
 
-	/** A limit may have only 32 bits. */
+	/**
+	 * The random number that identifies the job. An {@code int} is used because a limit
+	 * may have only 32 bits.
+	 */
 	private final int mark = ThreadLocalRandom.current().nextInt(1_000_000_000, Integer.MAX_VALUE);
 
 	private final Pattern marked = Pattern.compile(markPattern());
@@ -43,13 +47,17 @@ final class JobProcesses {
 
 	private List<Stat> known = List.of();
 
-	/** Finds the mark in {@code limits} and {@code environ}, also for {@code grep -E}. */
+	/**
+	 * Returns a regular expression that matches the mark in a process's {@code limits}
+	 * and {@code environ} files. The expression is also valid for {@code grep -E}.
+	 */
 	String markPattern() {
 		return "Max file locks +" + this.mark + " |" + VARIABLE + this.mark + "=";
 	}
 
 	/**
-	 * Starts the command with the mark. No shell is in between: a shell drops variables.
+	 * Starts the command with the mark. Does not use a shell, because a shell drops some
+	 * environment variables.
 	 */
 	Process start(ProcessBuilder builder) throws IOException {
 		List<String> command = new ArrayList<>(List.of(PRLIMIT, "--locks=" + this.mark + ":", "--"));
@@ -61,7 +69,10 @@ final class JobProcesses {
 		return first;
 	}
 
-	/** The processes of the last search that still run. This is cheap. */
+	/**
+	 * Returns the previously found processes that are still running, and forgets the
+	 * others. This is much cheaper than {@link #search()}.
+	 */
 	List<Stat> known() {
 		List<Stat> running = new ArrayList<>();
 		for (Stat before : this.known) {
@@ -74,7 +85,10 @@ final class JobProcesses {
 		return running;
 	}
 
-	/** Searches all processes of the machine. */
+	/**
+	 * Scans all processes on the machine, and returns and remembers those that belong to
+	 * the job.
+	 */
 	List<Stat> search() {
 		Map<Long, Stat> job = new HashMap<>();
 		for (Stat stat : known()) {
@@ -82,7 +96,8 @@ final class JobProcesses {
 		}
 		List<Stat> all = new ArrayList<>();
 		Set<String> seen = new HashSet<>();
-		// A process can start a child and end between the listing and the reading.
+		// Repeat until no new process appears, because a process can start a child and
+		// exit between being listed and being read.
 		for (List<String> pids = unseen(seen); !pids.isEmpty(); pids = unseen(seen)) {
 			for (String pid : pids) {
 				Stat stat = Stat.of(pid);
@@ -115,6 +130,10 @@ final class JobProcesses {
 		}
 	}
 
+	/**
+	 * Returns the process ids in {@code /proc} that are not yet in the given set, and
+	 * adds them to the set.
+	 */
 	private static List<String> unseen(Set<String> seen) {
 		List<String> pids = new ArrayList<>();
 		for (String name : Objects.requireNonNull(new File("/proc").list(), "/proc is missing")) {
@@ -125,7 +144,10 @@ final class JobProcesses {
 		return pids;
 	}
 
-	/** Empty if the process has ended. */
+	/**
+	 * Returns the content of a process's file in {@code /proc}, or an empty string if the
+	 * file cannot be read, for example because the process has exited.
+	 */
 	private static String read(String pid, String file) {
 		try {
 			return Files.readString(Path.of("/proc", pid, file), StandardCharsets.ISO_8859_1);
@@ -136,14 +158,16 @@ final class JobProcesses {
 	}
 
 	/**
-	 * A running process, as {@code /proc/PID/stat} describes it. See proc(5).
+	 * A running process, as described by {@code /proc/PID/stat}. See proc(5).
 	 *
-	 * @param pid the number of the process
-	 * @param parent the number of its parent
-	 * @param group its process group
-	 * @param session its session
-	 * @param foreground the process group that gets the Ctrl-C of its terminal, or -1
-	 * @param start when it has started; a later process may get the same number
+	 * @param pid the process id
+	 * @param parent the parent's process id
+	 * @param group the process group id
+	 * @param session the session id
+	 * @param foreground the process group that receives Ctrl-C from the process's
+	 * terminal, or -1
+	 * @param start the start time, which distinguishes the process from a later one with
+	 * the same id
 	 */
 	record Stat(long pid, long parent, long group, long session, long foreground, long start) {
 
@@ -151,14 +175,17 @@ final class JobProcesses {
 			return Objects.requireNonNull(of("self"), "/proc is missing");
 		}
 
-		/** {@code null} if the process has ended. */
+		/**
+		 * Reads the status of a process. Returns {@code null} if the process has exited.
+		 */
 		static @Nullable Stat of(String pid) {
 			String line = read(pid, "stat");
 			if (line.isEmpty()) {
 				return null;
 			}
 			String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
-			// A process whose first thread has ended is shown as a zombie, too.
+			// Check the thread count, because a process also appears as a zombie if only
+			// its main thread has exited.
 			if (fields[0].equals("Z") && Long.parseLong(fields[17]) <= 1) {
 				return null;
 			}

@@ -17,15 +17,19 @@ public enum StopSignal {
 		this.number = number;
 	}
 
-	/** What a shell reports for a process that this signal has ended. */
+	/**
+	 * Returns the exit code that a shell reports for a process terminated by this signal.
+	 */
 	public int exitCode() {
 		return 128 + this.number;
 	}
 
 	/**
-	 * Calls the handler instead of ending this process, on a new thread for each signal.
-	 * A signal that the caller ignores stays ignored, as after {@code nohup}. Uses
-	 * reflection, because javac warns of every direct use of {@code sun.misc}.
+	 * Installs a handler for this signal in place of the default termination. Each signal
+	 * invokes the handler on a new thread. A signal that was ignored when the process
+	 * started, as with {@code nohup}, stays ignored.
+	 * <p>
+	 * Uses reflection, because javac warns about every direct use of {@code sun.misc}.
 	 */
 	public void handle(Consumer<StopSignal> handler) throws ReflectiveOperationException {
 		Class<?> signalType = Class.forName("sun.misc.Signal");

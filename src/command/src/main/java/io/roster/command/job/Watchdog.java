@@ -6,16 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * A shell that ends a job if this Java process is killed or suspended. The shell waits
- * for heartbeats. If they stop, the shell ends the job before the lock can pass on.
+ * A shell process that terminates a job if this Java process is killed or suspended. The
+ * shell waits for heartbeats. If they stop, it terminates the job before the lock can be
+ * granted to another owner.
  */
 final class Watchdog implements AutoCloseable {
 
 	/**
-	 * Arguments: the pattern of the mark, the silence and the grace in seconds. A
-	 * heartbeat is a line with the known processes. {@code search} does what
-	 * {@link JobProcesses#search()} does. The shell ignores the signals that ask the job
-	 * to stop, because the job may work on for a while.
+	 * The shell script. Its arguments are the pattern of the job's mark, and the
+	 * heartbeat timeout and grace period in seconds. A heartbeat is a line with the known
+	 * process ids. The function {@code search} mirrors {@link JobProcesses#search()}. The
+	 * shell ignores the signals that ask the job to stop, because the job may keep
+	 * running for a while.
 	 */
 	private static final String SCRIPT = """
 			trap '' HUP INT TERM PIPE
@@ -55,6 +57,10 @@ final class Watchdog implements AutoCloseable {
 		this.shell = builder.start();
 	}
 
+	/**
+	 * Sends a heartbeat with the job's space-separated process ids, which restarts the
+	 * shell's timeout.
+	 */
 	void heartbeat(String pids) {
 		try {
 			OutputStream out = this.shell.getOutputStream();
@@ -66,7 +72,10 @@ final class Watchdog implements AutoCloseable {
 		}
 	}
 
-	/** {@code false} before the shell sends its first signal, and if it was killed. */
+	/**
+	 * Returns whether the shell is alive and has not fired. The result changes to
+	 * {@code false} before the shell sends its first signal to the job.
+	 */
 	boolean isWatching() {
 		try {
 			return this.shell.getInputStream().available() == 0 && this.shell.isAlive();

@@ -1,25 +1,35 @@
 package io.roster.command.terminal;
 
 /**
- * Ends the command with a message for people.
+ * An exception that ends the command with an error message and an exit code.
  */
 public final class Failure extends RuntimeException {
 
-	/** The command was refused, or has found something wrong. */
+	/**
+	 * Exit code for a rejected request or a detected problem.
+	 */
 	public static final int REFUSED = 1;
 
 	/**
-	 * The command line is wrong. This number and the next ones are those of sysexits.h.
+	 * Exit code for an invalid command line. This code and the following ones come from
+	 * {@code sysexits.h}.
 	 */
 	public static final int USAGE = 64;
 
-	/** No server answers, or none reaches ZooKeeper. */
+	/**
+	 * Exit code indicating that no server responds, or that none can reach ZooKeeper.
+	 */
 	public static final int UNAVAILABLE = 69;
 
-	/** The lock was lost. */
+	/**
+	 * Exit code indicating that the lock was lost.
+	 */
 	public static final int LOST = 74;
 
-	/** Something is in use now. Try again later. */
+	/**
+	 * Exit code for a temporary failure, such as a lock that is in use. The command can
+	 * be retried later.
+	 */
 	public static final int LATER = 75;
 
 	private static final long serialVersionUID = 1L;

@@ -11,17 +11,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small file that an option names. It may be a pipe, or text as editors and shells of
- * Windows write it: with a byte order mark, or in UTF-16.
+ * Reads a small file that is specified by an option. Supports pipes, and text as written
+ * by Windows editors and shells: with a byte order mark, or in UTF-16.
  */
 public final class InputFile {
 
-	/** More than all certificates that a system trusts. */
+	/**
+	 * The maximum file size, which is enough for all certificates that a system trusts.
+	 */
 	private static final int MOST_BYTES = 4 * 1024 * 1024;
 
 	private static final String MARK = "\ufeff";
 
-	/** A pipe can be read only once. Guarded by this. */
+	/**
+	 * The cached content of a pipe, which can be read only once. Guarded by {@code this}.
+	 */
 	private byte @Nullable [] piped;
 
 	/**
@@ -50,8 +54,9 @@ public final class InputFile {
 	}
 
 	/**
-	 * Without a mark, UTF-16 shows by the zero byte of its first character, which is
-	 * ASCII.
+	 * Detects the encoding from the byte order mark. UTF-16 without a mark is recognized
+	 * by the zero byte in its first character, which is assumed to be ASCII.
+	 * @return the charset, or {@code null} if none was detected
 	 */
 	private static @Nullable Charset charset(byte[] bytes) {
 		if (startsWithMark(bytes, StandardCharsets.UTF_8)) {

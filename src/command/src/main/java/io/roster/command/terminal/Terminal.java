@@ -22,10 +22,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * Writes for people and for programs, always in UTF-8. Has colours only on a terminal.
+ * Prints human-readable or JSON output, always in UTF-8. Uses colours only on a terminal.
  * <p>
- * A command prints its result in both forms. {@code --json} decides which form reaches
- * the standard output.
+ * A command passes its result in both forms, and {@code --json} determines which form is
+ * written to standard output.
  */
 public final class Terminal {
 
@@ -36,12 +36,18 @@ public final class Terminal {
 
 	public final PrintStream err;
 
-	/** The start script knows whether the output goes to a terminal. Java does not. */
+	/**
+	 * Whether standard output is a terminal. Set by the start script, because Java cannot
+	 * detect this.
+	 */
 	public final boolean isTerminal = Boolean.getBoolean("roster.terminal");
 
 	private final boolean hasColors = this.isTerminal && System.getenv("NO_COLOR") == null;
 
-	/** Writes to the standard output and the standard error of this process. */
+	/**
+	 * Creates an instance that writes to this process's standard output and standard
+	 * error.
+	 */
 	public Terminal() {
 		this(new FileOutputStream(FileDescriptor.out), new FileOutputStream(FileDescriptor.err));
 	}
@@ -51,7 +57,9 @@ public final class Terminal {
 		this.err = new PrintStream(err, true, StandardCharsets.UTF_8);
 	}
 
-	/** Prints a line for people, unless {@code --json} is set. */
+	/**
+	 * Prints a human-readable line, unless {@code --json} is set.
+	 */
 	public void print(String line) {
 		if (!this.isJson) {
 			this.out.println(line);
@@ -59,8 +67,8 @@ public final class Terminal {
 	}
 
 	/**
-	 * A pipe gets the exact text. A terminal gets no control characters but line feeds
-	 * and tabs.
+	 * Prints a value, unless {@code --json} is set. On a terminal, control characters
+	 * other than line feeds and tabs are escaped. A pipe receives the exact text.
 	 */
 	public void printValue(String text) {
 		print(this.isTerminal ? Pattern.compile("[^\n\t]+")
@@ -68,7 +76,9 @@ public final class Terminal {
 			.replaceAll((part) -> Matcher.quoteReplacement(shown(part.group()))) : text);
 	}
 
-	/** Writes a line to the standard error. */
+	/**
+	 * Prints an escaped message to standard error, prefixed with the command's name.
+	 */
 	public void printError(@Nullable String message) {
 		this.err.println("roster: " + shown(String.valueOf(message)));
 	}
@@ -77,7 +87,9 @@ public final class Terminal {
 		printError("ZooKeeper does not answer the server. This is the last known state.");
 	}
 
-	/** Prints a result for programs, if {@code --json} is set. */
+	/**
+	 * Prints the value as JSON if {@code --json} is set.
+	 */
 	public void printJson(Object value) {
 		if (this.isJson) {
 			this.out.println(JsonWriter.indent("  ").string().value(value).done());
@@ -85,8 +97,8 @@ public final class Terminal {
 	}
 
 	/**
-	 * Prints lines whose cells stand below each other.
-	 * @param rows the first one is the head
+	 * Prints a table with aligned columns, unless {@code --json} is set.
+	 * @param rows the rows, beginning with the header
 	 */
 	public void printTable(List<List<String>> rows) {
 		int[] widths = new int[rows.get(0).size()];
@@ -106,7 +118,10 @@ public final class Terminal {
 		}
 	}
 
-	/** What others have written cannot steer the terminal. */
+	/**
+	 * Replaces control and format characters with Unicode escapes, so that untrusted text
+	 * cannot control the terminal.
+	 */
 	public static String shown(String text) {
 		StringBuilder shown = new StringBuilder();
 		text.codePoints().forEach((character) -> {
@@ -120,7 +135,10 @@ public final class Terminal {
 		return shown.toString();
 	}
 
-	/** The number of columns: characters of Chinese, Japanese and Korean need two. */
+	/**
+	 * Returns the number of terminal columns that the escaped text occupies. Chinese,
+	 * Japanese and Korean characters take two columns.
+	 */
 	static int width(String text) {
 		return shown(text).codePoints().map((character) -> {
 			int type = Character.getType(character);
@@ -145,27 +163,40 @@ public final class Terminal {
 		return paint("31", text);
 	}
 
+	/**
+	 * Wraps the text in the given ANSI style if colours are enabled.
+	 */
 	private String paint(String color, String text) {
 		return this.hasColors ? "\u001b[" + color + "m" + text + "\u001b[0m" : text;
 	}
 
-	/** A number with its noun, such as {@code 1 instance} and {@code 2 instances}. */
+	/**
+	 * Returns a number with its noun, such as {@code 1 instance} or {@code 2 instances}.
+	 */
 	public static String counted(int count, String noun) {
 		return count + " " + noun + ((count == 1) ? "" : "s");
 	}
 
-	/** When something was: of today, the time is enough. */
+	/**
+	 * Formats an ISO 8601 instant like {@link #time(Instant)}. Returns an empty string
+	 * for {@code null}.
+	 */
 	public static String time(@Nullable String instant) {
 		return (instant != null) ? time(Instant.parse(instant)) : "";
 	}
 
+	/**
+	 * Formats an instant in the local time zone, omitting the date if it is today.
+	 */
 	public static String time(Instant instant) {
 		var at = instant.atZone(ZoneId.systemDefault());
 		boolean isToday = at.toLocalDate().equals(Instant.now().atZone(ZoneId.systemDefault()).toLocalDate());
 		return DateTimeFormatter.ofPattern(isToday ? "HH:mm:ss" : "yyyy-MM-dd HH:mm", Locale.ROOT).format(at);
 	}
 
-	/** A length of time in its two largest units, such as {@code 2h 5m}. */
+	/**
+	 * Formats a duration in its two largest units, such as {@code 2h 5m}.
+	 */
 	public static String span(Duration time) {
 		long seconds = Math.max(0, time.toSeconds());
 		long[] units = { seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60 };
@@ -179,8 +210,8 @@ public final class Terminal {
 	}
 
 	/**
-	 * Asks on the standard error, because the standard output may be JSON. Fails unless
-	 * the first line of the answer is "yes".
+	 * Asks for confirmation, and fails unless the first line of input is "yes". The
+	 * prompt goes to standard error, because standard output may contain JSON.
 	 */
 	public void requireYes(String question, InputStream keyboard) {
 		this.err.println(shown(question) + " Type yes:");

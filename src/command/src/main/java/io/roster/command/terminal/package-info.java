@@ -1,6 +1,6 @@
 /**
- * What the command exchanges with its user: values and files of options, output, errors
- * and exit codes. Begin with {@code Terminal}.
+ * The command's input and output: option values, input files, printed results, errors and
+ * exit codes. Begin with {@code Terminal}.
  */
 @NullMarked
 package io.roster.command.terminal;
