@@ -44,7 +44,11 @@ final class BackupCommand extends Subcommand implements Runnable {
 	@Override
 	public void run() {
 		try {
-			print(backUp(this.file.equals(STREAM) ? null : target()));
+			Path target = null;
+			if (!this.file.equals(STREAM)) {
+				target = target();
+			}
+			print(backUp(target));
 		}
 		catch (IOException ex) {
 			throw unwritable(ex);
@@ -59,9 +63,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * @return a summary with the size and the numbers of saved and omitted znodes
 	 */
 	private JsonObject backUp(@Nullable Path target) throws IOException {
-		// Only its owner may read a temporary file.
-		Path part = (target != null) ? Files.createTempFile(target.getParent(), target.getFileName() + "-", ".part")
-				: Files.createTempFile("roster-", ".part");
+		Path part = createPartFile(target);
 		try {
 			part.toFile().deleteOnExit();
 			JsonObject saved = receive(part, false);
@@ -71,6 +73,14 @@ final class BackupCommand extends Subcommand implements Runnable {
 		finally {
 			part.toFile().delete();
 		}
+	}
+
+	/** Creates the temporary file for a download. Only the file's owner can read it. */
+	private static Path createPartFile(@Nullable Path target) throws IOException {
+		if (target == null) {
+			return Files.createTempFile("roster-", ".part");
+		}
+		return Files.createTempFile(target.getParent(), target.getFileName() + "-", ".part");
 	}
 
 	/**
@@ -94,8 +104,8 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * @throws Failure if the backup is empty, or is incomplete without {@code --partial}
 	 */
 	private JsonObject receive(Path part, boolean isPartial) {
-		JsonObject saved = api().transfer("GET", "/ensemble/backup" + (isPartial ? "?partial=true" : ""),
-				(connection) -> receive(connection, part));
+		String path = isPartial ? "/ensemble/backup?partial=true" : "/ensemble/backup";
+		JsonObject saved = api().transfer("GET", path, (connection) -> receive(connection, part));
 		if (saved.has("missing") && !isPartial) {
 			terminal().printError(saved.getString("missing"));
 			return receive(part, true);
@@ -172,11 +182,14 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 */
 	private Path target() throws IOException {
 		Path target = Path.of(this.file).toAbsolutePath();
-		if (this.file.endsWith("/")
-				|| (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(target))) {
+		if (this.file.endsWith("/") || existsButIsNotRegularFile(target)) {
 			throw new Failure(Failure.USAGE, this.file + " is no file");
 		}
 		return Files.exists(target) ? target.toRealPath() : target;
+	}
+
+	private static boolean existsButIsNotRegularFile(Path path) {
+		return Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(path);
 	}
 
 	/**
@@ -194,8 +207,8 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	private Failure unwritable(IOException failure) {
-		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file,
-				(failure instanceof NoSuchFileException) ? "its folder does not exist" : failure));
+		String reason = (failure instanceof NoSuchFileException) ? "its folder does not exist" : failure.toString();
+		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file, reason));
 	}
 
 	/**
@@ -203,8 +216,10 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * output.
 	 */
 	private void print(JsonObject saved) {
-		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB)%s.", saved.getInt("znodes"),
-				saved.getLong("bytes") / 1024 + 1, (saved.getInt("leftOut") > 0) ? ", a part of the ensemble" : "");
+		long kilobytes = saved.getLong("bytes") / 1024 + 1;
+		String partialNote = (saved.getInt("leftOut") > 0) ? ", a part of the ensemble" : "";
+		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB)%s.", saved.getInt("znodes"), kilobytes,
+				partialNote);
 		if (this.file.equals(STREAM)) {
 			terminal().err.println(text);
 		}

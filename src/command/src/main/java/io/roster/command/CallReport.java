@@ -37,7 +37,8 @@ record CallReport(JsonObject json, @Nullable String failure) {
 	 */
 	static CallReport read(Api api, @Nullable String service) {
 		try {
-			Api.Answer answer = api.read((service != null) ? Api.path("/calls?service=%s", service) : "/calls");
+			String path = (service != null) ? Api.path("/calls?service=%s", service) : "/calls";
+			Api.Answer answer = api.read(path);
 			return new CallReport(answer.requireFound(OLD_SERVER).requireCurrent(), null);
 		}
 		catch (Failure ex) {
@@ -127,9 +128,11 @@ record CallReport(JsonObject json, @Nullable String failure) {
 		List<Trouble> notices = new ArrayList<>(cutOff());
 		notices.addAll(inState("FAILING", "Requests to %s fail at an instance that cannot be ejected."));
 		notices.addAll(inState("NO_INSTANCE", "\"%s\" is called, but has no instance."));
-		all("ejections").filter((one) -> !one.getBoolean("sick") && !isInLane(one, "service"))
-			.map(CallReport::ejectedInstance)
-			.forEach(notices::add);
+		for (JsonObject ejection : all("ejections").toList()) {
+			if (!ejection.getBoolean("sick") && !isInLane(ejection, "service")) {
+				notices.add(ejectedInstance(ejection));
+			}
+		}
 		if (this.failure != null && !this.failure.equals(OLD_SERVER)) {
 			notices.add(new Trouble("Whether requests fail or callers have ejected an instance is unknown.", null));
 		}
@@ -149,7 +152,9 @@ record CallReport(JsonObject json, @Nullable String failure) {
 					.add(call.getString("caller"));
 			}
 		}
-		all("failures").forEach((failure) -> callers.remove(failure.getString("service")));
+		for (JsonObject failure : all("failures").toList()) {
+			callers.remove(failure.getString("service"));
+		}
 		return callers.entrySet()
 			.stream()
 			.map((entry) -> new Trouble(text.formatted(entry.getKey()),
@@ -175,10 +180,12 @@ record CallReport(JsonObject json, @Nullable String failure) {
 	 * when.
 	 */
 	String of(String service, String address) {
-		return where("ejections", "service", service).filter((one) -> address.equals(one.getString("address")))
-			.map((one) -> "%s, ejected by %s".formatted(reasonSince(one), votes(one)))
-			.findFirst()
-			.orElse(this.json.getBoolean("truncated") ? "unknown" : "not ejected");
+		for (JsonObject ejection : where("ejections", "service", service).toList()) {
+			if (address.equals(ejection.getString("address"))) {
+				return "%s, ejected by %s".formatted(reasonSince(ejection), votes(ejection));
+			}
+		}
+		return this.json.getBoolean("truncated") ? "unknown" : "not ejected";
 	}
 
 	/**
@@ -222,7 +229,8 @@ record CallReport(JsonObject json, @Nullable String failure) {
 	/** Returns one line with the first callers of a service. */
 	String calledBy(String service) {
 		List<String> callers = where("calls", "service", service).map((call) -> caller(call, "")).toList();
-		return "Called by: " + withGaps(callers.isEmpty() ? "none reported" : Names.abbreviated(callers));
+		String names = callers.isEmpty() ? "none reported" : Names.abbreviated(callers);
+		return "Called by: " + withGaps(names);
 	}
 
 	/**
@@ -268,12 +276,13 @@ record CallReport(JsonObject json, @Nullable String failure) {
 	 * any.
 	 */
 	private static String target(JsonObject call) {
-		return call.getString("service") + switch (call.getString("state")) {
+		String problem = switch (call.getString("state")) {
 			case "NO_INSTANCE" -> " (no instance)";
 			case "FAILING" -> " (" + failedCalls(call) + ")";
 			case "EJECTED" -> " (with ejections)";
 			default -> "";
 		};
+		return call.getString("service") + problem;
 	}
 
 	private static String failedCalls(JsonObject call) {

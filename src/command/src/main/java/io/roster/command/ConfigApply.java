@@ -80,7 +80,11 @@ final class ConfigApply extends Subcommand implements Callable<Integer> {
 		repository.warnings().forEach(terminal()::printError);
 		diffs.forEach((diff) -> diff.printWarnings(terminal()));
 		if (this.prune) {
-			diffs.stream().filter((diff) -> diff.deletionCount() > 0).forEach(this::warnOfExcludedFiles);
+			for (ConfigDiff diff : diffs) {
+				if (diff.deletionCount() > 0) {
+					warnOfExcludedFiles(diff);
+				}
+			}
 		}
 		warnOfApplicationsWithoutFiles(api, repository);
 		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {

@@ -46,7 +46,8 @@ final class ConfigCommand extends Subcommand {
 	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
 			description = APPLICATION) @Nullable String application,
 			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
-		Api.Answer answer = api().read((application != null) ? Api.path("/config/%s", application) : "/config");
+		String path = (application != null) ? Api.path("/config/%s", application) : "/config";
+		Api.Answer answer = api().read(path);
 		JsonObject found = answer.require();
 		if (application != null && key != null) {
 			return get(answer, application, key);
@@ -85,7 +86,8 @@ final class ConfigCommand extends Subcommand {
 		terminal().printJson(property);
 		terminal().printValue(property.getString("value"));
 		ValueUsage usage = new ValueUsage(property.getObject("usage", new JsonObject()));
-		if (!terminal().isJson && (terminal().isTerminal || usage.has(ValueUsage.REFUSED))) {
+		boolean showsUsage = !terminal().isJson && (terminal().isTerminal || usage.has(ValueUsage.REFUSED));
+		if (showsUsage) {
 			usage.details(true).forEach(terminal()::printError);
 		}
 		return exitCodeAfter(found, false);
@@ -96,8 +98,11 @@ final class ConfigCommand extends Subcommand {
 	 * name if the server found one.
 	 */
 	static Failure noProperties(String application, JsonObject found) {
-		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + (found.has("nearest")
-				? "Did you mean " + found.getString("nearest") + "?" : "See: roster config get"));
+		String hint = "See: roster config get";
+		if (found.has("nearest")) {
+			hint = "Did you mean " + found.getString("nearest") + "?";
+		}
+		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + hint);
 	}
 
 	@Command(description = "Write a property, and say which running instances use it.")
@@ -126,10 +131,11 @@ final class ConfigCommand extends Subcommand {
 		JsonObject found = versions(api(), application, key).require();
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("VERSION", "VALUE", "SINCE", "BY", "WHY")));
-		Api.entries(found, "versions")
-			.forEach((one) -> rows
-				.add(List.of(one.getString("version"), Objects.requireNonNullElse(one.getString("value"), "(deleted)"),
-						Terminal.time(one.getString("at")), one.getString("by", ""), one.getString("reason", ""))));
+		for (JsonObject version : Api.entries(found, "versions")) {
+			String value = Objects.requireNonNullElse(version.getString("value"), "(deleted)");
+			rows.add(List.of(version.getString("version"), value, Terminal.time(version.getString("at")),
+					version.getString("by", ""), version.getString("reason", "")));
+		}
 		terminal().printTable(rows);
 		return exitCodeAfter(found, terminal().isJson);
 	}
@@ -142,16 +148,33 @@ final class ConfigCommand extends Subcommand {
 			@Mixin WriteOptions options) {
 		Api api = api();
 		List<JsonObject> versions = Api.entries(versions(api, application, key).requireCurrent(), "versions");
-		JsonObject wanted = versions.stream()
-			.skip((version != null) ? 0 : 1)
-			.filter((one) -> version == null || one.getString("version").equals(version))
-			.findFirst()
-			.orElseThrow(() -> new Failure(Failure.REFUSED,
-					"there is no such version. See: roster config history %s %s".formatted(application, key)));
+		JsonObject wanted = findVersion(versions, version);
+		if (wanted == null) {
+			throw new Failure(Failure.REFUSED,
+					"there is no such version. See: roster config history %s %s".formatted(application, key));
+		}
 		if (options.why == null) {
 			options.why = "back to version " + wanted.getString("version");
 		}
 		return write(api, application, key, wanted.getString("value"), options);
+	}
+
+	/**
+	 * Returns the requested entry of a property's history, or {@code null} if there is
+	 * none.
+	 * @param history the versions, newest first
+	 * @param version the version to find, or {@code null} for the previous version
+	 */
+	private static @Nullable JsonObject findVersion(List<JsonObject> history, @Nullable String version) {
+		if (version == null) {
+			return (history.size() > 1) ? history.get(1) : null;
+		}
+		for (JsonObject entry : history) {
+			if (entry.getString("version").equals(version)) {
+				return entry;
+			}
+		}
+		return null;
 	}
 
 	/**
@@ -179,13 +202,14 @@ final class ConfigCommand extends Subcommand {
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));
 		JsonObject now = found.getObject("properties").getObject(key);
-		ConfigEdit edit = new ConfigEdit(application, key, (now != null) ? now.getString("value") : null, value);
+		String storedValue = (now != null) ? now.getString("value") : null;
+		ConfigEdit edit = new ConfigEdit(application, key, storedValue, value);
 		boolean isChange = !Objects.equals(edit.before(), value);
 		JsonObject result = new JsonObject();
 		result.put("dryRun", options.dryRun);
 		if (!isChange) {
-			terminal().printValue("%s of %s %s already.".formatted(key, application,
-					(value != null) ? "has this value" : "does not exist"));
+			String state = (value != null) ? "has this value" : "does not exist";
+			terminal().printValue("%s of %s %s already.".formatted(key, application, state));
 		}
 		else {
 			edit.printDiff(terminal());
@@ -219,8 +243,10 @@ final class ConfigCommand extends Subcommand {
 	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject now, @Nullable String why) {
 		String value = edit.value();
 		String path = Api.path("/config/%s/%s", edit.application(), edit.key());
-		Map<String, String> onlyIf = (now != null) ? Map.of("If-Match", "\"" + now.getString("version") + "\"")
-				: Map.of("If-None-Match", "*");
+		Map<String, String> onlyIf = Map.of("If-None-Match", "*");
+		if (now != null) {
+			onlyIf = Map.of("If-Match", "\"" + now.getString("version") + "\"");
+		}
 		if (value == null) {
 			return api.call("DELETE", Api.withReason(path, why), null, onlyIf).require();
 		}

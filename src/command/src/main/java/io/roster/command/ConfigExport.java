@@ -2,6 +2,7 @@ package io.roster.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 import com.grack.nanojson.JsonObject;
@@ -33,11 +34,12 @@ final class ConfigExport extends Subcommand implements Runnable {
 	public void run() {
 		Api api = api();
 		JsonObject found = new JsonObject();
-		ValueUsage.objects(api.get("/config"), "applications")
-			.stream()
-			.map((one) -> one.getString("name"))
-			.filter((name) -> name.equals(this.application) || name.startsWith(this.application + ","))
-			.forEach((name) -> found.put(name, values(api.get(Api.path("/config/%s", name)))));
+		for (JsonObject stored : ValueUsage.objects(api.get("/config"), "applications")) {
+			String name = stored.getString("name");
+			if (name.equals(this.application) || name.startsWith(this.application + ",")) {
+				found.put(name, values(api.get(Api.path("/config/%s", name))));
+			}
+		}
 		if (found.isEmpty()) {
 			throw ConfigCommand.noProperties(this.application, api.get(Api.path("/config/%s", this.application)));
 		}
@@ -61,17 +63,26 @@ final class ConfigExport extends Subcommand implements Runnable {
 	 */
 	private List<String> lines(JsonObject applications) {
 		List<String> lines = new ArrayList<>();
-		new TreeMap<>(applications).forEach((name, values) -> {
+		for (Map.Entry<String, Object> document : new TreeMap<>(applications).entrySet()) {
+			String name = document.getKey();
 			if (!name.equals(this.application)) {
 				lines.add(this.format.separator());
 				lines.add(this.format.line(ACTIVATE + "on-profile", name.substring(this.application.length() + 1)));
 			}
-			// In a file, such a property would be a condition for the whole document.
-			new TreeMap<>((JsonObject) values).forEach(
-					(key, value) -> lines.add(((key.startsWith(ACTIVATE) || key.equals("spring.profiles")) ? "# " : "")
-							+ this.format.line(key, String.valueOf(value))));
-		});
+			Map<String, Object> properties = new TreeMap<>((JsonObject) document.getValue());
+			properties.forEach((key, value) -> lines.add(formatProperty(key, String.valueOf(value))));
+		}
 		return lines;
+	}
+
+	/**
+	 * Formats a property as a line. Comments out activation properties, because in a file
+	 * they would be a condition for the whole document.
+	 */
+	private String formatProperty(String key, String value) {
+		String line = this.format.line(key, value);
+		boolean isActivation = key.startsWith(ACTIVATE) || key.equals("spring.profiles");
+		return isActivation ? "# " + line : line;
 	}
 
 }

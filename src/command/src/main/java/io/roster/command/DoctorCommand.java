@@ -96,7 +96,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	 * whether it succeeded.
 	 */
 	private boolean isConnected(URI url) {
-		int port = (url.getPort() >= 0) ? url.getPort() : url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+		int defaultPort = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+		int port = (url.getPort() >= 0) ? url.getPort() : defaultPort;
 		try (Socket socket = new Socket()) {
 			InetSocketAddress address = new InetSocketAddress(url.getHost().replaceAll("[\\[\\]]", ""), port);
 			if (address.isUnresolved()) {
@@ -126,8 +127,13 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 			Api.Answer caller = api.read("/caller");
 			clock(caller.date());
 			JsonObject who = caller.require();
-			good(who.getBoolean("credentials") ? "The server knows you as %s, with the role %s."
-				.formatted(who.getString("principal"), who.getString("role")) : "The server needs no credentials.");
+			if (who.getBoolean("credentials")) {
+				good("The server knows you as %s, with the role %s.".formatted(who.getString("principal"),
+						who.getString("role")));
+			}
+			else {
+				good("The server needs no credentials.");
+			}
 			boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
 			ensemble(new EnsembleReport(api.get("/ensemble"), sessionWorks));
 			locks(api, sessionWorks);
@@ -200,11 +206,12 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		Api.Answer answer = api.read("/access");
 		terminal().print("Access");
 		if (answer.status() != HttpURLConnection.HTTP_OK) {
-			report(true, "note ", "Access was not checked.", switch (answer.status()) {
+			String advice = switch (answer.status()) {
 				case HttpURLConnection.HTTP_FORBIDDEN -> "Use the key of an operator.";
 				case HttpURLConnection.HTTP_NOT_FOUND -> "Upgrade the server.";
 				default -> "Read the log of the server.";
-			});
+			};
+			report(true, "note ", "Access was not checked.", advice);
 			return;
 		}
 		List<JsonObject> findings = Api.entries(answer.require(), "findings");
@@ -216,9 +223,9 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	private void finding(JsonObject finding) {
 		boolean isNote = finding.getString("severity", "").equals("note");
-		report(isNote, isNote ? "note " : terminal().warn("OPEN "), finding.getString("detail"),
-				finding.getString("action"))
-			.put("access", finding.getString("code"));
+		String label = isNote ? "note " : terminal().warn("OPEN ");
+		JsonObject check = report(isNote, label, finding.getString("detail"), finding.getString("action"));
+		check.put("access", finding.getString("code"));
 	}
 
 }

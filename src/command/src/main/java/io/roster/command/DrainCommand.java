@@ -36,7 +36,8 @@ final class DrainCommand extends Subcommand implements Runnable {
 
 	@Override
 	public void run() {
-		set(this, this.service, this.instance, this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING", this.why);
+		String status = this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING";
+		set(this, this.service, this.instance, status, this.why);
 	}
 
 	/**

@@ -50,9 +50,11 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		if (unknown > 0) {
 			summary.append(", ").append(unknown).append(" unknown");
 		}
-		members().stream()
-			.filter((member) -> role(member).equals("leader"))
-			.forEach((leader) -> summary.append(", ").append(leader.getString("address")).append(" leads"));
+		for (JsonObject member : members()) {
+			if (role(member).equals("leader")) {
+				summary.append(", ").append(member.getString("address")).append(" leads");
+			}
+		}
 		return summary.toString();
 	}
 
@@ -101,8 +103,8 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		for (JsonObject member : members()) {
 			String name = "ZooKeeper member " + member.getString("address");
 			if (role(member).equals("unreachable")) {
-				String detail = name + (answers(member) ? " runs, but reports no role." : " does not answer.");
-				findings.add(new Finding("warning", detail, CHECK_THE_MEMBERS));
+				String problem = answers(member) ? " runs, but reports no role." : " does not answer.";
+				findings.add(new Finding("warning", name + problem, CHECK_THE_MEMBERS));
 			}
 			else if (role(member).equals("standalone") && members().size() > 1) {
 				findings.add(new Finding("warning", name + " runs alone, with data and locks of its own.",
@@ -120,7 +122,8 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	 */
 	private boolean refusesNewConnections() {
 		long silent = voters().stream().filter((voter) -> !answers(voter)).count();
-		return this.sessionWorks && !this.json.getBoolean("quorum") && silent > 0 && 2 * silent >= voters().size();
+		boolean tooFewRespond = silent > 0 && 2 * silent >= voters().size();
+		return this.sessionWorks && !this.json.getBoolean("quorum") && tooFewRespond;
 	}
 
 	private List<JsonObject> voters() {

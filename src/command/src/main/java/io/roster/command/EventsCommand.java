@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -77,15 +78,25 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private List<Event> read(Api api, String name) {
 		List<Event> all = read(api);
-		List<String> lanes = Stream
-			.concat(LanesCommand.of(api, name, terminal()).stream().map((lane) -> lane.getString("name")),
-					all.stream().flatMap((event) -> Stream.ofNullable(LanesCommand.laneOf(event.name(), name))))
-			.distinct()
-			.toList();
-		return all.stream()
-			.filter((event) -> name.equals(event.name()) || LanesCommand.laneOf(event.name(), name) != null
-					|| (event.text().startsWith(SHARE) && lanes.contains(event.name())))
-			.toList();
+		Set<String> lanes = new HashSet<>();
+		for (JsonObject lane : LanesCommand.of(api, name, terminal())) {
+			lanes.add(lane.getString("name"));
+		}
+		for (Event event : all) {
+			String lane = LanesCommand.laneOf(event.name(), name);
+			if (lane != null) {
+				lanes.add(lane);
+			}
+		}
+		List<Event> matching = new ArrayList<>();
+		for (Event event : all) {
+			boolean matchesName = name.equals(event.name()) || LanesCommand.laneOf(event.name(), name) != null;
+			boolean changesLaneShare = event.text().startsWith(SHARE) && lanes.contains(event.name());
+			if (matchesName || changesLaneShare) {
+				matching.add(event);
+			}
+		}
+		return List.copyOf(matching);
 	}
 
 	/**
@@ -94,10 +105,15 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private List<Event> read(Api api) {
 		List<Event> all = new ArrayList<>();
-		InstanceEvent.read(api, Instant.MIN)
-			.forEach((event) -> all.add(new Event(event.at(), event.service(), event.address() + " " + event.text())));
-		Api.entries(api.get("/changes?limit=1000"), "changes").forEach((one) -> all.add(change(one)));
-		Api.entries(api.get("/ensemble/elections"), "elections").forEach((one) -> all.add(election(one)));
+		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
+			all.add(new Event(event.at(), event.service(), event.address() + " " + event.text()));
+		}
+		for (JsonObject change : Api.entries(api.get("/changes?limit=1000"), "changes")) {
+			all.add(change(change));
+		}
+		for (JsonObject election : Api.entries(api.get("/ensemble/elections"), "elections")) {
+			all.add(election(election));
+		}
 		try {
 			api.readPages(Api.AUDIT_TRAIL, "records", (entry) -> {
 				if (List.of("REVOKED", "FORCED").contains(entry.getString("change"))) {
@@ -129,20 +145,34 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 					change.getString("value", "(deleted)"));
 			case "LANE" -> SHARE + change.getString("before") + " → " + change.getString("value");
 			case "ZNODE" -> change.getString("action").toLowerCase(Locale.ROOT);
-			default -> change.getString("endpoint", change.getString("path")) + " "
-					+ (detail.isEmpty() ? change.getString("action").toLowerCase(Locale.ROOT) : "set to " + detail);
+			default -> {
+				String instance = change.getString("endpoint", change.getString("path"));
+				if (detail.isEmpty()) {
+					yield instance + " " + change.getString("action").toLowerCase(Locale.ROOT);
+				}
+				yield instance + " set to " + detail;
+			}
 		};
 		String reason = change.getString("reason");
+		String text = what + ", by " + change.getString("by");
+		if (reason != null) {
+			text += " (" + reason + ")";
+		}
 		return new Event(Instant.parse(change.getString("at")), change.getString("name", change.getString("path")),
-				what + ", by " + change.getString("by") + ((reason != null) ? " (" + reason + ")" : ""));
+				text);
 	}
 
 	private static Event revocation(JsonObject entry) {
-		String text = (entry.getString("state", "").equals("WAITING") ? "waiter " : "holder ")
-				+ entry.getString("owner", entry.getString("lease", entry.getString("node", "?")))
-				+ (entry.getString("change").equals("FORCED") ? " removed by force" : " revoked")
-				+ (entry.isString("by") ? ", by " + entry.getString("by") : "")
-				+ (entry.isString("reason") ? " (" + entry.getString("reason") + ")" : "");
+		String role = entry.getString("state", "").equals("WAITING") ? "waiter" : "holder";
+		String owner = entry.getString("owner", entry.getString("lease", entry.getString("node", "?")));
+		String action = entry.getString("change").equals("FORCED") ? "removed by force" : "revoked";
+		String text = role + " " + owner + " " + action;
+		if (entry.isString("by")) {
+			text += ", by " + entry.getString("by");
+		}
+		if (entry.isString("reason")) {
+			text += " (" + entry.getString("reason") + ")";
+		}
 		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
 	}
 
@@ -160,16 +190,21 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		for (Event event : events) {
 			List<String> key = List.of(event.name(), event.text());
 			// Remove and reinsert the entry to move its row to the end.
-			List<Event> equal = lines.containsKey(key) ? lines.remove(key) : new ArrayList<>();
+			List<Event> equal = lines.remove(key);
+			if (equal == null) {
+				equal = new ArrayList<>();
+			}
 			equal.add(event);
 			lines.put(key, equal);
 		}
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("WHEN", "NAME", "WHAT")));
 		for (List<Event> equal : lines.values()) {
 			Event last = equal.get(equal.size() - 1);
-			String times = (equal.size() > 1)
-					? ", %d times since %s".formatted(equal.size(), Terminal.time(equal.get(0).at())) : "";
-			rows.add(List.of(Terminal.time(last.at()), last.name(), last.text() + times));
+			String text = last.text();
+			if (equal.size() > 1) {
+				text += ", %d times since %s".formatted(equal.size(), Terminal.time(equal.get(0).at()));
+			}
+			rows.add(List.of(Terminal.time(last.at()), last.name(), text));
 		}
 		terminal().printTable(rows);
 	}

@@ -48,8 +48,10 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 	 * {@code null} if the name has no lane or belongs to another service.
 	 */
 	static @Nullable String laneOf(String name, String service) {
-		return (isInLane(name) && name.substring(0, name.lastIndexOf('@')).equals(service))
-				? name.substring(service.length() + 1).toLowerCase(Locale.ROOT) : null;
+		if (!isInLane(name) || !name.substring(0, name.lastIndexOf('@')).equals(service)) {
+			return null;
+		}
+		return name.substring(service.length() + 1).toLowerCase(Locale.ROOT);
 	}
 
 	/**
@@ -60,10 +62,14 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		try {
 			Api.Answer answer = api.read("/lanes");
 			// Older servers do not support lanes.
-			List<JsonObject> lanes = (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) ? List.of()
-					: ValueUsage.objects(answer.require(), "lanes");
-			lanes.forEach((lane) -> lane.getArray("instances")
-				.removeIf((one) -> laneOf(((JsonObject) one).getString("name"), service) == null));
+			if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+				return List.of();
+			}
+			List<JsonObject> lanes = ValueUsage.objects(answer.require(), "lanes");
+			for (JsonObject lane : lanes) {
+				lane.getArray("instances")
+					.removeIf((instance) -> laneOf(((JsonObject) instance).getString("name"), service) == null);
+			}
 			return lanes.stream().filter((lane) -> !lane.getArray("instances").isEmpty()).toList();
 		}
 		catch (Failure ex) {
@@ -105,7 +111,10 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 			.map((instance) -> List.of(lane.getString("name"), percent(lane), instance.getString("name"),
 					Instances.address(instance), ServicesCommand.status(instance)))
 			.toList();
-		return rows.isEmpty() ? List.of(List.of(lane.getString("name"), percent(lane), "-", "-", "-")) : rows;
+		if (rows.isEmpty()) {
+			return List.of(List.of(lane.getString("name"), percent(lane), "-", "-", "-"));
+		}
+		return rows;
 	}
 
 	@Command(description = "Let gateways send a share of their requests into a lane. 0%% ends it at once.")
@@ -114,7 +123,8 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 			@Option(names = "--why", paramLabel = "REASON",
 					description = "The reason, for the console and the change log.") @Nullable String why) {
 		// The percent sign is required except for 0, because 0.05 could mean 5%.
-		Matcher number = SHARE.matcher(share.strip().equals("0") ? "0%" : share.strip());
+		String percentage = share.strip().equals("0") ? "0%" : share.strip();
+		Matcher number = SHARE.matcher(percentage);
 		if (!number.matches()) {
 			throw new Failure(Failure.USAGE, "a share is a percentage such as 5% or 0.25%, and not '" + share + "'");
 		}
@@ -123,8 +133,9 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		body.put("reason", why);
 		JsonObject lane = api().change("PUT", Api.path("/lanes/%s/share", name), body);
 		terminal().printJson(lane);
-		terminal().print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"),
-				hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : ""));
+		String note = hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : "";
+		terminal()
+			.print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"), note));
 	}
 
 }

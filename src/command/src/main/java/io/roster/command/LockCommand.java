@@ -119,8 +119,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		// be blocked until the TTL expires.
 		Runtime.getRuntime().addShutdownHook(new Thread(client::close));
 		try (client) {
-			return run(acquire(client)
-				.orElseThrow(() -> new Failure(Failure.LATER, "the lock " + this.lock + " is not free")));
+			HeldLock held = acquire(client)
+				.orElseThrow(() -> new Failure(Failure.LATER, "the lock " + this.lock + " is not free"));
+			return run(held);
 		}
 		catch (LockUnavailableException ex) {
 			throw new Failure(Failure.UNAVAILABLE, String.valueOf(ex.getMessage()));
@@ -151,9 +152,12 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	private List<URI> lockServices() throws InterruptedException {
 		Server server = roster().server;
 		Map<String, String> environment = System.getenv();
-		// The last one is there in a container of registry-server.
-		String told = (this.lockService != null) ? this.lockService : environment.getOrDefault("ROSTER_LOCKS_URL",
-				environment.getOrDefault("ROSTER_CONSOLE_LOCKSERVICE", ""));
+		String told = this.lockService;
+		if (told == null) {
+			// ROSTER_CONSOLE_LOCKSERVICE is set in a container of registry-server.
+			told = environment.getOrDefault("ROSTER_LOCKS_URL",
+					environment.getOrDefault("ROSTER_CONSOLE_LOCKSERVICE", ""));
+		}
 		List<URI> urls = told.isBlank() ? server.urls() : Server.parse(told);
 		Api.Answer answer = firstAnswer(server.api(urls));
 		if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && told.isBlank()) {

@@ -106,10 +106,11 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	 * @param word the text of the first column
 	 */
 	private static void places(JsonObject lock, String field, String word, List<List<String>> rows) {
-		Api.entries(lock, field)
-			.forEach((one) -> rows
-				.add(List.of(word + (one.isString("revoked") ? ", revoked" : ""), one.getString("owner", "?"),
-						span(one, "sinceMs"), one.getString("lease", one.getString("node", "")))));
+		for (JsonObject entry : Api.entries(lock, field)) {
+			String state = entry.isString("revoked") ? word + ", revoked" : word;
+			String lease = entry.getString("lease", entry.getString("node", ""));
+			rows.add(List.of(state, entry.getString("owner", "?"), span(entry, "sinceMs"), lease));
+		}
 	}
 
 	/**

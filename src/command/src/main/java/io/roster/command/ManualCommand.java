@@ -3,6 +3,7 @@ package io.roster.command;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import picocli.CommandLine;
@@ -26,13 +27,14 @@ final class ManualCommand extends Subcommand implements Runnable {
 		out.println(".SH SYNOPSIS\n" + text(root.getHelp().synopsis(0).strip()));
 		out.println(".SH DESCRIPTION");
 		print(root);
-		root.getSubcommands().forEach((name, command) -> {
+		for (Map.Entry<String, CommandLine> entry : root.getSubcommands().entrySet()) {
+			CommandLine command = entry.getValue();
 			if (!command.getCommandSpec().usageMessage().hidden()) {
-				out.println(".SH " + name.toUpperCase(Locale.ROOT));
+				out.println(".SH " + entry.getKey().toUpperCase(Locale.ROOT));
 				print(command);
 				command.getSubcommands().values().forEach(this::print);
 			}
-		});
+		}
 	}
 
 	/**
@@ -43,7 +45,10 @@ final class ManualCommand extends Subcommand implements Runnable {
 		PrintStream out = terminal().out;
 		List<String> lines = command.getUsageMessage(Help.Ansi.OFF).lines().toList();
 		out.println(".nf");
-		lines.forEach((line) -> out.println(HEADING.matcher(line).matches() ? ".B " + text(line) : text(line)));
+		for (String line : lines) {
+			String macro = HEADING.matcher(line).matches() ? ".B " : "";
+			out.println(macro + text(line));
+		}
 		out.println(".fi\n.PP");
 	}
 

@@ -42,12 +42,19 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 	 * Returns a one-line summary such as "west: 12 services, in use for bikes".
 	 */
 	String summary() {
-		return this.centres.stream().map((centre) -> {
-			List<String> used = inUse(centre);
-			return centre.getString("name") + ": " + Terminal.counted(centre.getArray("services").size(), "service")
-					+ ", " + (used.isEmpty() ? "not in use"
-							: "in use for " + ((used.size() > MOST_NAMED) ? used.size() : String.join(", ", used)));
-		}).collect(Collectors.joining("; "));
+		return this.centres.stream().map(ReserveReport::describeCentre).collect(Collectors.joining("; "));
+	}
+
+	private static String describeCentre(JsonObject centre) {
+		List<String> used = inUse(centre);
+		String text = centre.getString("name") + ": " + Terminal.counted(centre.getArray("services").size(), "service");
+		if (used.isEmpty()) {
+			return text + ", not in use";
+		}
+		if (used.size() > MOST_NAMED) {
+			return text + ", in use for " + used.size();
+		}
+		return text + ", in use for " + String.join(", ", used);
 	}
 
 	/**
@@ -63,13 +70,17 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 				warnings.add("The reserve in %s is stale since %s: its last instances stay."
 					.formatted(centre.getString("name"), Terminal.time(centre.getString("staleSince"))));
 			}
-			inUse(centre).stream()
-				.filter(troubled::contains)
-				.forEach((service) -> warnings.add("%s lives on its reserve in %s: no instance is up here."
-					.formatted(service, centre.getString("name"))));
+			for (String service : inUse(centre)) {
+				if (troubled.contains(service)) {
+					warnings.add("%s lives on its reserve in %s: no instance is up here.".formatted(service,
+							centre.getString("name")));
+				}
+			}
 		}
-		this.failing.forEach((each) -> warnings.add("The import of %s from %s fails: %s."
-			.formatted(each.getString("service"), each.getString("url"), each.getString("reason"))));
+		for (JsonObject failure : this.failing) {
+			warnings.add("The import of %s from %s fails: %s.".formatted(failure.getString("service"),
+					failure.getString("url"), failure.getString("reason")));
+		}
 		return warnings;
 	}
 

@@ -60,7 +60,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 			throw new Failure(Failure.REFUSED, "a restore needs the API key of an operator");
 		}
 		if (this.file.equals(BackupCommand.STREAM) && !this.yes && !this.dryRun) {
-			throw new Failure(Failure.USAGE, "the backup takes the place of your answer. Add --dry-run, or --yes");
+			throw new Failure(Failure.USAGE,
+					"cannot ask for confirmation, because the standard input is the backup. Add --dry-run, or --yes");
 		}
 		if (Files.isDirectory(Path.of(this.file))) {
 			throw new Failure(Failure.USAGE, this.file + " is a folder. Restore a member's data as a tar archive");
@@ -68,7 +69,13 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		boolean isFile = !this.file.equals(BackupCommand.STREAM) && Files.isRegularFile(Path.of(this.file))
 				&& Files.isReadable(Path.of(this.file));
 		Path backup = isFile ? Path.of(this.file) : copyOfPipe();
-		JsonObject result = (this.yes && !this.dryRun) ? restore(api, backup) : plan(api, backup);
+		JsonObject result;
+		if (this.yes && !this.dryRun) {
+			result = restore(api, backup);
+		}
+		else {
+			result = plan(api, backup);
+		}
 		return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
 	}
 
@@ -122,9 +129,11 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		}
 		catch (Failure ex) {
 			String message = String.valueOf(ex.getMessage());
-			throw (ex.exitCode() != Failure.UNAVAILABLE || message.contains("broke off")) ? ex
-					: new Failure(ex.exitCode(), message.replaceFirst("\\.$", "")
-							+ ". The restore may be partly done. Repeat the same restore: it writes the rest.");
+			if (ex.exitCode() != Failure.UNAVAILABLE || message.contains("broke off")) {
+				throw ex;
+			}
+			throw new Failure(ex.exitCode(), message.replaceFirst("\\.$", "")
+					+ ". The restore may be partly done. Repeat the same restore: it writes the rest.");
 		}
 	}
 
@@ -133,8 +142,16 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	 * run.
 	 */
 	private JsonObject send(Api api, Path backup, boolean isDryRun) {
-		String call = "/ensemble/restore?dryRun=" + isDryRun + (this.dryRun ? "&all=true" : "")
-				+ (this.partial ? "&partial=true" : "") + ((this.path != null) ? Api.path("&path=%s", this.path) : "");
+		String call = "/ensemble/restore?dryRun=" + isDryRun;
+		if (this.dryRun) {
+			call += "&all=true";
+		}
+		if (this.partial) {
+			call += "&partial=true";
+		}
+		if (this.path != null) {
+			call += Api.path("&path=%s", this.path);
+		}
 		return api.transfer("POST", Api.withReason(call, this.why), (connection) -> send(connection, backup));
 	}
 
@@ -203,10 +220,13 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		terminal().print(String.format(Locale.ROOT, "%,d %s:", count, what));
 		JsonArray paths = result.getObject(znodes).getArray("paths");
 		JsonObject reasons = result.getObject("reasons", new JsonObject());
-		int shown = Math.min(paths.size(), (this.dryRun || znodes.equals("refused")) ? count : 20);
+		boolean isRefused = znodes.equals("refused");
+		int limit = (this.dryRun || isRefused) ? count : 20;
+		int shown = Math.min(paths.size(), limit);
 		for (Object path : paths.subList(0, shown)) {
-			String reason = znodes.equals("refused") ? reasons.getString(path.toString()) : null;
-			terminal().print("  " + Terminal.shown(path + ((reason != null) ? ": " + reason : "")));
+			String reason = isRefused ? reasons.getString(path.toString()) : null;
+			String suffix = (reason != null) ? ": " + reason : "";
+			terminal().print("  " + Terminal.shown(path + suffix));
 		}
 		if (shown < count) {
 			terminal().print("  … --dry-run lists all");

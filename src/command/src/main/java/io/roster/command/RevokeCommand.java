@@ -53,15 +53,35 @@ final class RevokeCommand extends Subcommand implements Runnable {
 			throw new Failure(Failure.REFUSED, "the holder of " + this.lock
 					+ " has no lease, or you may not see it. A client of ZooKeeper can only be removed with --force");
 		}
-		String path = (lease != null) ? Api.path("/lock-service/locks/%s/leases/%s", this.lock, lease)
-				: Api.path("/lock-service/locks/%s/places/%s", this.lock, place.getString("node", ""));
-		JsonObject answer = this.force ? api.change("DELETE", Api.withReason(path, this.why), null)
-				: api.change("POST", path + "/revoke", Map.of("reason", this.why));
+		JsonObject answer = revokeOrRemove(api, pathOf(place));
 		if (place.has(UNLISTED) && answer.getString("state", "").equals("GONE")) {
 			requireInAuditTrail(api, place.getString("lease"));
 		}
 		terminal().printJson(answer);
 		terminal().print(Terminal.shown(text(place, answer.getString("state", ""))));
+	}
+
+	/**
+	 * Returns the API path of a holder's or waiter's lease, or of its znode if no lease
+	 * is known.
+	 */
+	private String pathOf(JsonObject place) {
+		String lease = place.getString("lease");
+		if (lease != null) {
+			return Api.path("/lock-service/locks/%s/leases/%s", this.lock, lease);
+		}
+		return Api.path("/lock-service/locks/%s/places/%s", this.lock, place.getString("node", ""));
+	}
+
+	/**
+	 * Revokes the holder or waiter at the given path or, with {@code --force}, removes it
+	 * immediately.
+	 */
+	private JsonObject revokeOrRemove(Api api, String path) {
+		if (this.force) {
+			return api.change("DELETE", Api.withReason(path, this.why), null);
+		}
+		return api.change("POST", path + "/revoke", Map.of("reason", this.why));
 	}
 
 	/**
@@ -93,8 +113,10 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		if (this.force) {
 			return text;
 		}
-		String rest = place.has("expiresInMs") ? Terminal.span(Duration.ofMillis(place.getLong("expiresInMs")))
-				: "its TTL";
+		String rest = "its TTL";
+		if (place.has("expiresInMs")) {
+			rest = Terminal.span(Duration.ofMillis(place.getLong("expiresInMs")));
+		}
 		return text + ". The lease stays until its owner releases it, at most for " + rest + ". --force ends it now.";
 	}
 
@@ -115,11 +137,12 @@ final class RevokeCommand extends Subcommand implements Runnable {
 				.findFirst()
 				.orElseGet(() -> JsonObject.builder().value("lease", named).value(UNLISTED, true).done());
 		}
-		if (holders.size() != 1) {
-			throw new Failure(Failure.REFUSED,
-					holders.isEmpty() ? "nobody holds " + this.lock
-							: "%s has %d holders: name the lease. See: roster locks %s".formatted(this.lock,
-									holders.size(), this.lock));
+		if (holders.isEmpty()) {
+			throw new Failure(Failure.REFUSED, "nobody holds " + this.lock);
+		}
+		if (holders.size() > 1) {
+			throw new Failure(Failure.REFUSED, "%s has %d holders: name the lease. See: roster locks %s"
+				.formatted(this.lock, holders.size(), this.lock));
 		}
 		return holders.get(0);
 	}

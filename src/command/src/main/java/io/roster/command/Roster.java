@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -111,11 +112,7 @@ public final class Roster {
 		Roster roster = new Roster(terminal);
 		// Load only the requested subcommand. The others are needed only for the help and
 		// for suggestions.
-		CommandLine line = Stream.of(args)
-			.filter(Roster::isCommand)
-			.findFirst()
-			.map((asked) -> roster.commandLine(Set.of(asked)))
-			.orElseGet(roster::commandLine);
+		CommandLine line = roster.commandLineFor(args);
 		if (args.length == 0) {
 			line.usage(roster.terminal.out);
 			return 0;
@@ -126,7 +123,23 @@ public final class Roster {
 		}
 		int code = line.execute(args);
 		// The output may have been lost to a full disk or a closed pipe.
-		return (code == 0 && roster.terminal.out.checkError()) ? Failure.REFUSED : code;
+		if (code == 0 && roster.terminal.out.checkError()) {
+			return Failure.REFUSED;
+		}
+		return code;
+	}
+
+	/**
+	 * Creates a parser with the first subcommand that the arguments name, or with all
+	 * subcommands if they name none.
+	 */
+	private CommandLine commandLineFor(String[] args) {
+		for (String arg : args) {
+			if (isCommand(arg)) {
+				return commandLine(Set.of(arg));
+			}
+		}
+		return commandLine();
 	}
 
 	/**
@@ -167,9 +180,12 @@ public final class Roster {
 	 * Prints the exception that a subcommand has thrown, and returns the exit code.
 	 */
 	private int failed(Exception ex) {
-		String message = (ex instanceof Failure) ? String.valueOf(ex.getMessage()) : "this was not expected: " + ex;
-		this.terminal.printError(message);
-		return (ex instanceof Failure failure) ? failure.exitCode() : Failure.REFUSED;
+		if (ex instanceof Failure failure) {
+			this.terminal.printError(failure.getMessage());
+			return failure.exitCode();
+		}
+		this.terminal.printError("this was not expected: " + ex);
+		return Failure.REFUSED;
 	}
 
 	/**
@@ -180,7 +196,7 @@ public final class Roster {
 		@Override
 		public String[] getVersion() {
 			String version = Roster.class.getPackage().getImplementationVersion();
-			return new String[] { (version != null) ? version : "unknown" };
+			return new String[] { Objects.requireNonNullElse(version, "unknown") };
 		}
 
 	}

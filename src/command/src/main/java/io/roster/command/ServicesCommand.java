@@ -35,7 +35,8 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	public Integer call() throws InterruptedException {
 		Api api = api();
 		Listing shown = list(api, "");
-		if (this.service != null && !this.watch && !terminal().isJson && shown.json().getArray("instances").isEmpty()) {
+		boolean rejectsUnknownService = !this.watch && !terminal().isJson;
+		if (this.service != null && rejectsUnknownService && shown.json().getArray("instances").isEmpty()) {
 			requireKnown(api, this.service);
 		}
 		print(shown);
@@ -46,8 +47,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 				// not end it.
 				String revision = shown.json().getString("revision");
 				Listing next = list(api, "?wait=3s&revision=" + revision);
-				if (!next.json().getString("revision").equals(revision) || next.isStale() != shown.isStale()
-						|| !next.rows().equals(shown.rows()) || !next.notes().equals(shown.notes())) {
+				if (next.differsFrom(shown)) {
 					terminal().out.println();
 					print(next);
 				}
@@ -67,21 +67,24 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	 * @param query the query string, which is used only if a service is selected
 	 */
 	private Listing list(Api api, String query) {
-		JsonObject list = api
-			.read((this.service != null) ? Api.path("/services/%s", this.service) + query : "/services")
-			.require();
+		String path = (this.service != null) ? Api.path("/services/%s", this.service) + query : "/services";
+		JsonObject list = api.read(path).require();
 		if (terminal().isJson && this.watch) {
 			// A program that watches the instances should not be notified of other
 			// changes.
 			return new Listing(list, List.of(), List.of());
 		}
-		return (this.service != null) ? ofOne(api, this.service, list) : ofAll(list);
+		if (this.service == null) {
+			return ofAll(list);
+		}
+		return ofOne(api, this.service, list);
 	}
 
 	private static Listing ofAll(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("SERVICE", "INSTANCES", "UP")));
-		ValueUsage.objects(list, "services")
-			.forEach((one) -> rows.add(List.of(one.getString("name"), number(one, "instances"), number(one, "up"))));
+		for (JsonObject entry : ValueUsage.objects(list, "services")) {
+			rows.add(List.of(entry.getString("name"), number(entry, "instances"), number(entry, "up")));
+		}
 		return new Listing(list, rows, List.of());
 	}
 
@@ -92,14 +95,18 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	private Listing ofOne(Api api, String service, JsonObject list) {
 		CallReport calls = CallReport.read(api, service);
 		List<JsonObject> lanes = LanesCommand.of(api, service, terminal());
-		list.put("reports", (calls.failure() == null) ? calls.json() : null);
+		JsonObject reports = (calls.failure() == null) ? calls.json() : null;
+		list.put("reports", reports);
 		list.put("lanes", lanes);
 		boolean isCalled = calls.isCalled(service);
 		List<List<String>> rows = new ArrayList<>();
-		rows.add(List.of("ADDRESS", "STATUS", "SINCE", "ID", isCalled ? "CALLERS" : ""));
+		String callersHeading = isCalled ? "CALLERS" : "";
+		rows.add(List.of("ADDRESS", "STATUS", "SINCE", "ID", callersHeading));
 		for (JsonObject one : ValueUsage.objects(list, "instances")) {
-			rows.add(List.of(Instances.address(one), status(one), Terminal.time(one.getString("registeredAt")),
-					one.getString("id"), isCalled ? calls.of(service, Instances.address(one)) : ""));
+			String address = Instances.address(one);
+			String ejection = isCalled ? calls.of(service, address) : "";
+			rows.add(List.of(address, status(one), Terminal.time(one.getString("registeredAt")), one.getString("id"),
+					ejection));
 		}
 		List<String> notes = new ArrayList<>(List.of(""));
 		calls.failingServices().forEach((trouble) -> notes.addAll(trouble.lines()));
@@ -126,8 +133,8 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		if (!Api.hasNamed(api.get("/services"), "services", service)
 				&& api.get(Api.path("/events?limit=1&service=%s", service)).getArray("events").isEmpty()) {
 			CallReport calls = CallReport.read(api, service);
-			throw new Failure(Failure.REFUSED, "there is no service " + service + ". "
-					+ (calls.isCalled(service) ? calls.calledBy(service) : "See: roster services"));
+			String hint = calls.isCalled(service) ? calls.calledBy(service) : "See: roster services";
+			throw new Failure(Failure.REFUSED, "there is no service " + service + ". " + hint);
 		}
 	}
 
@@ -159,9 +166,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	static String status(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");
 		String centre = instance.getObject("metadata", new JsonObject()).getString("roster-reserve");
-		return (instance.getBoolean("suspect") ? "SUSPECT" : instance.getString("status"))
-				+ ((setting != null) ? " by " + setting.getString("by") : "")
-				+ ((centre != null) ? " in " + centre : "");
+		String status = instance.getBoolean("suspect") ? "SUSPECT" : instance.getString("status");
+		String setBy = (setting != null) ? " by " + setting.getString("by") : "";
+		String location = (centre != null) ? " in " + centre : "";
+		return status + setBy + location;
 	}
 
 	/**
@@ -171,6 +179,16 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 
 		boolean isStale() {
 			return this.json.getBoolean("stale");
+		}
+
+		/**
+		 * Returns whether the revision, the staleness or the displayed text has changed.
+		 */
+		boolean differsFrom(Listing previous) {
+			boolean sameRevision = this.json.getString("revision").equals(previous.json.getString("revision"));
+			boolean sameText = this.rows.equals(previous.rows) && this.notes.equals(previous.notes);
+			boolean stalenessChanged = isStale() != previous.isStale();
+			return !sameRevision || !sameText || stalenessChanged;
 		}
 
 	}

@@ -77,14 +77,16 @@ record SnapshotFile(int znodes, Instant lastChange, boolean isOfServer) {
 			lastChange = Math.max(lastChange, in.readLong());
 			// Skip the three versions, the ephemeral owner and pzxid.
 			in.skipNBytes(3 * Integer.BYTES + 2 * Long.BYTES);
-			listener.accept(path.isEmpty() ? "/" : path, size);
+			String absolutePath = path.isEmpty() ? "/" : path;
+			listener.accept(absolutePath, size);
 			znodes++;
 		}
 		long checksum = checked.getChecksum().getValue();
 		if (in.readLong() != checksum || !text(in).equals("/")) {
 			throw new IOException("its checksum is wrong");
 		}
-		return new SnapshotFile(znodes, Instant.ofEpochMilli(lastChange), sessions > 0 || in.read() >= 0);
+		boolean writtenByServer = sessions > 0 || in.read() >= 0;
+		return new SnapshotFile(znodes, Instant.ofEpochMilli(lastChange), writtenByServer);
 	}
 
 	private static void skipAcls(DataInputStream in) throws IOException {

@@ -102,10 +102,12 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
 			// A server that has never reached ZooKeeper can still ask the members.
 			readEnsemble(new EnsembleReport(api.get("/ensemble"), false));
-			found(CRITICAL,
-					answer.isNotReadYet()
-							? "The server has not read its data from ZooKeeper yet. Services and locks are unknown."
-							: "The server does not list the services: " + answer.problem());
+			if (answer.isNotReadYet()) {
+				found(CRITICAL, "The server has not read its data from ZooKeeper yet. Services and locks are unknown.");
+			}
+			else {
+				found(CRITICAL, "The server does not list the services: " + answer.problem());
+			}
 			this.summary.put("Services", "unknown");
 			this.summary.put("Locks", "unknown");
 			return;
@@ -161,7 +163,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	private void print(Finding finding) {
 		for (String line : finding.trouble().lines()) {
 			String text = Terminal.shown(line);
-			terminal().print((finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text));
+			String colored = (finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text);
+			terminal().print(colored);
 		}
 	}
 
@@ -188,12 +191,18 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		this.ensembleFields.put("quorum", report.quorum());
 		this.ensembleFields.put("members", report.members());
 		for (EnsembleReport.Finding finding : report.findings()) {
-			int level = finding.isCritical() ? CRITICAL : WARNING;
-			found(finding.isNotice() ? NOTICE : level, finding.detail() + " " + finding.action());
+			found(levelOf(finding), finding.detail() + " " + finding.action());
 		}
 		if (!report.findings().isEmpty() || !report.sessionWorks()) {
 			this.memberLines.addAll(report.memberLines());
 		}
+	}
+
+	private static int levelOf(EnsembleReport.Finding finding) {
+		if (finding.isNotice()) {
+			return NOTICE;
+		}
+		return finding.isCritical() ? CRITICAL : WARNING;
 	}
 
 	/**
@@ -218,7 +227,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			if (all > 0 && there == 0) {
 				found(CRITICAL, "%s: 0 of %d instances are up.".formatted(name, all));
 			}
-			if (there < all && looked++ < MOST) {
+			if (there < all && looked < MOST) {
+				looked++;
 				takenOut(api, name);
 			}
 		}
@@ -236,10 +246,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			JsonObject setting = instance.getObject("statusSetting");
 			if (setting != null) {
 				String reason = setting.getString("reason");
+				String suffix = (reason != null) ? " (" + reason + ")" : "";
 				found(WARNING,
 						"%s %s is %s since %s, by %s%s.".formatted(service, Instances.address(instance),
 								instance.getString("status"), Terminal.time(setting.getString("at")),
-								setting.getString("by"), (reason != null) ? " (" + reason + ")" : ""));
+								setting.getString("by"), suffix));
 			}
 		}
 	}
@@ -291,14 +302,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			terminal().printError("refused configuration is not shown: " + ex.getMessage());
 			return;
 		}
-		ValueUsage.objects(refused, "properties")
-			.stream()
-			.limit(MOST)
-			.forEach((one) -> found(WARNING,
-					"%s: %s%s is refused by %s: %s".formatted(one.getString("application"),
-							one.getBoolean("deleted") ? "the deletion of " : "", one.getString("key"),
-							Terminal.counted(one.getInt("instances"), "instance"),
-							one.getString("reason", "no reason given"))));
+		List<JsonObject> listed = ValueUsage.objects(refused, "properties").stream().limit(MOST).toList();
+		for (JsonObject property : listed) {
+			String prefix = property.getBoolean("deleted") ? "the deletion of " : "";
+			String instances = Terminal.counted(property.getInt("instances"), "instance");
+			found(WARNING, "%s: %s%s is refused by %s: %s".formatted(property.getString("application"), prefix,
+					property.getString("key"), instances, property.getString("reason", "no reason given")));
+		}
 		if (refused.getInt("count") > MOST) {
 			found(WARNING, "Instances refuse %d values in all. See: roster config get APPLICATION"
 				.formatted(refused.getInt("count")));
@@ -311,11 +321,12 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private void findIdleShares(Api api) {
 		try {
-			ValueUsage.objects(api.read("/lanes").require(), "lanes")
-				.stream()
-				.filter(LanesCommand::hasIdleShare)
-				.forEach((lane) -> found(WARNING, "The lane %s has a share of %s, and no instance is up in it."
-					.formatted(lane.getString("name"), LanesCommand.percent(lane))));
+			for (JsonObject lane : ValueUsage.objects(api.read("/lanes").require(), "lanes")) {
+				if (LanesCommand.hasIdleShare(lane)) {
+					found(WARNING, "The lane %s has a share of %s, and no instance is up in it."
+						.formatted(lane.getString("name"), LanesCommand.percent(lane)));
+				}
+			}
 		}
 		catch (Failure ex) {
 			// Older servers do not support lanes. Any other failure is reported by the
@@ -338,7 +349,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	private void foundTroubles(int level, List<Trouble> troubles, String more) {
 		// A line that counts one further finding would be no shorter than the finding.
 		int shown = (troubles.size() == MOST + 1) ? MOST + 1 : MOST;
-		troubles.stream().limit(shown).forEach((trouble) -> this.findings.add(new Finding(level, trouble)));
+		for (Trouble trouble : troubles.subList(0, Math.min(shown, troubles.size()))) {
+			this.findings.add(new Finding(level, trouble));
+		}
 		if (troubles.size() > shown) {
 			found(level, (troubles.size() - shown) + " more " + more);
 		}
@@ -379,11 +392,17 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 					.add(lock);
 			}
 		}
-		foundSome(WARNING, waitedFor.entrySet().stream().map((one) -> longWait(one.getKey(), one.getValue())).toList(),
-				"owners hold locks that others wait for. See: roster locks");
-		JsonObject all = locks.getObject("all");
-		return "%d held, %d waiting".formatted((all != null) ? all.getInt("held") : holders,
-				(all != null) ? all.getInt("waiting") : waiters);
+		List<String> longWaits = waitedFor.entrySet()
+			.stream()
+			.map((entry) -> longWait(entry.getKey(), entry.getValue()))
+			.toList();
+		foundSome(WARNING, longWaits, "owners hold locks that others wait for. See: roster locks");
+		JsonObject totals = locks.getObject("all");
+		if (totals != null) {
+			holders = totals.getInt("held");
+			waiters = totals.getInt("waiting");
+		}
+		return "%d held, %d waiting".formatted(holders, waiters);
 	}
 
 	private static List<String> texts(JsonObject from, String field) {
@@ -391,13 +410,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private static String longWait(String holder, List<JsonObject> locks) {
-		String longest = Terminal
-			.span(Duration.ofMillis(locks.stream().mapToLong((lock) -> lock.getLong("waitingMs")).max().orElse(0)));
-		return (locks.size() == 1)
-				? "%s holds the lock %s. Others have waited for it for %s.".formatted(holder,
-						locks.get(0).getString("name"), longest)
-				: "%s holds %d locks that others wait for, the longest for %s.".formatted(holder, locks.size(),
-						longest);
+		long longestMs = locks.stream().mapToLong((lock) -> lock.getLong("waitingMs")).max().orElse(0);
+		String longest = Terminal.span(Duration.ofMillis(longestMs));
+		if (locks.size() == 1) {
+			return "%s holds the lock %s. Others have waited for it for %s.".formatted(holder,
+					locks.get(0).getString("name"), longest);
+		}
+		return "%s holds %d locks that others wait for, the longest for %s.".formatted(holder, locks.size(), longest);
 	}
 
 	private record Finding(int level, Trouble trouble) {

@@ -41,10 +41,11 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(
 				List.of(List.of("TEAM", "ZNODES", "MAX ZNODES", "DATA", "MAX DATA", "STATE")));
-		Api.entries(found, "teams")
-			.forEach((team) -> rows.add(List.of(team.getString("name"), count(team, "znodes"), count(team, "maxZnodes"),
-					size(team, "bytes"), size(team, "maxBytes"),
-					team.getString("state") + (team.getBoolean("replacingPasswords") ? ", replacing passwords" : ""))));
+		for (JsonObject team : Api.entries(found, "teams")) {
+			String note = team.getBoolean("replacingPasswords") ? ", replacing passwords" : "";
+			rows.add(List.of(team.getString("name"), count(team, "znodes"), count(team, "maxZnodes"),
+					size(team, "bytes"), size(team, "maxBytes"), team.getString("state") + note));
+		}
 		terminal().printTable(rows);
 	}
 
@@ -59,7 +60,8 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		JsonObject body = new JsonObject();
 		body.put("name", name);
 		body.put("maxZnodes", maxZnodes);
-		body.put("maxBytes", (maxData != null) ? bytes(maxData) : null);
+		Long maxBytes = (maxData != null) ? bytes(maxData) : null;
+		body.put("maxBytes", maxBytes);
 		body.put("reason", why);
 		JsonObject team = api().change("POST", "/teams", body);
 		if (terminal().isJson) {
@@ -83,9 +85,12 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		added(name, "To replace its password, change that property");
 		if (finish) {
 			send("DELETE", Api.path("/teams/%s/passwords/old?force=%s", name, force), why);
-			report(Map.of("finished", name), "Removed the old passwords of the team " + name + "." + (force
-					? " A server of the team that has both passwords puts the old ones back: in that case, remove them there, and replace the passwords again."
-					: ""));
+			String text = "Removed the old passwords of the team " + name + ".";
+			if (force) {
+				text += " A server of the team that has both passwords puts the old ones back: "
+						+ "in that case, remove them there, and replace the passwords again.";
+			}
+			report(Map.of("finished", name), text);
 		}
 		else {
 			JsonObject users = send("POST", Api.path("/teams/%s/passwords", name), why);

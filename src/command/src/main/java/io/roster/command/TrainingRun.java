@@ -54,9 +54,11 @@ final class TrainingRun {
 		server.start();
 		String url = new URI("http", null, loopback.getHostAddress(), server.getAddress().getPort(), null, null, null)
 			.toString();
-		System.exit(Roster.run("status", "--url", url) | Roster.run("services", "--url", url, "--json")
-				| Roster.run("locks", "--url", url)
-				| Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true"));
+		int exitCode = Roster.run("status", "--url", url);
+		exitCode |= Roster.run("services", "--url", url, "--json");
+		exitCode |= Roster.run("locks", "--url", url);
+		exitCode |= Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true");
+		System.exit(exitCode);
 	}
 
 	/**
@@ -84,8 +86,8 @@ final class TrainingRun {
 			byte[] body = ANSWER.getBytes(StandardCharsets.UTF_8);
 			// Real servers send both chunked and fixed-length responses. A length of 0
 			// selects chunked encoding.
-			exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK,
-					exchange.getRequestMethod().equals("GET") ? 0 : body.length);
+			int length = exchange.getRequestMethod().equals("GET") ? 0 : body.length;
+			exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, length);
 			exchange.getResponseBody().write(body);
 		}
 	}

@@ -94,7 +94,11 @@ public final class Api {
 
 	/** Adds the reason of a change to the query, if there is a reason. */
 	public static String withReason(String call, @Nullable String reason) {
-		return (reason != null) ? call + (call.contains("?") ? "&" : "?") + path("reason=%s", reason) : call;
+		if (reason == null) {
+			return call;
+		}
+		String separator = call.contains("?") ? "&" : "?";
+		return call + separator + path("reason=%s", reason);
 	}
 
 	/**
@@ -188,8 +192,10 @@ public final class Api {
 	 * Sends a modifying request once and returns the response regardless of its status.
 	 */
 	public Answer call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
-		return once((url) -> method.equals("PATCH") ? patch(address(url, path), body, headers)
-				: exchange(open(url, method, path, headers), body));
+		if (method.equals("PATCH")) {
+			return once((url) -> patch(address(url, path), body, headers));
+		}
+		return once((url) -> exchange(open(url, method, path, headers), body));
 	}
 
 	/**
@@ -203,7 +209,10 @@ public final class Api {
 			connection.setReadTimeout(TRANSFER_MS);
 			return transfer.with(connection);
 		};
-		return method.equals("GET") ? first(attempt) : once(attempt);
+		if (method.equals("GET")) {
+			return first(attempt);
+		}
+		return once(attempt);
 	}
 
 	/**
@@ -249,8 +258,12 @@ public final class Api {
 		catch (IOException ex) {
 			boolean isUnsent = ex instanceof ConnectException || ex instanceof UnknownHostException
 					|| ex instanceof SSLHandshakeException;
-			throw new Failure(Failure.UNAVAILABLE, url + problem(ex) + (isUnsent ? ". Nothing was changed"
-					: ". Whether the change was made is not known: look before you repeat the command"));
+			String message = url + problem(ex);
+			if (isUnsent) {
+				throw new Failure(Failure.UNAVAILABLE, message + ". Nothing was changed");
+			}
+			throw new Failure(Failure.UNAVAILABLE,
+					message + ". Whether the change was made is not known: look before you repeat the command");
 		}
 	}
 
@@ -277,14 +290,18 @@ public final class Api {
 			innermost = innermost.getCause();
 			isOfCertificate |= innermost instanceof CertificateException;
 		}
-		return isOfCertificate ? " has a certificate that is not trusted (" + innermost.getMessage()
-				+ "). It must name this host, and its issuer must be in the PEM file of --cacert or $ROSTER_CACERT"
-				: " does not answer: " + cause(failure);
+		if (isOfCertificate) {
+			return " has a certificate that is not trusted (" + innermost.getMessage()
+					+ "). It must name this host, and its issuer must be in the PEM file of --cacert or $ROSTER_CACERT";
+		}
+		return " does not answer: " + cause(failure);
 	}
 
 	private static String cause(IOException failure) {
-		return (failure instanceof UnknownHostException) ? "its name is unknown"
-				: (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
+		if (failure instanceof UnknownHostException) {
+			return "its name is unknown";
+		}
+		return (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
 	}
 
 	/**
@@ -313,7 +330,8 @@ public final class Api {
 	 */
 	public static Answer exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
 		if (!connection.getRequestMethod().equals("GET")) {
-			byte[] bytes = ((body != null) ? JsonWriter.string(body) : "").getBytes(StandardCharsets.UTF_8);
+			String json = (body != null) ? JsonWriter.string(body) : "";
+			byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
 			connection.setRequestProperty("Content-Type", "application/json");
 			connection.setDoOutput(true);
 			// Streaming mode prevents Java from resending the request if the connection
@@ -368,14 +386,19 @@ public final class Api {
 
 		public static Answer read(HttpURLConnection connection) throws IOException {
 			int status = connection.getResponseCode();
-			try (@Nullable
-			InputStream in = (status < HttpURLConnection.HTTP_BAD_REQUEST) ? connection.getInputStream()
-					: connection.getErrorStream()) {
+			try (InputStream in = openBody(connection, status)) {
 				String text = (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
 				Answer answer = new Answer(URI.create(connection.getURL().toString()), status, text,
 						connection.getDate());
 				return (connection.getHeaderField("Roster-Stale") != null) ? answer.markedStale() : answer;
 			}
+		}
+
+		private static @Nullable InputStream openBody(HttpURLConnection connection, int status) throws IOException {
+			if (status < HttpURLConnection.HTTP_BAD_REQUEST) {
+				return connection.getInputStream();
+			}
+			return connection.getErrorStream();
 		}
 
 		/**
@@ -406,8 +429,8 @@ public final class Api {
 				return new JsonObject();
 			}
 			// Java discards the body of a 401 response to a modifying request.
-			JsonObject read = (this.status == HttpURLConnection.HTTP_UNAUTHORIZED && this.body.isEmpty())
-					? new JsonObject() : json();
+			boolean isBodyDiscarded = this.status == HttpURLConnection.HTTP_UNAUTHORIZED && this.body.isEmpty();
+			JsonObject read = isBodyDiscarded ? new JsonObject() : json();
 			if (this.status < HttpURLConnection.HTTP_MULT_CHOICE) {
 				return read;
 			}
@@ -415,9 +438,12 @@ public final class Api {
 				throw new Failure(Failure.REFUSED, "the server needs a valid API key in $ROSTER_KEY or --key-file. "
 						+ read.getString("detail", ""));
 			}
-			throw new Failure(
-					(this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR) ? Failure.UNAVAILABLE : Failure.REFUSED,
-					isNotReadYet() ? "no data from ZooKeeper yet. " + problem() + " See: roster status" : problem());
+			boolean isServerError = this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+			int exitCode = isServerError ? Failure.UNAVAILABLE : Failure.REFUSED;
+			if (isNotReadYet()) {
+				throw new Failure(exitCode, "no data from ZooKeeper yet. " + problem() + " See: roster status");
+			}
+			throw new Failure(exitCode, problem());
 		}
 
 		/**

@@ -37,8 +37,9 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	private static InstanceEvent of(Instant at, JsonObject event) {
 		String change = event.getString("change");
 		String address = (event.getString("address") != null) ? Instances.address(event) : event.getString("instance");
+		String causeField = change.equals("UPDATED") ? "status" : "cause";
 		return new InstanceEvent(at, event.getString("service"), address, change,
-				event.getString(change.equals("UPDATED") ? "status" : "cause", "unknown"));
+				event.getString(causeField, "unknown"));
 	}
 
 	public boolean hasLeft() {

@@ -23,7 +23,8 @@ public final class Instances {
 		if (address == null) {
 			return instance.getString("id");
 		}
-		return (address.contains(":") ? "[" + address + "]" : address) + ":" + instance.getInt("port");
+		String host = address.contains(":") ? "[" + address + "]" : address;
+		return host + ":" + instance.getInt("port");
 	}
 
 	/**
@@ -43,18 +44,21 @@ public final class Instances {
 			throw new Failure(Failure.REFUSED, "the service " + service + " has no instances. See: roster services");
 		}
 		String wanted = instance.strip().toLowerCase(Locale.ROOT);
-		List<JsonObject> found = all.stream()
-			.filter((one) -> wanted.equals(one.getString("id").toLowerCase(Locale.ROOT))
-					|| wanted.equals(address(one).toLowerCase(Locale.ROOT))
-					|| wanted.equals(String.valueOf(one.getString("address")).toLowerCase(Locale.ROOT)))
-			.toList();
+		List<JsonObject> found = all.stream().filter((candidate) -> hasIdOrAddress(candidate, wanted)).toList();
 		if (found.size() != 1) {
-			throw new Failure(Failure.REFUSED,
-					"%s of the instances of %s %s '%s'. They are: %s".formatted(found.isEmpty() ? "none" : "several",
-							service, found.isEmpty() ? "is" : "are", instance,
-							String.join(", ", all.stream().map(Instances::address).sorted().limit(10).toList())));
+			String quantity = found.isEmpty() ? "none" : "several";
+			String verb = found.isEmpty() ? "is" : "are";
+			List<String> addresses = all.stream().map(Instances::address).sorted().limit(10).toList();
+			throw new Failure(Failure.REFUSED, "%s of the instances of %s %s '%s'. They are: %s".formatted(quantity,
+					service, verb, instance, String.join(", ", addresses)));
 		}
 		return found.get(0);
+	}
+
+	private static boolean hasIdOrAddress(JsonObject instance, String lowerCaseName) {
+		return lowerCaseName.equals(instance.getString("id").toLowerCase(Locale.ROOT))
+				|| lowerCaseName.equals(address(instance).toLowerCase(Locale.ROOT))
+				|| lowerCaseName.equals(String.valueOf(instance.getString("address")).toLowerCase(Locale.ROOT));
 	}
 
 }

@@ -53,12 +53,14 @@ public final class Server {
 	 */
 	public @Nullable TrustedCertificates trusted(List<URI> urls) {
 		String variable = System.getenv().getOrDefault("ROSTER_CACERT", "");
-		if ((this.cacert == null && variable.isBlank())
-				|| urls.stream().noneMatch((each) -> each.getScheme().equalsIgnoreCase("https"))) {
+		boolean isConfigured = this.cacert != null || !variable.isBlank();
+		if (!isConfigured || urls.stream().noneMatch((each) -> each.getScheme().equalsIgnoreCase("https"))) {
 			return null;
 		}
-		return (this.cacert != null) ? new TrustedCertificates(this.cacert, this.cacertContent, "--cacert")
-				: new TrustedCertificates(Path.of(variable), this.cacertContent, "$ROSTER_CACERT");
+		if (this.cacert != null) {
+			return new TrustedCertificates(this.cacert, this.cacertContent, "--cacert");
+		}
+		return new TrustedCertificates(Path.of(variable), this.cacertContent, "$ROSTER_CACERT");
 	}
 
 	/**
@@ -67,7 +69,10 @@ public final class Server {
 	 */
 	public List<URI> urls() {
 		String told = (this.url != null) ? this.url : System.getenv().getOrDefault("ROSTER_URL", "");
-		return parse(told.isBlank() ? HERE : told);
+		if (told.isBlank()) {
+			return parse(HERE);
+		}
+		return parse(told);
 	}
 
 	/**
@@ -94,8 +99,11 @@ public final class Server {
 		try {
 			URI parsed = URI.create(url.replaceAll("/+$", ""));
 			if (parsed.getHost() != null && parsed.getScheme().matches("(?i)https?")) {
-				return (parsed.getPort() < 0 && !text.contains("://"))
-						? URI.create("http://" + parsed.getRawAuthority() + ":8760" + parsed.getRawPath()) : parsed;
+				boolean needsDefaultPort = parsed.getPort() < 0 && !text.contains("://");
+				if (needsDefaultPort) {
+					return URI.create("http://" + parsed.getRawAuthority() + ":8760" + parsed.getRawPath());
+				}
+				return parsed;
 			}
 		}
 		catch (IllegalArgumentException ex) {
@@ -112,10 +120,7 @@ public final class Server {
 	 */
 	public @Nullable String key() {
 		try {
-			String key = ((this.keyFile != null)
-					? new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8)
-					: InputFile.withoutMark(System.getenv().getOrDefault("ROSTER_KEY", "")))
-				.strip();
+			String key = readRawKey().strip();
 			if (key.lines().count() > 1) {
 				throw new Failure(Failure.USAGE, "the API key has more than one line");
 			}
@@ -133,6 +138,13 @@ public final class Server {
 		catch (IOException ex) {
 			throw new Failure(Failure.USAGE, "the file with the API key cannot be read: " + ex);
 		}
+	}
+
+	private String readRawKey() throws IOException {
+		if (this.keyFile != null) {
+			return new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8);
+		}
+		return InputFile.withoutMark(System.getenv().getOrDefault("ROSTER_KEY", ""));
 	}
 
 }

@@ -62,7 +62,8 @@ public final class TrustedCertificates {
 	private static Collection<? extends Certificate> read(Path file, InputFile content, String name) {
 		String expected = name + " has no certificates in PEM, which begin with -----BEGIN CERTIFICATE-----";
 		if (!Files.isReadable(file) || Files.isDirectory(file)) {
-			throw new Failure(Failure.USAGE, name + (Files.exists(file) ? " cannot be read" : " does not exist"));
+			String problem = Files.exists(file) ? " cannot be read" : " does not exist";
+			throw new Failure(Failure.USAGE, name + problem);
 		}
 		try (InputStream in = new ByteArrayInputStream(content.read(file))) {
 			Collection<? extends Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in);

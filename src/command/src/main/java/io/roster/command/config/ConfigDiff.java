@@ -73,12 +73,14 @@ public record ConfigDiff(String application, JsonObject json) {
 	public void write(Api api, @Nullable String reason) {
 		JsonObject body = new JsonObject();
 		body.put("reason", reason);
-		body.put("changes", lines(false).stream().map((change) -> {
+		List<JsonObject> changes = new ArrayList<>();
+		for (JsonObject change : lines(false)) {
 			JsonObject item = new JsonObject(change);
 			item.remove("before");
 			item.put("delete", !change.has("value"));
-			return item;
-		}).toList());
+			changes.add(item);
+		}
+		body.put("changes", changes);
 		this.json.putAll(api.change("POST", Api.path("/config/%s", this.application), body));
 	}
 
@@ -109,8 +111,11 @@ public record ConfigDiff(String application, JsonObject json) {
 	}
 
 	private ConfigEdit edit(JsonObject line) {
-		return new ConfigEdit(this.application + (line.has("profile") ? "," + line.getString("profile") : ""),
-				line.getString("key"), line.getString("before"), line.getString("value"));
+		String name = this.application;
+		if (line.has("profile")) {
+			name += "," + line.getString("profile");
+		}
+		return new ConfigEdit(name, line.getString("key"), line.getString("before"), line.getString("value"));
 	}
 
 }

@@ -1,7 +1,5 @@
 package io.roster.command.config;
 
-import java.util.stream.Stream;
-
 import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +18,17 @@ public record ConfigEdit(String application, String key, @Nullable String before
 	 * present.
 	 */
 	public void printDiff(Terminal terminal) {
-		line("- ", this.before).map(terminal::bad).forEach(terminal::print);
-		line("+ ", this.value).map(terminal::good).forEach(terminal::print);
+		if (this.before != null) {
+			terminal.print(terminal.bad(formatLine("- ", this.before)));
+		}
+		if (this.value != null) {
+			terminal.print(terminal.good(formatLine("+ ", this.value)));
+		}
 	}
 
-	private Stream<String> line(String sign, @Nullable String text) {
-		return Stream.ofNullable(text)
-			.map((all) -> all.replace("\r", "\\r").replace("\n", "\\n"))
-			.map((line) -> Terminal.shown(sign + this.key + "=" + line));
+	private String formatLine(String sign, String text) {
+		String singleLine = text.replace("\r", "\\r").replace("\n", "\\n");
+		return Terminal.shown(sign + this.key + "=" + singleLine);
 	}
 
 }

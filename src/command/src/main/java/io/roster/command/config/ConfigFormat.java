@@ -33,7 +33,8 @@ public enum ConfigFormat {
 	 */
 	public String line(String key, String value) {
 		if (this == YAML) {
-			return (PLAIN_KEY.matcher(key).matches() ? key : quoted(key)) + ": " + quoted(value);
+			String yamlKey = PLAIN_KEY.matcher(key).matches() ? key : quoted(key);
+			return yamlKey + ": " + quoted(value);
 		}
 		return escaped(key, " =:#!", true) + "=" + escaped(value, "", true).replaceFirst("^ ", "\\\\ ");
 	}

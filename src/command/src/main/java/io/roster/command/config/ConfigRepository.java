@@ -80,10 +80,13 @@ public final class ConfigRepository {
 			if (Files.isDirectory(child)) {
 				this.skippedFolders.add(child.toString());
 			}
-			else if (CONFIG_FILE.matcher(name).matches() && files.putIfAbsent(name, child) != null) {
-				throw new Failure(Failure.REFUSED,
-						"%s and %s have the same name. Merge them, or name each after its application"
-							.formatted(files.get(name), child));
+			else if (CONFIG_FILE.matcher(name).matches()) {
+				Path duplicate = files.putIfAbsent(name, child);
+				if (duplicate != null) {
+					throw new Failure(Failure.REFUSED,
+							"%s and %s have the same name. Merge them, or name each after its application"
+								.formatted(duplicate, child));
+				}
 			}
 		}
 		if (files.isEmpty()) {

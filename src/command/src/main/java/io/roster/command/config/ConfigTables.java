@@ -3,6 +3,7 @@ package io.roster.command.config;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -19,8 +20,9 @@ public final class ConfigTables {
 
 	public static void printApplications(JsonObject found, Terminal terminal) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("APPLICATION", "PROPERTIES")));
-		ValueUsage.objects(found, "applications")
-			.forEach((one) -> rows.add(List.of(one.getString("name"), String.valueOf(one.getInt("properties")))));
+		for (JsonObject application : ValueUsage.objects(found, "applications")) {
+			rows.add(List.of(application.getString("name"), String.valueOf(application.getInt("properties"))));
+		}
 		terminal.printTable(rows);
 	}
 
@@ -43,13 +45,19 @@ public final class ConfigTables {
 	public static void printProperties(JsonObject application, Terminal terminal) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("PROPERTY", "VALUE", "SINCE", "BY", "USE")));
 		Set<String> details = new LinkedHashSet<>();
-		new TreeMap<>(application.getObject("properties")).forEach((key, value) -> {
-			JsonObject property = (JsonObject) value;
-			String use = property.has("usage") ? use(key, property.getObject("usage"), details)
-					: property.has("refused") ? "refused by the application" : "";
+		for (Map.Entry<String, Object> entry : new TreeMap<>(application.getObject("properties")).entrySet()) {
+			String key = entry.getKey();
+			JsonObject property = (JsonObject) entry.getValue();
+			String usage = "";
+			if (property.has("usage")) {
+				usage = use(key, property.getObject("usage"), details);
+			}
+			else if (property.has("refused")) {
+				usage = "refused by the application";
+			}
 			rows.add(List.of(key, property.getString("value"), Terminal.time(property.getString("at")),
-					property.getString("by", ""), use));
-		});
+					property.getString("by", ""), usage));
+		}
 		for (String key : kept(application)) {
 			rows.add(List.of(key, "(deleted)", "", "",
 					"deletion " + use(key, application.getObject("deleted").getObject(key), details)));
@@ -67,10 +75,11 @@ public final class ConfigTables {
 		usage.warnings().forEach((warning) -> details.add("! " + warning));
 		// Skip instances that do not report their usage, because they would be listed for
 		// every property.
-		usage.details(false)
-			.stream()
-			.filter((line) -> !line.startsWith(ValueUsage.UNKNOWN_WORDS))
-			.forEach((line) -> details.add("! " + key + ": " + line));
+		for (String line : usage.details(false)) {
+			if (!line.startsWith(ValueUsage.UNKNOWN_WORDS)) {
+				details.add("! " + key + ": " + line);
+			}
+		}
 		return usage.summary();
 	}
 

@@ -32,8 +32,8 @@ public final class TextReader {
 			bytes = InputFile.read(in);
 		}
 		catch (IOException ex) {
-			throw new Failure(Failure.REFUSED, "%s cannot be read: %s".formatted(file,
-					(ex instanceof NoSuchFileException) ? "it does not exist" : String.valueOf(ex.getMessage())));
+			String reason = (ex instanceof NoSuchFileException) ? "it does not exist" : String.valueOf(ex.getMessage());
+			throw new Failure(Failure.REFUSED, "%s cannot be read: %s".formatted(file, reason));
 		}
 		try {
 			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

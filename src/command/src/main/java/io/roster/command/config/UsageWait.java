@@ -88,8 +88,10 @@ public final class UsageWait {
 	 * Returns whether an instance may still respond and the timeout has not elapsed.
 	 */
 	private boolean isOpen(Duration waited) {
-		return waited.compareTo(this.options.wait) < 0
-				&& (has("PENDING") || (has("UNKNOWN") && waited.compareTo(SILENCE) < 0));
+		if (waited.compareTo(this.options.wait) >= 0) {
+			return false;
+		}
+		return has("PENDING") || (has("UNKNOWN") && waited.compareTo(SILENCE) < 0);
 	}
 
 	/**
@@ -111,9 +113,16 @@ public final class UsageWait {
 			JsonObject application = this.applications.computeIfAbsent(edit.application(),
 					(name) -> this.api.get(Api.path("/config/%s", name)));
 			JsonObject property = application.getObject("properties").getObject(edit.key());
-			JsonObject usage = (property != null) ? property.getObject("usage")
-					: application.getObject("deleted", new JsonObject()).getObject(edit.key());
-			if (!Objects.equals((property != null) ? property.getString("value") : null, edit.value())) {
+			String storedValue = null;
+			JsonObject usage;
+			if (property != null) {
+				storedValue = property.getString("value");
+				usage = property.getObject("usage");
+			}
+			else {
+				usage = application.getObject("deleted", new JsonObject()).getObject(edit.key());
+			}
+			if (!Objects.equals(storedValue, edit.value())) {
 				this.unknown.add("somebody else has changed %s since.".formatted(edit.key()));
 			}
 			else if (usage != null) {
@@ -137,17 +146,20 @@ public final class UsageWait {
 	 */
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
-		if (this.unknown.isEmpty() && summaries.size() == 1
-				&& this.usages.values().stream().allMatch((usage) -> usage.details(false).isEmpty())) {
-			this.terminal
-				.print(Character.toUpperCase(summaries.get(0).charAt(0)) + summaries.get(0).substring(1) + ".");
+		boolean isUniform = this.unknown.isEmpty() && summaries.size() == 1;
+		if (isUniform && this.usages.values().stream().allMatch((usage) -> usage.details(false).isEmpty())) {
+			String summary = summaries.get(0);
+			this.terminal.print(Character.toUpperCase(summary.charAt(0)) + summary.substring(1) + ".");
 			return;
 		}
-		this.usages.entrySet()
+		List<Map.Entry<ConfigEdit, ValueUsage>> listed = this.usages.entrySet()
 			.stream()
-			.sorted(Comparator.comparingInt((each) -> rank(each.getValue())))
+			.sorted(Comparator.comparingInt((entry) -> rank(entry.getValue())))
 			.limit(MOST_NAMED)
-			.forEach((each) -> print(each.getKey(), each.getValue()));
+			.toList();
+		for (Map.Entry<ConfigEdit, ValueUsage> entry : listed) {
+			print(entry.getKey(), entry.getValue());
+		}
 		if (this.usages.size() > MOST_NAMED) {
 			this.terminal.print("For the other properties, see: roster config get APPLICATION");
 		}
@@ -158,13 +170,22 @@ public final class UsageWait {
 	 * instances use last.
 	 */
 	private static int rank(ValueUsage usage) {
-		return usage.has(ValueUsage.REFUSED) ? 0 : !usage.isUsedByAll() ? 1 : 2;
+		if (usage.has(ValueUsage.REFUSED)) {
+			return 0;
+		}
+		return usage.isUsedByAll() ? 2 : 1;
 	}
 
 	private void print(ConfigEdit edit, ValueUsage usage) {
-		String line = Terminal.shown(((edit.value() == null) ? "The deletion of " : "") + edit.key()
-				+ ((this.applications.size() > 1) ? " of " + edit.application() : "") + ": " + usage.summary() + ".");
-		this.terminal.print(usage.isUsedByAll() ? line : this.terminal.warn(line));
+		String subject = (edit.value() == null) ? "The deletion of " + edit.key() : edit.key();
+		if (this.applications.size() > 1) {
+			subject += " of " + edit.application();
+		}
+		String line = Terminal.shown(subject + ": " + usage.summary() + ".");
+		if (!usage.isUsedByAll()) {
+			line = this.terminal.warn(line);
+		}
+		this.terminal.print(line);
 		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.shown(detail)));
 	}
 
@@ -199,16 +220,20 @@ public final class UsageWait {
 		this.usages.values().forEach((usage) -> warnings.addAll(usage.warnings()));
 		warnings.forEach((warning) -> this.terminal.printError("warning: " + warning));
 		hintAtNames();
-		this.unknown.stream().limit(MOST_NAMED).forEach(this.terminal::printError);
+		for (String message : this.unknown.stream().limit(MOST_NAMED).toList()) {
+			this.terminal.printError(message);
+		}
 		boolean isUsed = !edits.isEmpty() && this.usages.size() == edits.size()
 				&& this.usages.values().stream().allMatch(ValueUsage::isUsedByAll);
 		if (!this.options.requireUse || isUsed) {
 			return 0;
 		}
-		boolean isRefused = has(ValueUsage.REFUSED);
-		this.terminal.printError(isRefused ? "the change is stored, and instances refuse it."
-				: "the change is stored, but it is not known to be in use by all instances.");
-		return isRefused ? Failure.REFUSED : Failure.LATER;
+		if (has(ValueUsage.REFUSED)) {
+			this.terminal.printError("the change is stored, and instances refuse it.");
+			return Failure.REFUSED;
+		}
+		this.terminal.printError("the change is stored, but it is not known to be in use by all instances.");
+		return Failure.LATER;
 	}
 
 }

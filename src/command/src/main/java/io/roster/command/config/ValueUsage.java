@@ -34,8 +34,9 @@ public record ValueUsage(JsonObject json) {
 	public static void hintAtName(JsonObject application, Terminal terminal) {
 		if (application.getInt("instances", -1) == 0) {
 			String nearest = application.getString("nearest");
-			terminal.printError("no running instance imports the configuration of %s.%s".formatted(
-					application.getString("application"), (nearest != null) ? " Did you mean " + nearest + "?" : ""));
+			String suggestion = (nearest != null) ? " Did you mean " + nearest + "?" : "";
+			terminal.printError("no running instance imports the configuration of %s.%s"
+				.formatted(application.getString("application"), suggestion));
 		}
 	}
 
@@ -57,8 +58,10 @@ public record ValueUsage(JsonObject json) {
 	 * Returns a one-line summary such as {@code refused by 1 of 3, in use by 2 of 3}.
 	 */
 	public String summary() {
-		return groups().isEmpty() ? "no instance runs"
-				: groups().stream().map(this::counted).collect(Collectors.joining(", "));
+		if (groups().isEmpty()) {
+			return "no instance runs";
+		}
+		return groups().stream().map(this::counted).collect(Collectors.joining(", "));
 	}
 
 	/** Returns the side effects of the value, such as a list that it hides. */
@@ -83,10 +86,15 @@ public record ValueUsage(JsonObject json) {
 	private static void addDetails(JsonObject group, List<String> lines) {
 		List<JsonObject> examples = objects(group, "examples");
 		Map<String, List<String>> byReason = new LinkedHashMap<>();
-		examples.forEach((one) -> byReason.computeIfAbsent(one.getString("reason", ""), (reason) -> new ArrayList<>())
-			.add(one.getString("instance", "an instance without a name")));
-		byReason.forEach((reason, names) -> lines
-			.add(words(group) + " " + String.join(", ", names) + (reason.isEmpty() ? "" : ": " + reason)));
+		for (JsonObject example : examples) {
+			List<String> names = byReason.computeIfAbsent(example.getString("reason", ""),
+					(reason) -> new ArrayList<>());
+			names.add(example.getString("instance", "an instance without a name"));
+		}
+		byReason.forEach((reason, names) -> {
+			String suffix = reason.isEmpty() ? "" : ": " + reason;
+			lines.add(words(group) + " " + String.join(", ", names) + suffix);
+		});
 		if (!examples.isEmpty() && group.getInt("count") > examples.size()) {
 			lines.add("%s %d more".formatted(words(group), group.getInt("count") - examples.size()));
 		}

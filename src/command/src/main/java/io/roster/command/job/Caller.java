@@ -42,8 +42,8 @@ final class Caller {
 			return;
 		}
 		Map<String, String> original = new HashMap<>();
-		for (String entry : new String(Base64.getDecoder().decode(saved.toString()), StandardCharsets.UTF_8).split("\0",
-				-1)) {
+		String decoded = new String(Base64.getDecoder().decode(saved.toString()), StandardCharsets.UTF_8);
+		for (String entry : decoded.split("\0", -1)) {
 			int equals = entry.indexOf('=');
 			if (equals > 0) {
 				original.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));
@@ -66,7 +66,12 @@ final class Caller {
 		List<String> words = new ArrayList<>();
 		for (String word : command) {
 			Matcher descriptor = DESCRIPTOR.matcher(word);
-			words.add(descriptor.matches() ? withPipe(descriptor) : word);
+			if (descriptor.matches()) {
+				words.add(withPipe(descriptor));
+			}
+			else {
+				words.add(word);
+			}
 		}
 		return words;
 	}

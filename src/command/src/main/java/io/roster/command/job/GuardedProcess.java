@@ -194,7 +194,8 @@ public final class GuardedProcess {
 		}
 		this.deadline = now + remaining.toNanos();
 		boolean isDue = now - this.nextHeartbeat >= 0 || !pids.equals(this.lastHeartbeat);
-		if (isDue && remaining.compareTo(this.silence.plus(this.grace).plus(MARGIN)) > 0) {
+		Duration neededByWatchdog = this.silence.plus(this.grace).plus(MARGIN);
+		if (isDue && remaining.compareTo(neededByWatchdog) > 0) {
 			this.watchdog.heartbeat(pids);
 			this.lastHeartbeat = pids;
 			this.nextHeartbeat = now + this.interval.toNanos();
@@ -211,10 +212,14 @@ public final class GuardedProcess {
 		if (left.isEmpty()) {
 			left = awaited(this.processes.search());
 		}
-		if (!left.isEmpty() && ++this.looksAfterCommand == QUIET_LOOKS) {
+		if (left.isEmpty()) {
+			return false;
+		}
+		this.looksAfterCommand++;
+		if (this.looksAfterCommand == QUIET_LOOKS) {
 			this.messages.accept("holds the lock until these processes end: " + pids(left));
 		}
-		return !left.isEmpty();
+		return true;
 	}
 
 	/**
@@ -269,7 +274,8 @@ public final class GuardedProcess {
 				for (Stat process : job) {
 					ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
 				}
-				if (++kills == QUIET_LOOKS) {
+				kills++;
+				if (kills == QUIET_LOOKS) {
 					this.messages.accept("cannot end these processes, and the lock may pass on: " + pids(job));
 				}
 			}

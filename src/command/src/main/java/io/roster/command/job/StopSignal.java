@@ -38,9 +38,10 @@ public enum StopSignal {
 			handler.accept(this);
 			return null;
 		};
-		signalType.getMethod("handle", signalType, handlerType)
-			.invoke(null, signalType.getConstructor(String.class).newInstance(name()),
-					Proxy.newProxyInstance(StopSignal.class.getClassLoader(), new Class<?>[] { handlerType }, call));
+		Object signal = signalType.getConstructor(String.class).newInstance(name());
+		Object signalHandler = Proxy.newProxyInstance(StopSignal.class.getClassLoader(), new Class<?>[] { handlerType },
+				call);
+		signalType.getMethod("handle", signalType, handlerType).invoke(null, signal, signalHandler);
 	}
 
 }

@@ -50,7 +50,10 @@ public final class InputFile {
 			throw new IOException("it has more than 4 MB");
 		}
 		Charset charset = charset(bytes);
-		return (charset != null) ? withoutMark(new String(bytes, charset)).getBytes(StandardCharsets.UTF_8) : bytes;
+		if (charset == null) {
+			return bytes;
+		}
+		return withoutMark(new String(bytes, charset)).getBytes(StandardCharsets.UTF_8);
 	}
 
 	/**

@@ -71,9 +71,12 @@ public final class Terminal {
 	 * other than line feeds and tabs are escaped. A pipe receives the exact text.
 	 */
 	public void printValue(String text) {
-		print(this.isTerminal ? Pattern.compile("[^\n\t]+")
-			.matcher(text)
-			.replaceAll((part) -> Matcher.quoteReplacement(shown(part.group()))) : text);
+		if (!this.isTerminal) {
+			print(text);
+			return;
+		}
+		Matcher parts = Pattern.compile("[^\n\t]+").matcher(text);
+		print(parts.replaceAll((part) -> Matcher.quoteReplacement(shown(part.group()))));
 	}
 
 	/**
@@ -114,7 +117,11 @@ public final class Terminal {
 				line.append(cell).append(" ".repeat(widths[i] - width(cell) + 2));
 			}
 			String text = line.toString().stripTrailing();
-			print((row == rows.get(0)) ? paint("1", text) : text);
+			boolean isHeader = row == rows.get(0);
+			if (isHeader) {
+				text = paint("1", text);
+			}
+			print(text);
 		}
 	}
 
@@ -124,14 +131,14 @@ public final class Terminal {
 	 */
 	public static String shown(String text) {
 		StringBuilder shown = new StringBuilder();
-		text.codePoints().forEach((character) -> {
+		for (int character : text.codePoints().toArray()) {
 			if (Character.isISOControl(character) || Character.getType(character) == Character.FORMAT) {
 				shown.append(String.format("\\u%04x", character));
 			}
 			else {
 				shown.appendCodePoint(character);
 			}
-		});
+		}
 		return shown.toString();
 	}
 
@@ -140,15 +147,19 @@ public final class Terminal {
 	 * Japanese and Korean characters take two columns.
 	 */
 	static int width(String text) {
-		return shown(text).codePoints().map((character) -> {
-			int type = Character.getType(character);
-			boolean isMark = type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK;
-			boolean isWide = Character.isIdeographic(character) || (character >= 0x1100 && character <= 0x115f)
-					|| (character >= 0x2e80 && character <= 0xa4cf) || (character >= 0xac00 && character <= 0xd7a3)
-					|| (character >= 0xfe30 && character <= 0xfe6f) || (character >= 0xff00 && character <= 0xff60)
-					|| (character >= 0x1f300 && character <= 0x1faff);
-			return isMark ? 0 : isWide ? 2 : 1;
-		}).sum();
+		return shown(text).codePoints().map(Terminal::characterWidth).sum();
+	}
+
+	private static int characterWidth(int character) {
+		int type = Character.getType(character);
+		if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
+			return 0;
+		}
+		boolean isWide = Character.isIdeographic(character) || (character >= 0x1100 && character <= 0x115f)
+				|| (character >= 0x2e80 && character <= 0xa4cf) || (character >= 0xac00 && character <= 0xd7a3)
+				|| (character >= 0xfe30 && character <= 0xfe6f) || (character >= 0xff00 && character <= 0xff60)
+				|| (character >= 0x1f300 && character <= 0x1faff);
+		return isWide ? 2 : 1;
 	}
 
 	public String good(String text) {
@@ -174,7 +185,8 @@ public final class Terminal {
 	 * Returns a number with its noun, such as {@code 1 instance} or {@code 2 instances}.
 	 */
 	public static String counted(int count, String noun) {
-		return count + " " + noun + ((count == 1) ? "" : "s");
+		String pluralSuffix = (count == 1) ? "" : "s";
+		return count + " " + noun + pluralSuffix;
 	}
 
 	/**
@@ -191,7 +203,8 @@ public final class Terminal {
 	public static String time(Instant instant) {
 		var at = instant.atZone(ZoneId.systemDefault());
 		boolean isToday = at.toLocalDate().equals(Instant.now().atZone(ZoneId.systemDefault()).toLocalDate());
-		return DateTimeFormatter.ofPattern(isToday ? "HH:mm:ss" : "yyyy-MM-dd HH:mm", Locale.ROOT).format(at);
+		String pattern = isToday ? "HH:mm:ss" : "yyyy-MM-dd HH:mm";
+		return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).format(at);
 	}
 
 	/**
@@ -203,7 +216,11 @@ public final class Terminal {
 		String[] names = { "d", "h", "m", "s" };
 		for (int i = 0; i < units.length - 1; i++) {
 			if (units[i] > 0) {
-				return units[i] + names[i] + ((units[i + 1] > 0) ? " " + units[i + 1] + names[i + 1] : "");
+				String text = units[i] + names[i];
+				if (units[i + 1] > 0) {
+					text += " " + units[i + 1] + names[i + 1];
+				}
+				return text;
 			}
 		}
 		return seconds + "s";
