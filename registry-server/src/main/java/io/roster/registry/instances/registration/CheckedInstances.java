@@ -17,28 +17,40 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
- * Finds the instances with health checks in a backup. They send no heartbeats, and so do
- * not notice that their registration is lost.
+ * Collects the instances with health checks from a backup, so that they can be restored.
+ * These instances send no heartbeats, and therefore do not notice that their registration
+ * has been lost.
  */
 @RequiredArgsConstructor
 public final class CheckedInstances {
 
-	/** The parent of the records. */
+	/**
+	 * The path of the parent znode of all registration records.
+	 */
 	public static final String RECORDS = RegistrationRecord.ROOT;
 
-	/** The parent of the instances. */
+	/**
+	 * The path of the parent znode of all instances.
+	 */
 	private final String root;
 
-	/** By the path of the record. */
+	/**
+	 * Map from record path to the newest instance znode that refers to the record.
+	 */
 	private final Map<String, Node> instances = new HashMap<>();
 
+	/**
+	 * Map from record path to record data, for the records that have health checks.
+	 */
 	private final Map<String, byte[]> records = new HashMap<>();
 
 	/**
-	 * Takes any persistent znode of the backup.
-	 * @param path its path
-	 * @param data its data
-	 * @param czxid the transaction that created it
+	 * Examines a persistent znode of the backup. Keeps the znode if it is a record with
+	 * health checks or an instance that was registered over HTTP, and ignores it
+	 * otherwise.
+	 * @param path the path of the znode
+	 * @param data the data of the znode
+	 * @param czxid the id of the transaction that created the znode
 	 */
 	public void take(String path, byte[] data, long czxid) {
 		if (RegistrationRecord.isPath(path)) {
@@ -57,8 +69,8 @@ public final class CheckedInstances {
 	}
 
 	/**
-	 * What was found.
-	 * @return the instances whose two znodes are in the backup
+	 * Returns the registrations with health checks that have been collected so far.
+	 * @return the registrations for which the backup has both the instance and the record
 	 */
 	public List<Saved> all() {
 		InstanceParser parser = new InstanceParser(this.root, null);
@@ -74,22 +86,23 @@ public final class CheckedInstances {
 	}
 
 	/**
-	 * A registration in a backup.
+	 * A registration that is stored in a backup.
 	 *
-	 * @param instance the instance
-	 * @param data the data of its znode
-	 * @param recordPath the path of its record
-	 * @param record the data of its record
+	 * @param instance the parsed instance
+	 * @param data the data of the instance znode
+	 * @param recordPath the path of the record znode
+	 * @param record the data of the record znode
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // written once
 	public record Saved(Instance instance, byte[] data, String recordPath, byte[] record) {
 
 		/**
-		 * Creates both znodes, which must be one transaction.
-		 * @param znodes who writes
-		 * @param isNameTaken whether another instance has the id now. Then this one gets
-		 * a new id
-		 * @return the changes
+		 * Returns the operations that create the instance and its record. The caller must
+		 * commit them in one transaction.
+		 * @param znodes the session that will write the znodes
+		 * @param isNameTaken whether another instance now uses the id, in which case the
+		 * restored instance gets a new id
+		 * @return the two create operations
 		 */
 		public List<Op> creation(Znodes znodes, boolean isNameTaken) {
 			String path = this.instance.path();

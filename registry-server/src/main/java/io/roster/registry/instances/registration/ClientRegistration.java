@@ -9,16 +9,16 @@ import io.roster.http.problem.InvalidRequestException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a client of another protocol, or of an instance with checks, says about its
- * instance.
+ * The data that a client submits to register an instance, through Roster's own API or
+ * through another protocol such as Eureka's.
  *
- * @param service a valid name
- * @param data what every consumer sees
- * @param ttl how long the instance stays without a heartbeat; with checks, these tell how
- * long it stays
- * @param fields what only clients of the same protocol see: kept in the record, and in no
- * consumer's memory
- * @param checks the checks of the instance. One that fails takes it out of service
+ * @param service a valid service name
+ * @param data the instance data that is visible to all consumers
+ * @param ttl how long the instance stays registered without a heartbeat. If the instance
+ * has checks, the checks determine its lifetime instead
+ * @param fields the protocol-specific fields, which are visible only to clients of the
+ * same protocol. They are stored in the record, so they use no memory in consumers
+ * @param checks the health checks. A failing check takes the instance out of service
  */
 public record ClientRegistration(String service, InstanceData data, Duration ttl, JsonNode fields,
 		List<HealthCheck> checks) {
@@ -26,15 +26,17 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	private static final int MOST_CHECKS = 20;
 
 	/**
-	 * Of all checks together. ZooKeeper closes the connection of a replica that writes
-	 * more than 1 MB ({@code jute.maxbuffer}), and a character can take six bytes.
+	 * The maximum number of characters in all checks together. ZooKeeper closes the
+	 * connection of a replica that writes more than 1 MB ({@code jute.maxbuffer}), and a
+	 * character can take six bytes.
 	 */
 	private static final int LONGEST_CHECKS = 50_000;
 
 	/**
-	 * Takes an instance out of service whose check fails.
-	 * @throws InvalidRequestException if there are too many checks, or if they are too
-	 * long. Their results do not count
+	 * Validates the checks, and sets the status to {@code OUT_OF_SERVICE} if any check is
+	 * failing.
+	 * @throws InvalidRequestException if there are too many checks, or if their
+	 * definitions are too long. Their results do not count towards the length
 	 */
 	public ClientRegistration {
 		if (checks.size() > MOST_CHECKS || checks.stream().mapToInt(HealthCheck::length).sum() > LONGEST_CHECKS) {
@@ -47,20 +49,22 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	}
 
 	/**
-	 * An instance without checks.
-	 * @param service a valid name
-	 * @param data what every consumer sees
-	 * @param ttl how long the instance stays without a heartbeat
-	 * @param fields what only clients of the same protocol see
+	 * Creates a registration without health checks.
+	 * @param service a valid service name
+	 * @param data the instance data that is visible to all consumers
+	 * @param ttl how long the instance stays registered without a heartbeat
+	 * @param fields the protocol-specific fields
 	 */
 	public ClientRegistration(String service, InstanceData data, Duration ttl, JsonNode fields) {
 		this(service, data, ttl, fields, List.of());
 	}
 
 	/**
-	 * The same with other checks. Where checks are replaced, the status was theirs.
-	 * @param checks the checks
-	 * @return the registration
+	 * Returns a copy with the given checks. If this registration already has checks, its
+	 * status was derived from them, so the status is reset to {@code UP} before the new
+	 * checks are applied.
+	 * @param checks the new checks
+	 * @return the copy
 	 */
 	ClientRegistration withChecks(List<HealthCheck> checks) {
 		InstanceData own = this.checks.isEmpty() ? this.data : this.data.withStatus(InstanceStatus.UP);
@@ -68,11 +72,11 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	}
 
 	/**
-	 * Returns a copy with the given values. Every copy is created here, so that a new
-	 * component is passed on in one place.
-	 * @param data what every consumer sees
-	 * @param ttl how long the instance stays without a heartbeat
-	 * @param checks the checks of the instance
+	 * Returns a copy with the given values. All copies are created here, so that a new
+	 * component has to be added in only one place.
+	 * @param data the instance data that is visible to all consumers
+	 * @param ttl how long the instance stays registered without a heartbeat
+	 * @param checks the health checks
 	 * @return the copy, which shares its {@link #fields()} with this registration
 	 */
 	public ClientRegistration copy(InstanceData data, Duration ttl, List<HealthCheck> checks) {

@@ -26,9 +26,11 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * What the clients of other protocols, and the checks, have said about their instances,
- * as far as this replica knows. {@link Registrations} writes it. Safe for use by many
- * threads; nothing in it blocks.
+ * Read-only view of the protocol-specific fields and the health check results of
+ * instances. {@link Registrations} writes this data, and this class reads it from the
+ * local mirror of the records, which may lag behind ZooKeeper.
+ * <p>
+ * This class is thread-safe and non-blocking.
  */
 @Component
 public final class ClientStates implements AutoCloseable {
@@ -37,7 +39,9 @@ public final class ClientStates implements AutoCloseable {
 
 	private final AtomicLong changes = new AtomicLong();
 
-	/** By registration, the number of its last change. */
+	/**
+	 * Map from registration id to the sequence number of the registration's last change.
+	 */
 	private final Map<String, Long> versions = new ConcurrentHashMap<>();
 
 	/** The inverse of {@link #versions}. */
@@ -57,7 +61,13 @@ public final class ClientStates implements AutoCloseable {
 		});
 	}
 
-	/** The version comes first: whoever sees the new count finds it. */
+	/**
+	 * Assigns the next version to the changed registration, or removes the version of a
+	 * deleted one, and increments the change count. Heartbeats are ignored.
+	 * <p>
+	 * The version is stored first, so that a reader that sees the new count also finds
+	 * the version.
+	 */
 	private void count(NodeChange change) {
 		if (RegistrationRecord.isHeartbeat(change)) {
 			return;
@@ -79,7 +89,8 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the registrations that were created or changed, and still exist.
+	 * Returns the registrations that were created or changed after the given change
+	 * count, and that still exist.
 	 * @param changes an earlier result of {@link #changes()}
 	 * @return the ids of the registrations
 	 */
@@ -88,24 +99,27 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Counts the changes of all {@link #fields}, as far as this replica knows.
-	 * @return a number that grows
+	 * Returns the number of record changes that this replica has seen, excluding
+	 * heartbeats.
+	 * @return a count that only increases
 	 */
 	public long changes() {
 		return this.changes.get();
 	}
 
 	/**
-	 * Tells whether {@link #fields} are still the same, without reading them.
-	 * @param instance an instance as a directory shows it
-	 * @return another number after each change; 0 if the instance has no fields
+	 * Returns the version of an instance's record, which lets callers detect a change of
+	 * the {@link #fields} without parsing them.
+	 * @param instance an instance from a directory
+	 * @return a number that differs after each change, or 0 if the instance has no record
 	 */
 	public long version(Instance instance) {
 		return this.versions.getOrDefault(String.valueOf(instance.registrationId()), 0L);
 	}
 
 	/**
-	 * Whether {@link #fields} are known here.
+	 * Returns whether the records have been loaded, so that {@link #fields} are
+	 * available.
 	 * @return {@code false} until the records have been read for the first time
 	 */
 	public boolean loaded() {
@@ -113,12 +127,12 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * What only clients of the same protocol see of an instance, as far as this replica
-	 * knows. Nothing is asked for.
-	 * @param instance an instance as a directory shows it
+	 * Returns the protocol-specific fields of an instance from the mirror, without a
+	 * request to ZooKeeper.
+	 * @param instance an instance from a directory
 	 * @return the {@linkplain ClientRegistration#fields() fields} as they were
-	 * registered, empty if the instance has only checks; {@code null} if the instance has
-	 * neither a client of another protocol nor checks, or is gone
+	 * registered, which are empty if the instance only has checks; or {@code null} if the
+	 * instance no longer exists, or has neither a client of another protocol nor checks
 	 */
 	public @Nullable JsonNode fields(Instance instance) {
 		ClientState state = state(instance);
@@ -126,10 +140,10 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * What the client of an instance has said last, as far as this replica knows. Nothing
-	 * is asked for.
-	 * @param instance an instance as a directory shows it
-	 * @return the state; {@code null} where there are no {@link #fields}
+	 * Returns the latest client state of an instance from the mirror, without a request
+	 * to ZooKeeper.
+	 * @param instance an instance from a directory
+	 * @return the state, or {@code null} if the instance has no {@link #fields}
 	 */
 	public @Nullable ClientState state(Instance instance) {
 		String id = instance.registrationId();
@@ -138,11 +152,12 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Whether a registration has its record, as far as this replica knows. A client may
-	 * have registered again under the same id: that is another record.
-	 * @param registrationId the id in the data of an instance
-	 * @param czxid the transaction that made the instance
-	 * @return whether the record stands
+	 * Returns whether the mirror has the record of the given instance. A record that is
+	 * newer than the instance does not count, because the client may have registered
+	 * again under the same id.
+	 * @param registrationId the registration id in the data of the instance
+	 * @param czxid the id of the transaction that created the instance
+	 * @return {@code true} if the record exists, is readable and is not marked as expired
 	 */
 	public boolean isRecorded(String registrationId, long czxid) {
 		return this.records.snapshot()
@@ -154,11 +169,12 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the record of an instance keeps what operators say, because the client or
-	 * the checks of the instance write its znode again.
-	 * @param instance an instance as a directory shows it
-	 * @return {@code false} for an instance that only its own application writes again
-	 * @throws ProblemException if the records have not been read yet
+	 * Returns whether operators' edits of the instance must also be stored in its record.
+	 * This is the case if a client of another protocol or a health check can overwrite
+	 * the instance znode.
+	 * @param instance an instance from a directory
+	 * @return {@code false} if only the instance's own application rewrites the znode
+	 * @throws ProblemException if the records have not been loaded yet
 	 */
 	boolean keepsOperatorEdits(Instance instance) {
 		Problem.requireLoaded(this.loaded, this.records::refusal);
@@ -166,10 +182,10 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Follows what clients say, and what their checks say.
-	 * @param listener is told of every change on ZooKeeper's event thread, and of all
-	 * registrations at the beginning
-	 * @return ends the subscription when it is closed
+	 * Subscribes to changes of client states, including the results of health checks.
+	 * @param listener the listener, which first receives all existing registrations, and
+	 * then every change on ZooKeeper's event thread
+	 * @return a handle that ends the subscription when it is closed
 	 */
 	public Subscription subscribe(Listener listener) {
 		return this.records.subscribe((event) -> {
@@ -183,6 +199,10 @@ public final class ClientStates implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Parses the client state from a record znode. Returns {@code null} if the record is
+	 * unreadable, has no client data, or belongs to an expired instance.
+	 */
 	private static @Nullable ClientState state(Node node) {
 		RegistrationRecord record = RegistrationRecord.read(node.data());
 		ClientData client = (record != null) ? record.client() : null;
@@ -199,38 +219,41 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * What the client of an instance has said last, and what the checks say.
+	 * The latest data that the client of an instance has submitted, together with the
+	 * results of the health checks.
 	 *
 	 * @param fields the {@linkplain ClientRegistration#fields() fields} as they were
 	 * registered
-	 * @param checks the checks of the instance
-	 * @param override the status that somebody has set above the client's own;
-	 * {@code null} for none
-	 * @param overrideText the word of the client's protocol for this status, {@code null}
-	 * for the usual one
-	 * @param principal to whom the registration belongs; {@code null} for anybody
-	 * @param renewedAt when the record was written last, in milliseconds. Of the
-	 * heartbeats in a third of the TTL, one writes it
+	 * @param checks the health checks of the instance
+	 * @param override the status that overrides the client's own status, or {@code null}
+	 * if there is none
+	 * @param overrideText the name of the override in the client's protocol, or
+	 * {@code null} for the default name
+	 * @param principal the owner of the registration, or {@code null} if it has no owner
+	 * @param renewedAt when the record was last written, in epoch milliseconds. Only one
+	 * heartbeat in each third of the TTL writes the record
 	 */
 	public record ClientState(JsonNode fields, List<HealthCheck> checks, @Nullable InstanceStatus override,
 			@Nullable String overrideText, @Nullable String principal, long renewedAt) {
 	}
 
-	/** Hears of registrations. */
+	/**
+	 * Callback for changes of client states.
+	 */
 	@FunctionalInterface
 	public interface Listener {
 
 		/**
-		 * A registration may have changed.
-		 * @param registrationId the registration
-		 * @param state reads what its client and its checks say, which takes a moment;
-		 * {@code null} if it is gone, or has neither a client of another protocol nor
-		 * checks
+		 * Called when a registration may have changed.
+		 * @param registrationId the id of the registration
+		 * @param state parses the state on demand, which takes some time. Supplies
+		 * {@code null} if the registration no longer exists, or has neither a client of
+		 * another protocol nor checks
 		 */
 		void changed(String registrationId, Supplier<@Nullable ClientState> state);
 
 		/**
-		 * The listener was told of all registrations: at the beginning, and after each
+		 * Called after all registrations have been reported: initially, and after each
 		 * outage.
 		 */
 		default void loaded() {

@@ -6,21 +6,21 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One check of an instance, and its last result; immutable. A failing check takes the
- * instance out of service.
+ * An immutable health check of an instance, with its latest result. A failing check takes
+ * the instance out of service.
  *
- * @param id names the check among those of the same client
- * @param name for people
- * @param state the last result
- * @param output the reason for people
- * @param reports counts the results that were written: also one that repeats the last one
- * keeps the check from failing
- * @param ttlMs the check fails when no result was written for so long, in milliseconds; 0
- * for a check that does not wait for results
- * @param removalMs the instance is removed when this check has failed for so long, in
+ * @param id the id of the check, unique among the checks of the same client
+ * @param name the display name
+ * @param state the latest result
+ * @param output a human-readable explanation of the result
+ * @param reports the number of results written so far. A repeated result also counts,
+ * because it keeps the check from timing out
+ * @param ttlMs the time without a new result after which the check fails, in
+ * milliseconds, or 0 if the check does not time out
+ * @param removalMs how long the check may fail before the instance is removed, in
  * milliseconds
- * @param probe what registry-server calls to get a result; {@code null} if the client
- * reports its results
+ * @param probe the call that registry-server makes to obtain a result, or {@code null} if
+ * the client reports the results
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HealthCheck(String id, String name, State state, String output, long reports, long ttlMs, long removalMs,
@@ -29,30 +29,30 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	private static final int LONGEST_OUTPUT = 500;
 
 	/**
-	 * Shortens the output.
+	 * Truncates the output to the maximum length.
 	 */
 	public HealthCheck {
 		Objects.requireNonNull(state);
 		int end = Math.min(output.length(), LONGEST_OUTPUT);
-		// Half a surrogate pair is no character.
+		// Do not cut a surrogate pair in half.
 		boolean half = end > 0 && Character.isHighSurrogate(output.charAt(end - 1));
 		output = output.substring(0, half ? end - 1 : end);
 	}
 
 	/**
-	 * The same check with another result.
-	 * @param state the result
-	 * @param output the reason for people
-	 * @return the check
+	 * Returns a copy with the given result and an incremented report count.
+	 * @param state the new result
+	 * @param output a human-readable explanation of the result
+	 * @return the copy
 	 */
 	public HealthCheck reported(State state, String output) {
 		return copy(state, output, this.reports + 1);
 	}
 
 	/**
-	 * This check with the last result of another one.
-	 * @param before the other check
-	 * @return the check
+	 * Returns a copy with the state, the output and the report count of another check.
+	 * @param before the check whose result is carried over
+	 * @return the copy
 	 */
 	public HealthCheck continuing(HealthCheck before) {
 		return copy(before.state, before.output, before.reports);
@@ -63,16 +63,16 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	}
 
 	/**
-	 * How much text defines the check.
-	 * @return the number of characters without those of the result
+	 * Returns the number of characters in the definition of the check, excluding its
+	 * result.
 	 */
 	int length() {
 		return this.id.length() + this.name.length() + ((this.probe != null) ? this.probe.length() : 0);
 	}
 
 	/**
-	 * Whether the check takes its instance out of service.
-	 * @return {@code true} if the last result is critical
+	 * Returns whether the check is failing, which takes its instance out of service.
+	 * @return {@code true} if the latest result is critical
 	 */
 	public boolean fails() {
 		return this.state == State.CRITICAL;
@@ -86,10 +86,14 @@ public record HealthCheck(String id, String name, State state, String output, lo
 		/** The instance works. */
 		PASSING,
 
-		/** The instance works, and somebody should look. */
+		/**
+		 * The instance works, but needs attention.
+		 */
 		WARNING,
 
-		/** The instance does not work, or nobody has checked it yet. */
+		/**
+		 * The instance does not work, or has not been checked yet.
+		 */
 		CRITICAL
 
 	}

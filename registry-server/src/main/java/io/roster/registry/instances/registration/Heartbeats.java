@@ -15,10 +15,13 @@ import io.roster.registry.instances.registration.RegistrationWriter.Written;
 import lombok.RequiredArgsConstructor;
 
 /**
- * Keeps registrations for another TTL. A heartbeat writes the record and leaves the
- * instance alone, so that no caller of the service sees it. What this replica has written
- * less than a third of the TTL ago is not written again: at least two thirds of the TTL
- * are left. Safe for use by many threads; nothing in it blocks.
+ * Handles heartbeats, which renew a registration for another TTL.
+ * <p>
+ * A heartbeat writes only the record and not the instance, so it is invisible to the
+ * consumers of the service. The write is skipped if this replica wrote the record less
+ * than a third of the TTL ago, because at least two thirds of the TTL are then left.
+ * <p>
+ * This class is thread-safe and non-blocking.
  */
 @RequiredArgsConstructor
 final class Heartbeats {
@@ -30,13 +33,15 @@ final class Heartbeats {
 	private final LongSupplier ticker;
 
 	/**
-	 * Keeps a registration.
-	 * @param id the name in messages
-	 * @param lookup finds the registration
-	 * @param expected whether it is what the caller means. What is not found so is gone,
-	 * if the ensemble says so, too
-	 * @param caller who asks
-	 * @return reads the instance, which only some callers need
+	 * Renews a registration. The future fails if the registration no longer exists or the
+	 * caller may not renew it.
+	 * @param id the name of the instance in error messages
+	 * @param lookup the lookup that finds the registration
+	 * @param expected tests whether the registration is the one that the caller means. A
+	 * mismatch that ZooKeeper confirms is treated like a missing registration
+	 * @param caller the sender of the heartbeat
+	 * @return a future with a supplier that parses the instance on demand, since only
+	 * some callers need it
 	 */
 	CompletableFuture<Supplier<Registered>> heartbeat(String id, RegistrationLookup lookup,
 			Predicate<Registration> expected, RegistrationOwner caller) {
@@ -46,6 +51,11 @@ final class Heartbeats {
 			.thenApply((written) -> kept(id, written));
 	}
 
+	/**
+	 * Returns the registration from the mirrors if it is complete and matches the
+	 * predicate, and otherwise reads it from ZooKeeper. Fails with {@code INSTANCE_GONE}
+	 * if ZooKeeper has a complete registration that does not match.
+	 */
 	private static CompletableFuture<Registration> find(Znodes znodes, String id, RegistrationLookup lookup,
 			Predicate<Registration> expected) {
 		Registration mirrored = lookup.mirrored();
@@ -60,6 +70,10 @@ final class Heartbeats {
 		});
 	}
 
+	/**
+	 * Converts the outcome of a heartbeat into a supplier of the renewed instance. Throws
+	 * an {@code INSTANCE_GONE} problem if the write did not succeed.
+	 */
 	private Supplier<Registered> kept(String id, Written written) {
 		if (!written.reply().isDone()) {
 			throw Registration.gone(id);
@@ -70,6 +84,12 @@ final class Heartbeats {
 		return () -> registered(instance, ttl, written.sent());
 	}
 
+	/**
+	 * Parses an instance znode, and computes how much of its TTL is left.
+	 * @param node the instance znode
+	 * @param ttl the TTL of the registration
+	 * @param sent the ticker time at which the last write was sent, in nanoseconds
+	 */
 	Registered registered(Node node, Duration ttl, long sent) {
 		Instance instance = this.table.layout().parse(node);
 		if (instance == null) {
@@ -80,12 +100,12 @@ final class Heartbeats {
 	}
 
 	/**
-	 * An instance that is kept by heartbeats.
+	 * An instance that has just been registered or renewed.
 	 *
 	 * @param instance the instance
-	 * @param ttl how long it stays after a heartbeat
-	 * @param expiresIn for how long it surely stays from now on: counted from the moment
-	 * when its last write was sent, never below zero
+	 * @param ttl how long the instance stays registered after a heartbeat
+	 * @param expiresIn the guaranteed remaining lifetime, based on the time at which the
+	 * last write was sent; never negative
 	 */
 	record Registered(Instance instance, Duration ttl, Duration expiresIn) {
 	}

@@ -22,39 +22,53 @@ import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the instances of another registry registered here. All methods block. For one
- * thread.
+ * Keeps the instances of another registry registered in this registry. The import runs in
+ * rounds, each of which writes the differences between the two.
+ * <p>
+ * Methods block until their writes have completed. This class is not thread-safe.
  */
 @Slf4j
 @RequiredArgsConstructor
 public final class ImportedInstances {
 
-	/** The heartbeats of the instances at home wait behind so many writes at most. */
+	/**
+	 * The maximum number of writes in flight, which limits how long the heartbeats of
+	 * local instances are queued behind an import.
+	 */
 	private static final int WINDOW = 128;
 
-	/** Registers the instances. */
 	private final Registrations registrations;
 
-	/** Ends an instance that the other registry no longer has. */
+	/**
+	 * The function that removes an instance which the other registry no longer has.
+	 */
 	private final Function<RegistrationKey, CompletableFuture<?>> removal;
 
-	/** What this replica has registered. */
+	/**
+	 * The registrations that this replica has written.
+	 */
 	private final Map<RegistrationKey, ClientRegistration> taken = new HashMap<>();
 
-	/** What cannot be registered here, as far as this round has come. */
+	/**
+	 * The instances that have been rejected so far in the current round.
+	 */
 	private final Set<RegistrationKey> refusedNow = new HashSet<>();
 
 	private volatile Set<RegistrationKey> refused = Set.of();
 
-	/** Returns what the last round could not register. Thread-safe. */
+	/**
+	 * Returns the instances that the last completed round could not register. May be
+	 * called from any thread.
+	 */
 	public Set<RegistrationKey> refused() {
 		return this.refused;
 	}
 
 	/**
-	 * Writes what differs, and ends a round. What fails is written by the next round.
-	 * @param there what the other registry has
-	 * @param here what is registered of it here, by any replica
+	 * Writes the differences as {@link #takePart} does, and then ends the round, which
+	 * updates {@link #refused()}. Failed writes are retried in the next round.
+	 * @param there the instances of the other registry
+	 * @param here the instances that any replica has already imported from that registry
 	 */
 	public void take(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
 		takePart(there, here);
@@ -63,10 +77,11 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Writes what differs in some services. New instances come first, so that no service
-	 * is empty in between.
-	 * @param there what the other registry has of these services
-	 * @param here what is registered of them here, by any replica
+	 * Registers the new and changed instances of some services, and removes those that
+	 * the other registry no longer has, without ending the round. Removals come last, so
+	 * that no service is temporarily empty.
+	 * @param there the instances of these services in the other registry
+	 * @param here the instances of these services that any replica has already imported
 	 */
 	public void takePart(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
 		List<RegistrationKey> changed = there.keySet()
@@ -81,18 +96,22 @@ public final class ImportedInstances {
 		writeAll(gone, this.removal, this::failed);
 	}
 
-	/** Whether this replica has registered an instance with this data. */
+	/**
+	 * Returns whether this replica has registered the instance with the given data.
+	 */
 	public boolean has(RegistrationKey key, @Nullable InstanceData data) {
 		ClientRegistration written = this.taken.get(key);
 		return written != null && Objects.equals(written.data(), data);
 	}
 
 	/**
-	 * Keeps many writes on their way, so that ZooKeeper stores them together.
-	 * @param <T> what is written
-	 * @param all the items
-	 * @param write begins the write of one, which must end in a bounded time
-	 * @param failed learns of a failure, on the calling thread
+	 * Writes all items, and waits until the writes have completed. Keeps a bounded number
+	 * of writes in flight at once, so that ZooKeeper can store them in batches.
+	 * @param <T> the type of the items
+	 * @param all the items to write
+	 * @param write starts the write of one item, which must complete within a bounded
+	 * time
+	 * @param failed the callback for each failed write, invoked on the calling thread
 	 */
 	public static <T> void writeAll(Collection<T> all, Function<T, CompletableFuture<?>> write,
 			BiConsumer<T, Throwable> failed) {
@@ -115,6 +134,11 @@ public final class ImportedInstances {
 		waits.forEach(Runnable::run);
 	}
 
+	/**
+	 * Logs a failed write and drops the cached registration, so that the next round
+	 * retries. A rejection is reported through {@link #warnOnce}, and other failures at
+	 * debug level.
+	 */
 	private void failed(RegistrationKey key, Throwable failure) {
 		this.taken.remove(key);
 		if (failure instanceof ProblemException problem) {
@@ -129,9 +153,10 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Logs that an instance cannot be registered, unless the last round has logged it.
-	 * @param key the instance
-	 * @param reason why
+	 * Marks an instance as rejected in this round. Logs a warning, unless the instance
+	 * was already rejected in this or the previous round.
+	 * @param key the key of the instance
+	 * @param reason the reason why the instance cannot be registered
 	 */
 	public void warnOnce(RegistrationKey key, @Nullable String reason) {
 		if (this.refusedNow.add(key) && !this.refused.contains(key)) {
@@ -140,8 +165,9 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Sends heartbeats. One fails if its instance has just left.
-	 * @param keys the instances
+	 * Sends a heartbeat for each instance. Failures are only logged, because an instance
+	 * may just have been removed.
+	 * @param keys the keys of the instances
 	 */
 	public void renew(Collection<RegistrationKey> keys) {
 		writeAll(keys, (key) -> this.registrations.heartbeat(key, (fields) -> true, RegistrationOwner.SERVER),
@@ -149,8 +175,9 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Forgets what this replica has written, because another one may change it now.
-	 * @param keys the instances
+	 * Drops the cached registrations of the given instances, because another replica may
+	 * change them from now on. The instances stay registered.
+	 * @param keys the keys of the instances
 	 */
 	public void forget(Collection<RegistrationKey> keys) {
 		keys.forEach(this.taken::remove);

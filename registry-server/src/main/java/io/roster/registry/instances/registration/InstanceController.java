@@ -40,7 +40,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The instances of a service, one by one.
+ * REST controller that lets operators change the status and the metadata of an instance.
  */
 @Tag(name = "Services")
 @RestController
@@ -89,6 +89,12 @@ class InstanceController {
 		});
 	}
 
+	/**
+	 * Applies the edit in one transaction with the change log entry. Uses
+	 * {@link Registrations} if the edit must also be stored in the registration record,
+	 * and otherwise writes the instance znode directly. Completes with the edited
+	 * instance once this replica sees the change.
+	 */
 	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op record) {
 		return this.clientStates.keepsOperatorEdits(instance)
 				? this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(record))
@@ -96,12 +102,20 @@ class InstanceController {
 					.thenCompose((edited) -> this.directory.caughtUp().thenApply((done) -> edited));
 	}
 
+	/**
+	 * Returns the operation that adds the edit to the change log, without executing it.
+	 */
 	private Op record(Instance instance, InstancePatch body, Author author) {
 		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
 		return this.changeLog.toOperation(Change.ofInstance(instance.path(), instance.name(), body.status(), endpoint,
 				InstanceView.registrationOf(instance), author));
 	}
 
+	/**
+	 * Translates the failure of an edit into the API's exception for an instance that is
+	 * missing, too large, or in a format that cannot be edited. Wraps any other failure
+	 * in a {@link CompletionException}.
+	 */
 	private static RuntimeException toProblem(Instance instance, Throwable cause) {
 		if (cause instanceof ProblemException || (cause instanceof KeeperException.NoNodeException missing
 				&& instance.path().equals(missing.getPath()))) {
@@ -122,7 +136,7 @@ class InstanceController {
 	}
 
 	/**
-	 * What is to be different about an instance.
+	 * The request body with the changes to an instance.
 	 */
 	@Schema(name = "InstancePatch", description = "The changes. Fields that are missing stay unchanged.")
 	record InstancePatch(
@@ -132,6 +146,11 @@ class InstanceController {
 					+ "unchanged.", example = "{\"zone\":\"b\"}") @Nullable Map<String, @Nullable String> metadata,
 			@Schema(description = "Why. The change log keeps it.", example = "new disk") @Nullable String reason){
 
+		/**
+		 * Validates this patch and converts it into an edit. A change of the status also
+		 * updates the metadata entries of the {@link StatusSetting}.
+		 * @throws InvalidRequestException if the patch is empty or invalid
+		 */
 		InstanceEdit toEdit(Author author) {
 			if (this.status == null && (this.metadata == null || this.metadata.isEmpty())) {
 				throw new InvalidRequestException("body", "The body names neither a status nor metadata.");
@@ -151,6 +170,10 @@ class InstanceController {
 			return InvalidRequestException.checked("metadata", () -> new InstanceEdit(parsed, entries));
 		}
 
+		/**
+		 * Returns the requested status, or {@code null} if the patch has none.
+		 * @throws InvalidRequestException if the status is unknown
+		 */
 		private @Nullable InstanceStatus parsedStatus() {
 			if (this.status == null) {
 				return null;

@@ -9,24 +9,28 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance as the API shows it.
+ * The representation of an instance in the HTTP API.
  *
- * @param id the name of its znode
- * @param name its service
- * @param sequence its number, {@code null} where it has none
- * @param path its znode
- * @param address a host name or an IP address, {@code null} for a member that names no
+ * @param id the name of the instance znode
+ * @param name the name of the service
+ * @param sequence the sequence number, or {@code null} if the instance has none
+ * @param path the path of the instance znode
+ * @param address a host name or an IP address, or {@code null} if the instance has no
  * endpoint
- * @param port from 1 to 65535, {@code null} exactly when the address is
- * @param secure whether it speaks TLS
- * @param status UP, DRAINING or OUT_OF_SERVICE
- * @param metadata what it says about itself
- * @param registeredAt when its znode was created
- * @param layout sequential or curator
- * @param suspect whether the ensemble has no such node any more but its loss is doubted
- * @param registeredBy zookeeper, rest, or the protocol of another registry's client
- * @param registration names the registration, see {@link #registrationOf}
- * @param statusSetting who has set the status, {@code null} if no operator has
+ * @param port the port from 1 to 65535; {@code null} if and only if the address is
+ * {@code null}
+ * @param secure whether the instance uses TLS
+ * @param status {@code UP}, {@code DRAINING} or {@code OUT_OF_SERVICE}
+ * @param metadata the metadata of the instance
+ * @param registeredAt when the znode was created
+ * @param layout {@code sequential} or {@code curator}
+ * @param suspect whether the instance is still listed although its znode is gone, because
+ * the instance may still be running
+ * @param registeredBy {@code zookeeper}, {@code rest}, or the protocol of another
+ * registry's client
+ * @param registration the identifier of the registration, see {@link #registrationOf}
+ * @param statusSetting the operator who set the status, or {@code null} if no operator
+ * did
  */
 @Schema(name = "Instance", description = "An instance of a service.",
 		example = """
@@ -46,9 +50,9 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 		@Schema(description = "The operator who has set the status. null if the status is the instance's own") @Nullable StatusSetting statusSetting) {
 
 	/**
-	 * Shows an instance.
+	 * Creates the view of an instance.
 	 * @param instance the instance
-	 * @return its view
+	 * @return the view
 	 */
 	public static InstanceView of(Instance instance) {
 		return new InstanceView(instance.id(), instance.name(), instance.sequence(), instance.path(),
@@ -60,11 +64,13 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 	}
 
 	/**
-	 * Names what keeps the status that an operator has set: an application, which may
-	 * lose its session and register again, or else the znode of the instance.
-	 * @param instance an instance
-	 * @return a name that no other instance has. A process that restarts has another one,
-	 * also with the same instance-id
+	 * Returns an identifier of the registration to which an operator's status applies.
+	 * For an application with its own session, the identifier stays the same when the
+	 * application loses the session and registers again. Any other instance is identified
+	 * by the transaction that created its znode.
+	 * @param instance the instance
+	 * @return a unique identifier. A restarted process gets a new one, even with the same
+	 * instance-id
 	 */
 	static String registrationOf(Instance instance) {
 		String id = instance.registrationId();

@@ -18,8 +18,9 @@ import io.roster.registry.instances.registration.RegistrationWriter.Written;
 import lombok.RequiredArgsConstructor;
 
 /**
- * Registers the instances of Roster's own API for {@link Registrations}. Each call gets a
- * new id, so a late deregistration of an earlier id never ends the new instance.
+ * Delegate of {@link Registrations} that registers instances through Roster's own API.
+ * Each call gets a new id, so a late deregistration of an earlier id never removes the
+ * new instance.
  */
 @RequiredArgsConstructor
 final class OwnApiRegistrations {
@@ -33,14 +34,20 @@ final class OwnApiRegistrations {
 	private final Clock clock;
 
 	/**
-	 * Takes the path of a record, and ends its instance if the client's answer is lost.
+	 * Callback that receives a record path and the future response to the client. It has
+	 * the instance removed if the response fails with a timeout or a lost connection.
 	 */
 	private final BiConsumer<String, CompletableFuture<?>> endIfUnconfirmed;
 
+	/**
+	 * Registers an instance under a new id. The future completes once this replica sees
+	 * the instance, or fails after at most ten seconds. Data that is too large is
+	 * rejected immediately with an exception.
+	 */
 	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
 		// Throws if the data is too large.
 		InstanceFormat.write(said.service(), RegistrationKey.newRegistrationId(), this.clock.instant(), said.data());
-		// The work needs the answer, so the answer is made first.
+		// The planner needs the future response, so create it before the write starts.
 		CompletableFuture<CompletableFuture<Registered>> work = new CompletableFuture<>();
 		CompletableFuture<Registered> answer = Tasks.bounded(work.thenCompose(Function.identity()));
 		Znodes znodes = this.table.znodes();
@@ -52,9 +59,10 @@ final class OwnApiRegistrations {
 	}
 
 	/**
-	 * Returns an empty registration. Each try has a new id, because the random number of
-	 * the last one may be taken. The mirrors first catch up with other replicas, because
-	 * they show the predecessors.
+	 * Returns an empty registration with a new id. Each attempt needs a new id, because
+	 * the random number of the previous one may be taken. First waits for the mirrors to
+	 * catch up with the writes of other replicas, because predecessors are looked up
+	 * there.
 	 */
 	private CompletableFuture<Registration> withNewId(Znodes znodes) {
 		String recordPath = RegistrationRecord.path(RegistrationKey.newRegistrationId());
@@ -64,6 +72,12 @@ final class OwnApiRegistrations {
 			.thenApply((done) -> Registration.of(this.table.layout(), null, recordPath, null, List.of()));
 	}
 
+	/**
+	 * Plans one attempt to create the registration, which inherits check results and
+	 * operators' edits from its {@link Predecessors}. If the instance has checks and
+	 * replaces no existing instance, also arranges for its removal in case the write
+	 * remains unconfirmed.
+	 */
 	private RegistrationPlan plan(Registration none, ClientRegistration said, RegistrationOwner caller,
 			CompletableFuture<?> answer, boolean isLastTry) {
 		String recordPath = Objects.requireNonNull(none.recordPath());
@@ -77,7 +91,8 @@ final class OwnApiRegistrations {
 	}
 
 	/**
-	 * Reads the new instance for its stat. If that fails, the planned znode is enough.
+	 * Reads the new instance back to obtain its stat, and returns it once the mirrors
+	 * have caught up. Falls back to the planned znode if the read fails.
 	 */
 	private CompletableFuture<Registered> registered(Znodes znodes, ClientRegistration said, Written written) {
 		Node planned = Objects.requireNonNull(written.plan().result().instanceNode());

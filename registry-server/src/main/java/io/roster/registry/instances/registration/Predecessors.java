@@ -10,14 +10,16 @@ import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import org.apache.zookeeper.Op;
 
 /**
- * The registrations that have the service and the address of a new one. The new
- * registration takes over what operators have said of the newest predecessor.
+ * The existing registrations that have the same service and address as a new
+ * registration. The new registration inherits the operators' edits of the newest
+ * predecessor.
  * <p>
- * A client may set the status of its own instance. So a predecessor belongs to the same
- * principal or to nobody: no client can take another's instance out of service.
+ * A client may set the status of its own instance. A predecessor must therefore belong to
+ * the same principal or have no owner, so that no client can take another client's
+ * instance out of service.
  *
- * @param all the predecessors, the newest first
- * @param replaced those that end with the new registration
+ * @param all the predecessors, newest first
+ * @param replaced the predecessors that the new registration deletes
  */
 record Predecessors(List<Registration> all, List<Registration> replaced) {
 
@@ -25,13 +27,13 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 
 	/**
 	 * Finds the predecessors in the mirrors. The new registration replaces those that
-	 * have expired. An instance of Roster's own API with a check also replaces others of
-	 * this kind, which would never expire. Instances with heartbeats stay, because their
-	 * clients may be alive.
-	 * @param table where to look
-	 * @param recordPath the record of the new registration
-	 * @param said what its client says
-	 * @param caller who registers it
+	 * have expired. An instance of Roster's own API with a check also replaces the
+	 * caller's other instances of this kind, which would never expire. Instances with
+	 * heartbeats are not replaced, because their clients may be alive.
+	 * @param table the table to search
+	 * @param recordPath the record path of the new registration
+	 * @param said the data that the client has submitted
+	 * @param caller the caller that registers the instance
 	 */
 	static Predecessors find(RegistrationTable table, String recordPath, ClientRegistration said,
 			RegistrationOwner caller) {
@@ -44,17 +46,27 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 				all.stream().filter((each) -> each.isAway() || (replaces && isCheckedFor(caller, each))).toList());
 	}
 
+	/**
+	 * Returns whether the registration was made through Roster's own API, has a health
+	 * check, and belongs to the caller.
+	 */
 	private static boolean isCheckedFor(RegistrationOwner caller, Registration other) {
 		return RegistrationRecord.isOfOwnApi(String.valueOf(other.recordPath())) && !other.checks().isEmpty()
 				&& caller.owns(Objects.requireNonNull(other.record()));
 	}
 
-	/** Whether the new registration ends an instance that callers see. */
+	/**
+	 * Returns whether the new registration replaces an instance that consumers can still
+	 * see.
+	 */
 	boolean replacesInstance() {
 		return this.replaced.stream().anyMatch(Registration::isComplete);
 	}
 
-	/** A check that is registered again keeps its result, so that callers stay. */
+	/**
+	 * Returns the given checks with the results of the replaced checks carried over, so
+	 * that consumers keep using an instance that is registered again.
+	 */
 	List<HealthCheck> continuing(List<HealthCheck> checks) {
 		return checks.stream()
 			.map((check) -> this.replaced.stream()
@@ -67,14 +79,16 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	}
 
 	/**
-	 * Registers the successor, and ends the replaced registrations. Fails if the newest
-	 * predecessor has changed, so that an operator's change is read first.
-	 * @param found what stands of the successor
-	 * @param said what its client says
-	 * @param caller who registers it
-	 * @param now the time of day
-	 * @param last whether this is the last try. Then the predecessors stay as they are,
-	 * so that many registrations at one address do not refuse each other
+	 * Plans the transaction that registers the successor and deletes the replaced
+	 * registrations. The transaction fails if the newest predecessor has changed, so that
+	 * the retry picks up a concurrent edit by an operator.
+	 * @param found the current state of the successor
+	 * @param said the data that the client has submitted
+	 * @param caller the caller that registers the instance
+	 * @param now the current time
+	 * @param last whether this is the last attempt. The last attempt neither checks nor
+	 * deletes predecessors, so that many concurrent registrations at one address do not
+	 * make each other fail
 	 * @return the plan
 	 */
 	RegistrationPlan succession(Registration found, ClientRegistration said, RegistrationOwner caller, Instant now,
@@ -86,7 +100,8 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 		}
 		List<Op> ops = new ArrayList<>();
 		if (!this.all.isEmpty()) {
-			// Heartbeats write the record all the time, and operators write the instance.
+			// Prefer the version of the instance, which operators write. The version of
+			// the record changes constantly with heartbeats.
 			Registration newest = this.all.get(0);
 			Node instance = newest.instanceNode();
 			Node read = (instance != null) ? instance : Objects.requireNonNull(newest.recordNode());

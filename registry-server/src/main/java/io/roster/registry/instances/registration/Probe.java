@@ -12,47 +12,58 @@ import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call by which registry-server checks an instance; immutable. The address is always
- * that of the instance.
+ * Immutable definition of the HTTP or TCP call with which registry-server checks an
+ * instance. The call always goes to the address of the instance.
  *
  * @param address a host name or an IP address
- * @param port from 1 to 65535
+ * @param port the port, from 1 to 65535
  * @param secure whether the call uses TLS
- * @param path the path and the query of an HTTP request; {@code null} to open a
- * connection and nothing else
- * @param method GET or HEAD
- * @param headers more headers of the request
- * @param intervalMs the time from one call to the next one, in milliseconds
- * @param timeoutMs the longest time for a call, in milliseconds
- * @param successes after how many calls in a row the check passes
- * @param failures after how many calls in a row the check fails
+ * @param path the path and the query of the HTTP request, or {@code null} to only open a
+ * connection
+ * @param method {@code GET} or {@code HEAD}
+ * @param headers additional request headers
+ * @param intervalMs the time between two calls, in milliseconds
+ * @param timeoutMs the timeout of a call, in milliseconds
+ * @param successes the number of consecutive successful calls after which the check
+ * passes
+ * @param failures the number of consecutive failed calls after which the check fails
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Probe(String address, int port, boolean secure, @Nullable String path, String method,
 		Map<String, String> headers, long intervalMs, long timeoutMs, int successes, int failures) {
 
-	/** The shortest interval. */
+	/**
+	 * The minimum interval between two calls.
+	 */
 	public static final Duration SHORTEST = Duration.ofSeconds(1);
 
 	private static final int MOST_HEADERS = 20;
 
-	/** RFC 9110, section 5.1. */
+	/**
+	 * A valid header name, see RFC 9110, section 5.1.
+	 */
 	private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]{1,100}");
 
-	/** Visible characters and blanks: a line break would begin another header. */
+	/**
+	 * A valid header value. Only visible characters and spaces are allowed, because a
+	 * line break would start another header.
+	 */
 	private static final Pattern VALUE = Pattern.compile("[ -~]{0,4000}");
 
-	/** These belong to the connection. */
+	/**
+	 * The headers that control the connection, which a check cannot set.
+	 */
 	private static final Set<String> OWN_HEADERS = Set.of("connection", "content-length", "transfer-encoding",
 			"upgrade", "expect", "te", "trailer");
 
 	/**
-	 * Checks the headers of a request. Those that control the connection are left out, as
-	 * by Consul's HTTP client. {@code Host} changes no more than this header: the call
-	 * goes to the address of the instance.
-	 * @param headers the headers that somebody asks for
+	 * Validates the headers of a check, and drops those that control the connection, as
+	 * Consul's HTTP client does. A {@code Host} header does not redirect the call, which
+	 * still goes to the address of the instance.
+	 * @param headers the requested headers
 	 * @return the headers to send
-	 * @throws InvalidRequestException if they would make another request
+	 * @throws InvalidRequestException if there are too many headers, or if a name or a
+	 * value is invalid and could alter the request
 	 */
 	public static Map<String, String> requireHeaders(Map<String, String> headers) {
 		if (headers.size() > MOST_HEADERS) {
@@ -69,8 +80,7 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 	}
 
 	/**
-	 * How much text the probe has.
-	 * @return the number of characters
+	 * Returns the number of characters in the address, the path and the headers.
 	 */
 	int length() {
 		return this.address.length() + ((this.path != null) ? this.path.length() : 0)
@@ -81,16 +91,19 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 	}
 
 	/**
-	 * What the probe does, for people. The query is left out, because it can contain a
-	 * password.
-	 * @return {@code GET /health at 10.0.0.7:8080}, or {@code TCP at 10.0.0.7:8080}
+	 * Returns a human-readable description of the probe. The query is omitted, because it
+	 * can contain a password.
+	 * @return a text such as {@code GET /health at 10.0.0.7:8080} or
+	 * {@code TCP at 10.0.0.7:8080}
 	 */
 	@Override
 	public String toString() {
 		return ((this.path != null) ? this.method + " " + this.path.split("\\?", 2)[0] : "TCP") + " at " + authority();
 	}
 
-	/** Returns the host and the port, as a URL has them. */
+	/**
+	 * Returns {@code host:port} for use in a URL, with an IPv6 address in brackets.
+	 */
 	public String authority() {
 		return ((this.address.indexOf(':') >= 0) ? "[" + this.address + "]" : this.address) + ":" + this.port;
 	}

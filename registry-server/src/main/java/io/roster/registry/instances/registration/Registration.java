@@ -27,24 +27,29 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One registration as it stands in ZooKeeper, and the transactions that change it. It has
- * two znodes: the instance, which the callers of the service read, and a record, which
- * only registry-server reads. Both are created in one transaction and deleted in one.
+ * A registration as it is stored in ZooKeeper, with methods that plan the transactions to
+ * change it. A registration has two znodes: the instance, which the consumers of the
+ * service read, and the record, which only registry-server reads. Both are created in one
+ * transaction and deleted in one transaction.
  * <p>
- * A value, which reads neither a mirror nor ZooKeeper. Each change returns a
- * {@link RegistrationPlan}.
+ * This is a value object that accesses neither a mirror nor ZooKeeper. Each change is
+ * returned as a {@link RegistrationPlan} for the caller to commit.
  *
- * @param layout the paths and the ACLs of its znodes
- * @param instanceNode the znode of the instance, {@code null} if it is gone
- * @param recordPath where its record stands, {@code null} for an instance that was not
+ * @param layout the paths and the ACLs of the znodes
+ * @param instanceNode the instance znode, or {@code null} if it does not exist
+ * @param recordPath the path of the record, or {@code null} if the instance was not
  * registered over HTTP
- * @param recordNode the znode of the record, {@code null} if it is gone
- * @param record what the record says, {@code null} if it is gone
- * @param others further instances of the same record, which nobody keeps any more
+ * @param recordNode the record znode, or {@code null} if it does not exist
+ * @param record the parsed record, or {@code null} if it is missing or unreadable
+ * @param others orphaned instance znodes, which refer to the same record but are no
+ * longer maintained
  */
 record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nullable String recordPath,
 		@Nullable Node recordNode, @Nullable RegistrationRecord record, List<Node> others) {
 
+	/**
+	 * Creates a registration from its znodes, parsing the record if there is one.
+	 */
 	static Registration of(RegistrationLayout layout, @Nullable Node instance, @Nullable String recordPath,
 			@Nullable Node recordNode, List<Node> others) {
 		return new Registration(layout, instance, recordPath, recordNode,
@@ -52,7 +57,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * Of several instances, the one that was created with the record counts, or the last.
+	 * Creates a registration from a record and all instances that refer to it. Selects
+	 * the instance that was created together with the record, or else the newest one, and
+	 * treats the rest as orphans. Without a record, all instances are orphans.
 	 */
 	static Registration ofRecord(RegistrationLayout layout, List<Node> instances, String recordPath,
 			@Nullable Node recordNode) {
@@ -62,23 +69,32 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return of(layout, own, recordPath, recordNode, instances.stream().filter((each) -> !each.equals(own)).toList());
 	}
 
-	/** Whether the instance and its record stand. */
+	/**
+	 * Returns whether both the instance and a readable record exist.
+	 */
 	boolean isComplete() {
 		return this.instanceNode != null && this.record != null;
 	}
 
 	/**
-	 * Whether the instance was created with the record, and not copied from elsewhere.
+	 * Returns whether the instance and the record were created in the same transaction,
+	 * rather than copied from elsewhere.
 	 */
 	boolean isJoined() {
 		return this.instanceNode != null && this.recordNode != null
 				&& this.instanceNode.czxid() == this.recordNode.czxid();
 	}
 
+	/**
+	 * Parses the instance znode. Returns {@code null} if it is missing or invalid.
+	 */
 	@Nullable Instance instance() {
 		return (this.instanceNode != null) ? this.layout.parse(this.instanceNode) : null;
 	}
 
+	/**
+	 * Returns the client data of the record, or {@code null} if there is none.
+	 */
 	@Nullable ClientData client() {
 		return (this.record != null) ? this.record.client() : null;
 	}
@@ -88,13 +104,19 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return (client != null) ? client.checks() : List.of();
 	}
 
-	/** Whether the instance has expired, and only what operators have said is left. */
+	/**
+	 * Returns whether the instance has expired, and its record remains only to retain the
+	 * operators' edits.
+	 */
 	boolean isAway() {
 		ClientData client = client();
 		return client != null && client.isAway();
 	}
 
-	/** Where the instance stands, or stood before its expiry. */
+	/**
+	 * Returns the address of the instance, or its last address if it has expired, or
+	 * {@code null} if the address is unknown.
+	 */
 	@Nullable ServiceAddress address() {
 		Instance current = instance();
 		if (current != null) {
@@ -104,37 +126,52 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return (former != null) ? former.address() : null;
 	}
 
-	/** Whether this is one of the {@link Predecessors} of what a caller registers. */
+	/**
+	 * Returns whether this registration may be one of the {@link Predecessors} of the
+	 * caller's new registration. This requires a record that has no owner or belongs to
+	 * the caller. For an expired instance, the former owner counts.
+	 */
 	boolean passesTo(RegistrationOwner caller) {
 		RegistrationRecord owned = (this.record != null) ? this.record.withFormerOwner() : null;
 		return owned != null && (owned.principal() == null || caller.owns(owned));
 	}
 
-	/** What operators have said, for a successor; {@code null} for nothing. */
+	/**
+	 * Returns the client data with the operators' edits that a successor inherits, or
+	 * {@code null} if there is nothing to inherit.
+	 */
 	@Nullable ClientData operatorData() {
 		RegistrationRecord left = isAway() ? this.record : expired();
 		return (left != null) ? left.client() : null;
 	}
 
+	/**
+	 * Returns the record that would retain the operators' edits if the instance expired
+	 * now, or {@code null} if there is nothing to retain.
+	 */
 	private @Nullable RegistrationRecord expired() {
 		Instance current = instance();
 		return (this.record != null) ? this.record.expired((current != null) ? current.data() : null, address()) : null;
 	}
 
-	/** The version for a change that nobody else's write may precede. */
+	/**
+	 * Returns the data version of a znode for a conditional write, or {@link Znodes#ANY}
+	 * if the znode or its stat is missing.
+	 */
 	static int version(@Nullable Node node) {
 		Stat stat = (node != null) ? node.stat() : null;
 		return (stat != null) ? stat.getVersion() : Znodes.ANY;
 	}
 
 	/**
-	 * Registers the instance, or changes it in its place if it is there. What operators
-	 * have said stays.
-	 * @param said what the client says
-	 * @param inherited what operators have said of the {@link Predecessors}. It counts if
-	 * there is no record yet
-	 * @param caller who registers it
-	 * @param now the time of day
+	 * Plans the registration of the instance. An existing instance of the same service
+	 * that was created together with its record is updated in place. Otherwise, both
+	 * znodes are created and any old ones are deleted. Operators' edits are preserved.
+	 * @param said the data that the client has submitted
+	 * @param inherited the operators' edits of the {@link Predecessors}, used only if
+	 * there is no record with client data yet
+	 * @param caller the caller that registers the instance
+	 * @param now the current time
 	 * @return the plan
 	 */
 	RegistrationPlan register(ClientRegistration said, @Nullable ClientData inherited, RegistrationOwner caller,
@@ -153,7 +190,8 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		byte[] data = InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()));
 		Op creation = this.layout.createInstance(said.service(), id, data);
 		List<Op> ops = new ArrayList<>(List.of(creation));
-		// If an operator has said something meanwhile, it is read first.
+		// The deletion fails after a concurrent edit by an operator, so that the retry
+		// picks up the edit.
 		ops.addAll(deletion(Registration::version));
 		boolean saysNoMore = RegistrationRecord.isOfOwnApi(path) && said.checks().isEmpty();
 		Registration result = with(planned(creation.getPath(), data),
@@ -163,7 +201,10 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
-	/** Keeps a registration that stands for another TTL. */
+	/**
+	 * Plans a rewrite of the unchanged record, which renews the registration for another
+	 * TTL. The plan is empty if there is no record.
+	 */
 	RegistrationPlan renew() {
 		if (this.record == null) {
 			return unchanged();
@@ -172,7 +213,12 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return new RegistrationPlan(Kind.CHANGE, List.of(writeRecord(result)), result);
 	}
 
-	/** Writes the same bytes into the record again, provided that the instance exists. */
+	/**
+	 * Plans a heartbeat, which checks that the instance exists and writes the same bytes
+	 * to the record again.
+	 * @throws ProblemException if the instance is gone, was not registered over HTTP, or
+	 * may not be renewed by the caller
+	 */
 	RegistrationPlan heartbeat(String name, RegistrationOwner caller) {
 		if (this.instanceNode != null && this.recordPath == null) {
 			throw foreign(name);
@@ -185,10 +231,17 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return new RegistrationPlan(Kind.HEARTBEAT, ops, this);
 	}
 
+	/**
+	 * Returns a plan without operations.
+	 */
 	private RegistrationPlan unchanged() {
 		return new RegistrationPlan(Kind.CHANGE, List.of(), this);
 	}
 
+	/**
+	 * Plans an in-place update of the instance and the record with the client's new data
+	 * and the given owner. Operators' edits are preserved.
+	 */
 	private RegistrationPlan change(Instance current, ClientData before, ClientRegistration said,
 			RegistrationOwner owner, Instant now) {
 		ClientData after = before.next(said, current.data());
@@ -204,12 +257,13 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * Changes the checks, and the status of the instance if the checks say so.
-	 * @param name what the client calls the instance, for messages
-	 * @param change makes the checks of those that are there
-	 * @param caller who asks
-	 * @param now the time of day
-	 * @return the plan, without operations if the checks stay the same
+	 * Plans a change of the health checks, including the resulting change of the
+	 * instance's status.
+	 * @param name the client's name for the instance, used in error messages
+	 * @param change computes the new checks from the current ones
+	 * @param caller the caller, which must be allowed to update the registration
+	 * @param now the current time
+	 * @return the plan, which has no operations if the checks are unchanged
 	 */
 	RegistrationPlan changeChecks(String name, UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller,
 			Instant now) {
@@ -229,11 +283,12 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * Changes what operators say of the instance.
-	 * @param name what the client calls the instance, for messages
-	 * @param edit what is to be different
-	 * @param caller who asks
-	 * @param now the time of day
+	 * Plans an operator's edit of the status or the metadata. The plan writes the edit to
+	 * both the instance and the record, and deletes orphaned instances.
+	 * @param name the client's name for the instance, used in error messages
+	 * @param edit the changes to apply
+	 * @param caller the caller, which must be the owner or an operator
+	 * @param now the current time
 	 * @return the plan
 	 */
 	RegistrationPlan edit(String name, OperatorEdit edit, RegistrationOwner caller, Instant now) {
@@ -250,18 +305,24 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		Registration result = with(instanceWith(current, current.data().withStatus(status).withMetadata(metadata), now),
 				this.record.with(this.record.ttl(), this.record.owner(), after), List.of());
 		List<Op> ops = new ArrayList<>(List.of(writeInstance(result), writeRecord(result)));
-		// What an operator says is true for all that callers see.
+		// Delete the orphans, so that consumers see no instance without the edit.
 		this.others.forEach((other) -> ops.add(Op.delete(other.path(), version(other))));
 		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
-	/** Returns the result of a plan. A znode that the plan deletes is {@code null}. */
+	/**
+	 * Returns a copy with the given instance, record and orphans, as the expected result
+	 * of a plan. An argument is {@code null} if the plan deletes that znode.
+	 */
 	private Registration with(@Nullable Node instance, @Nullable RegistrationRecord record, List<Node> others) {
 		Node node = (record != null) ? planned(String.valueOf(this.recordPath), record.bytes()) : null;
 		return new Registration(this.layout, instance, this.recordPath, node, record, others);
 	}
 
-	/** Returns the znode of the instance with this data: the same znode if it has it. */
+	/**
+	 * Returns the planned instance znode with the given data, or the existing znode if
+	 * the data is unchanged.
+	 */
 	private Node instanceWith(Instance current, InstanceData data, Instant now) {
 		if (data.equals(current.data())) {
 			return Objects.requireNonNull(this.instanceNode);
@@ -271,11 +332,18 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 				InstanceFormat.write(current.name(), String.valueOf(current.registrationId()), since, data));
 	}
 
+	/**
+	 * Returns a node that has not been written yet, and therefore has no zxid and no
+	 * stat.
+	 */
 	private static Node planned(String path, byte[] data) {
 		return new Node(path, Node.UNKNOWN, null, data);
 	}
 
-	/** Writes the instance, or only checks its version if it stays the same. */
+	/**
+	 * Returns the operation that writes the instance of the given result, or that only
+	 * checks the version if the instance is unchanged.
+	 */
 	private Op writeInstance(Registration result) {
 		Node next = Objects.requireNonNull(result.instanceNode);
 		if (next.equals(this.instanceNode)) {
@@ -284,6 +352,10 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return Op.setData(next.path(), bytes(next), version(this.instanceNode));
 	}
 
+	/**
+	 * Returns the operation that writes the record of the given result, provided that the
+	 * record still has the version that was read.
+	 */
 	private Op writeRecord(Registration result) {
 		return Op.setData(String.valueOf(this.recordPath), bytes(result.recordNode), version(this.recordNode));
 	}
@@ -292,7 +364,12 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return Objects.requireNonNull(Objects.requireNonNull(node).data());
 	}
 
-	/** Ends the registration on request, together with what operators have said. */
+	/**
+	 * Plans a deregistration, which deletes the instance and the record, including the
+	 * operators' edits. Delegates to {@link #discard} if the instance is already gone.
+	 * @throws ProblemException if the caller may not remove the instance, or if it was
+	 * not registered over HTTP
+	 */
 	RegistrationPlan deregister(String name, RegistrationOwner caller) {
 		if (this.instanceNode == null) {
 			return discard(caller);
@@ -305,8 +382,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * Deletes what operators have said of an expired instance, if its former owner or an
-	 * operator asks. For others, the instance is just not there.
+	 * Plans the deletion of the record that an expired instance has left, if the caller
+	 * is the former owner or an operator. Otherwise returns an empty plan, as for an
+	 * unknown instance.
 	 */
 	private RegistrationPlan discard(RegistrationOwner caller) {
 		if (this.record == null || !isAway() || !caller.controls(this.record.withFormerOwner())) {
@@ -315,13 +393,18 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return new RegistrationPlan(Kind.DISCARD, deletion(Registration::version), ended(null));
 	}
 
+	/**
+	 * Returns the state after the removal of all instances, with only the given record
+	 * left, if any.
+	 */
 	private Registration ended(@Nullable RegistrationRecord left) {
 		return with(null, left, List.of());
 	}
 
 	/**
-	 * Deletes the record and, with a {@link DeregistrationMarker}, the instance.
-	 * @param version tells which version of a znode is meant
+	 * Returns the operations that delete the record and all instances. Each instance is
+	 * overwritten with a {@link DeregistrationMarker} before its deletion.
+	 * @param version provides the expected version of each znode
 	 */
 	List<Op> deletion(ToIntFunction<Node> version) {
 		List<Op> ops = new ArrayList<>();
@@ -333,7 +416,11 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		return ops;
 	}
 
-	/** Ends the registration without a write, which a full quota would refuse. */
+	/**
+	 * Returns the operations that delete the record and all instances without writing any
+	 * data, which a full quota would reject.
+	 * @param version the expected version of the record
+	 */
 	private List<Op> plainDeletion(int version) {
 		List<Op> ops = new ArrayList<>();
 		if (this.recordNode != null) {
@@ -344,8 +431,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * Ends the registration because its time has passed. What operators have said stays
-	 * in the record, until the client registers the instance again.
+	 * Plans the removal of an expired registration. If there are operators' edits to
+	 * retain, the record keeps them until the client registers the instance again.
+	 * Otherwise the record is deleted, too.
 	 * @param version the version of the record that has expired
 	 * @param neighbours the registrations at the same address
 	 */
@@ -362,8 +450,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * Ends the instance with a {@link DeregistrationMarker}, although its client has not
-	 * deregistered. What operators have said stays, as after an expiry.
+	 * Plans the removal of the instance with a {@link DeregistrationMarker}, although its
+	 * client has not deregistered. Operators' edits are retained, as after an expiry. The
+	 * plan is empty if the instance is already gone.
 	 * @param neighbours the registrations at the same address
 	 */
 	RegistrationPlan withdraw(List<Registration> neighbours) {
@@ -381,43 +470,59 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	}
 
 	/**
-	 * The record that stays when the instance is gone. Nothing stays if a successor has
-	 * taken it over: an operator may have set UP there since.
+	 * Returns the record to retain after the instance is removed, or {@code null} if
+	 * there is none. Nothing is retained if a successor among the given registrations has
+	 * inherited the edits, because an operator may have set the successor to {@code UP}
+	 * since.
 	 */
 	private @Nullable RegistrationRecord left(List<Registration> neighbours) {
 		RegistrationRecord left = expired();
 		return (left != null && neighbours.stream().noneMatch(this::precedes)) ? left : null;
 	}
 
+	/**
+	 * Returns whether the other registration is a successor of this one: its record is
+	 * newer, and its owner may inherit from this registration.
+	 */
 	private boolean precedes(Registration other) {
 		return this.recordNode != null && other.recordNode != null && other.record != null
 				&& other.recordNode.czxid() > this.recordNode.czxid()
 				&& passesTo(other.record.withFormerOwner().owner());
 	}
 
+	/**
+	 * Returns the instance znode, if it exists, followed by the orphans.
+	 */
 	Stream<Node> instanceNodes() {
 		return Stream.concat(Stream.ofNullable(this.instanceNode), this.others.stream());
 	}
 
+	/**
+	 * Creates the exception for an instance that was not registered over HTTP.
+	 */
 	private static ProblemException foreign(String id) {
 		return Problem.FOREIGN_INSTANCE.exception("Instance '" + id + "' was not registered over REST.");
 	}
 
+	/**
+	 * Creates the exception for a registration that does not exist.
+	 */
 	static ProblemException gone(String id) {
 		return Problem.INSTANCE_GONE.exception("There is no registration '" + id + "'.");
 	}
 
 	/**
-	 * What an operator changes about an instance.
+	 * An operator's change to an instance.
 	 *
-	 * @param setsStatus whether the status changes
-	 * @param status the status above the client's own; {@code null} so that the client's
-	 * own counts again. UP ends when the client's own status changes
-	 * @param text the word of the client's protocol for the status, {@code null} for the
-	 * usual one
-	 * @param metadata entries to be set, and with the value {@code null} removed
-	 * @param newest the newest instance that is meant, by the transaction that created
-	 * it: the client may have registered another one since
+	 * @param setsStatus whether the edit changes the status
+	 * @param status the status that overrides the client's own status, or {@code null} to
+	 * remove the override. An override of {@code UP} ends when the client's own status
+	 * changes
+	 * @param text the name of the status in the client's protocol, or {@code null} for
+	 * the default name
+	 * @param metadata the entries to set; a {@code null} value removes the entry
+	 * @param newest the highest creation zxid of an instance to which the edit applies.
+	 * This excludes an instance that the client has registered in the meantime
 	 */
 	record OperatorEdit(boolean setsStatus, @Nullable InstanceStatus status, @Nullable String text,
 			Map<String, @Nullable String> metadata, long newest) {

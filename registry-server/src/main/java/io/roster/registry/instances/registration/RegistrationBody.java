@@ -15,7 +15,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance to be registered.
+ * The request body that registers an instance. Its methods throw an
+ * {@link InvalidRequestException} for invalid values.
  */
 @Schema(name = "Registration", description = "The instance to register.")
 record RegistrationBody(
@@ -34,11 +35,18 @@ record RegistrationBody(
 
 	private static final int HIGHEST_PORT = 65_535;
 
-	/** Nobody registers it again when it is back. */
+	/**
+	 * The default time for which a check may fail before its instance is removed. The
+	 * time is long, because nothing registers the instance again when it recovers.
+	 */
 	private static final Duration REMOVAL = Duration.ofDays(3);
 
 	private static final Duration LONGEST_REMOVAL = Duration.ofDays(365);
 
+	/**
+	 * Validates the address, the port and the metadata, and returns them as instance data
+	 * with the status {@code UP}.
+	 */
 	InstanceData checkedData() {
 		return new InstanceData(checkedAddress(), InvalidRequestException.checked("port", this.port, HIGHEST_PORT),
 				Boolean.TRUE.equals(this.secure), InstanceStatus.UP, checkedMetadata());
@@ -58,6 +66,11 @@ record RegistrationBody(
 		}
 	}
 
+	/**
+	 * Returns a validated copy of the metadata, or an empty map if there is none. Rejects
+	 * {@code null} values, invalid characters, and the key that is reserved for the
+	 * status.
+	 */
 	private Map<String, String> checkedMetadata() {
 		if (this.metadata == null) {
 			return Map.of();
@@ -75,10 +88,18 @@ record RegistrationBody(
 		return Map.copyOf(this.metadata);
 	}
 
+	/**
+	 * Returns a list with the requested health check, or an empty list if there is none.
+	 * @param ttl how long the check may fail before the instance is removed
+	 */
 	List<HealthCheck> checks(Duration ttl) {
 		return (this.check != null) ? List.of(this.check.toCheck(checkedData(), ttl)) : List.of();
 	}
 
+	/**
+	 * Returns the requested TTL after validating its range, or the default if none was
+	 * requested. An instance with a check has its own default and maximum.
+	 */
 	Duration checkedTtl(RegistrationProperties properties) {
 		if (this.ttl == null) {
 			return (this.check != null) ? REMOVAL : properties.defaultTtl();
@@ -93,7 +114,7 @@ record RegistrationBody(
 	}
 
 	/**
-	 * How an instance is to be checked.
+	 * The part of the request body that defines a health check.
 	 */
 	@Schema(name = "Check",
 			description = "Calls that registry-server makes to the address of the instance. Set http or "
@@ -121,6 +142,12 @@ record RegistrationBody(
 
 		private static final int LONGEST_PATH = 2_000;
 
+		/**
+		 * Validates this definition and creates a health check that is critical until it
+		 * first passes. Exactly one of {@code http} and {@code tcp} must be set.
+		 * @param data the instance to check
+		 * @param removal how long the check may fail before the instance is removed
+		 */
 		HealthCheck toCheck(InstanceData data, Duration removal) {
 			if ((this.http == null) == !Boolean.TRUE.equals(this.tcp)) {
 				throw new InvalidRequestException("check",
@@ -136,6 +163,10 @@ record RegistrationBody(
 			return new HealthCheck(ID, ID, HealthCheck.State.CRITICAL, "", 0, 0, removal.toMillis(), probe);
 		}
 
+		/**
+		 * Validates that the text is an absolute path without a host, and returns it
+		 * encoded as ASCII and without its fragment.
+		 */
 		private static String path(String text) {
 			try {
 				if (text.startsWith("/") && !text.startsWith("//") && text.length() <= LONGEST_PATH) {
@@ -143,16 +174,24 @@ record RegistrationBody(
 				}
 			}
 			catch (IllegalArgumentException ex) {
-				// The same answer as for any other wrong path.
+				// Reported below, like any other invalid path.
 			}
 			throw new InvalidRequestException("check.http",
 					"check.http is a path such as /health, at the address of the instance, and not '" + text + "'.");
 		}
 
+		/**
+		 * Returns the number after validating that it is from 1 to the maximum, or the
+		 * default if the number is {@code null}.
+		 */
 		private static int number(String field, @Nullable Integer number, int byDefault, int most) {
 			return (number != null) ? InvalidRequestException.checked(field, number, most) : byDefault;
 		}
 
+		/**
+		 * Parses a duration, or the default if the text is {@code null}, validates its
+		 * range, and returns it in milliseconds.
+		 */
 		private static long duration(String field, @Nullable String text, String byDefault, String least, String most) {
 			Duration given = DurationText.parse(field, (text != null) ? text : byDefault);
 			if (given.compareTo(DurationText.parse(field, least)) < 0

@@ -14,11 +14,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The registrations of this replica.
+ * Configuration of the beans that store, mirror and expire registrations over HTTP.
  */
 @Configuration(proxyBeanMethods = false)
 class RegistrationConfiguration {
 
+	/**
+	 * The bean name and qualifier of the mirror of the registration records.
+	 */
 	static final String RECORDS = "registrationRecords";
 
 	@Bean(name = RECORDS, defaultCandidate = false)
@@ -33,6 +36,10 @@ class RegistrationConfiguration {
 		return new RegistrationTable(instances, records, () -> Znodes.inStepWith(records, instances));
 	}
 
+	/**
+	 * Creates the {@link Registrations}, and registers a gauge for the number of
+	 * instances that are registered over HTTP.
+	 */
 	@Bean
 	Registrations registrations(RegistrationTable table, RegistrationLimits limits, MeterRegistry meters) {
 		Gauge.builder("roster.registrations", table, RegistrationTable::size)
@@ -41,6 +48,9 @@ class RegistrationConfiguration {
 		return new Registrations(table, limits, System::nanoTime, Clock.systemUTC());
 	}
 
+	/**
+	 * Creates the {@link RegistrationExpiry} and starts its thread.
+	 */
 	@Bean
 	RegistrationExpiry registrationExpiry(RegistrationTable table, Registrations registrations) {
 		return RegistrationExpiry.startThread(table, registrations, System::nanoTime, Clock.systemUTC());

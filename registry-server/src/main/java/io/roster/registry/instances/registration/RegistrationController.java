@@ -33,7 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * Registration for programs without a ZooKeeper client.
+ * REST controller that lets programs without a ZooKeeper client register, renew and
+ * deregister instances.
  */
 @Tag(name = "Services")
 @RestController
@@ -114,11 +115,18 @@ class RegistrationController {
 			.build(registered.instance().name(), registered.instance().id());
 	}
 
-	/** Whether an id can be one of a service: its name and the ensemble's number. */
+	/**
+	 * Returns whether the id has the form of an instance id of the service: the service
+	 * name, followed by a ten-digit number that may be negative.
+	 */
 	private static boolean isOf(String service, String id) {
 		return id.startsWith(service) && id.substring(service.length()).matches("\\d{10}|-\\d{10}");
 	}
 
+	/**
+	 * Returns the given service name if it is valid.
+	 * @throws InvalidRequestException if the name is invalid
+	 */
 	private static String valid(String name) {
 		try {
 			return ServiceName.requireValid(name);
@@ -131,11 +139,11 @@ class RegistrationController {
 	}
 
 	/**
-	 * An instance that was registered over REST.
+	 * The response to a registration or a heartbeat.
 	 *
 	 * @param instance the instance
-	 * @param ttl how long it stays without a heartbeat
-	 * @param expiresInMs for how long it surely stays from now on, in milliseconds
+	 * @param ttl how long the instance stays registered without a heartbeat
+	 * @param expiresInMs the guaranteed remaining lifetime, in milliseconds
 	 */
 	@Schema(name = "RegisteredInstance", description = "An instance that was registered over HTTP.",
 			example = """

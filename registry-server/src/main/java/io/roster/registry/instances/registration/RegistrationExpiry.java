@@ -29,31 +29,40 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes away the registrations whose heartbeats stay away, by the rule of the leases of
- * locks: the record and its instance are deleted in one transaction, with the exact
- * version of the record that this replica has seen unchanged for a full TTL on its own
- * monotonic clock. Every replica does it, and two of them racing are harmless; a
- * heartbeat makes the deletion fail. After a start, a lost connection, or when this
- * process stood still, all TTLs begin anew, because heartbeats may have found nobody.
- * What operators have said of an expired instance stays in its record for 30 days, until
- * the client registers it again. Only for these days, wall clocks are compared. A check
- * that has failed needs no heartbeats: the time until its instance is removed stands
- * still for as long, and begins anew only after a start.
+ * Removes registrations that no longer receive heartbeats, by the same rule as for the
+ * leases of locks. The record and its instance are deleted in one transaction,
+ * conditional on the record version that this replica has seen unchanged for a full TTL
+ * on its own monotonic clock. Every replica does this. A race between two replicas is
+ * harmless, and a concurrent heartbeat makes the deletion fail.
  * <p>
- * The checks of an instance have the same clock. One whose client stays silent fails, and
- * one that has failed for long takes its instance away. An instance whose checks pass
- * stays without a heartbeat.
+ * All TTLs restart after startup, a lost connection or a stall of this process, because
+ * heartbeats may not have reached any replica.
  * <p>
- * All state is confined to a thread of its own.
+ * Health checks are timed on the same clock. A check fails if its client reports no
+ * result in time, and a check that has failed for too long removes its instance. An
+ * instance whose checks pass needs no heartbeats. The removal timer of a failed check
+ * does not depend on heartbeats either, so a lost connection or a stall only pauses it.
+ * It restarts only at startup.
+ * <p>
+ * The record of an expired instance retains the operators' edits for 30 days, or until
+ * the client registers again. This is the only period for which wall clocks are compared.
+ * <p>
+ * All state is confined to a dedicated thread.
  */
 @Slf4j
 final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 
+	/**
+	 * The output of a check whose client has not reported a result in time.
+	 */
 	private static final String SILENT = "TTL expired";
 
 	private static final Duration TICK = Duration.ofMillis(250);
 
-	/** When the process was so late for a tick, heartbeats had to wait as well. */
+	/**
+	 * The gap between two ticks above which the process counts as stalled. Heartbeats
+	 * were then delayed as well.
+	 */
 	private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -66,15 +75,25 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 
 	private final Clock clock;
 
-	/** By record, and by the check that they are for. */
+	/**
+	 * The deadlines by record path and check id.
+	 */
 	private final Map<String, Map<String, Deadline>> deadlines = new HashMap<>();
 
+	/**
+	 * All deadlines, earliest first.
+	 */
 	private final TreeSet<Deadline> ordered = new TreeSet<>();
 
-	/** By record, the checks that had failed before the connection was lost. */
+	/**
+	 * The deadlines of the checks that had failed before the connection was lost, by
+	 * record path. They hold the remaining time in place of a due time.
+	 */
 	private final Map<String, List<Deadline>> paused = new HashMap<>();
 
-	/** What ends with this object, in order. */
+	/**
+	 * The resources to close with this object, in order.
+	 */
 	private final List<Subscription> subscriptions = new ArrayList<>();
 
 	private final RegistrationRepair repair;
@@ -84,8 +103,8 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	private long lastTick;
 
 	/**
-	 * Does nothing before its {@link #start}.
-	 * @param thread runs what it is given one at a time, in order
+	 * Creates an instance that is inactive until {@link #start} is called.
+	 * @param thread an executor that runs its tasks one at a time, in order
 	 */
 	RegistrationExpiry(RegistrationTable table, Registrations registrations, LongSupplier ticker, Clock clock,
 			Executor thread) {
@@ -97,7 +116,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.repair = new RegistrationRepair(table);
 	}
 
-	/** Looks on a thread of its own, which ends with it. */
+	/**
+	 * Creates and starts an instance that ticks on a new thread. Closing the instance
+	 * stops the thread.
+	 */
 	static RegistrationExpiry startThread(RegistrationTable table, Registrations registrations, LongSupplier ticker,
 			Clock clock) {
 		TaskThread thread = new TaskThread("roster-registrations");
@@ -108,17 +130,26 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		return expiry;
 	}
 
-	/** Begins to look. From then on, {@link #tick} must be called in the thread. */
+	/**
+	 * Subscribes to the table. From then on, {@link #tick} must be called periodically on
+	 * the executor.
+	 */
 	void start() {
 		this.lastTick = this.ticker.getAsLong();
 		this.subscriptions.add(this.table.subscribe(this));
 	}
 
+	/**
+	 * Passes the change on to the {@link RegistrationRepair}.
+	 */
 	@Override
 	public void changed(Change change) {
 		this.thread.execute(() -> this.repair.changed(change, this.ticker.getAsLong()));
 	}
 
+	/**
+	 * Lets the {@link RegistrationRepair} examine all registrations.
+	 */
 	@Override
 	public void synced(List<Change> changes) {
 		this.thread.execute(() -> this.repair.findBroken(this.ticker.getAsLong()));
@@ -137,6 +168,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		});
 	}
 
+	/**
+	 * Rebuilds all deadlines. TTLs restart, and the removal timers of failed checks
+	 * resume.
+	 */
 	@Override
 	public void recordsSynced(Collection<Node> records) {
 		this.thread.execute(() -> {
@@ -155,7 +190,9 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Since the last tick this process may have stood still: that time does not count.
+	 * Cancels all deadlines, and saves the remaining time of failed checks for
+	 * {@link #resume}. The time since the last tick does not count as elapsed, because
+	 * the process may have been stalled.
 	 */
 	private void pause() {
 		for (Deadline each : this.ordered) {
@@ -168,12 +205,22 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.ordered.clear();
 	}
 
+	/**
+	 * Schedules the paused deadlines of a record again, with the time that they had left.
+	 */
 	private void resume(String path) {
 		long now = this.ticker.getAsLong();
 		this.paused.getOrDefault(path, List.of()).forEach((each) -> put(each.at(now + each.due())));
 	}
 
-	/** What has changed has a whole TTL from now on. */
+	/**
+	 * Replaces the deadlines of a record that was written or reloaded. A record without
+	 * checks gets one deadline, a full TTL from now, or from its last write if the
+	 * instance has already expired. Otherwise each check that can time out or has failed
+	 * gets a deadline, which restarts only if the check has changed.
+	 * @param node the record znode
+	 * @param content the parsed record, or {@code null} if it is unreadable
+	 */
 	private void watch(Node node, @Nullable RegistrationRecord content) {
 		Stat stat = node.stat();
 		if (stat == null) {
@@ -203,6 +250,9 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Schedules a deadline, replacing any previous one for the same record and check.
+	 */
 	private void put(Deadline deadline) {
 		Deadline before = this.deadlines.computeIfAbsent(deadline.path(), (path) -> new HashMap<>())
 			.put(deadline.check(), deadline);
@@ -212,12 +262,20 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.ordered.add(deadline);
 	}
 
+	/**
+	 * Cancels all deadlines of a record, and returns them by check id.
+	 */
 	private Map<String, Deadline> forget(String path) {
 		Map<String, Deadline> before = Objects.requireNonNullElse(this.deadlines.remove(path), Map.of());
 		this.ordered.removeAll(before.values());
 		return before;
 	}
 
+	/**
+	 * Runs the periodic work. Extends the deadlines if the process was stalled, runs due
+	 * repairs, and removes unconfirmed registrations. Then expires the registrations and
+	 * fails the checks whose deadlines have passed.
+	 */
 	void tick() {
 		long now = this.ticker.getAsLong();
 		long late = now - this.lastTick;
@@ -231,7 +289,8 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.registrations.endUnconfirmed();
 		while (!this.ordered.isEmpty() && this.ordered.first().due() - now <= 0) {
 			Deadline due = this.ordered.first();
-			// Until the deletion shows, or is found to have failed.
+			// Retry until the mirror reports the change, or the deletion is known to have
+			// failed.
 			put(due.at(now + AGAIN_NANOS));
 			if (due.check().isEmpty() || due.state() == Deadline.FAILED) {
 				expire(due);
@@ -242,7 +301,11 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		}
 	}
 
-	/** Another report, or another replica, may be first. */
+	/**
+	 * Asynchronously marks a check as critical because no result was reported in time.
+	 * Has no effect if a new result has arrived, or if another replica has already marked
+	 * the check.
+	 */
 	private void fail(Deadline due) {
 		String id = RegistrationRecord.id(due.path());
 		Predicate<HealthCheck> isSilent = (check) -> check.id().equals(due.check()) && check.reports() == due.state()
@@ -255,6 +318,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			});
 	}
 
+	/**
+	 * Sends the transaction that removes an expired registration, and passes the reply to
+	 * {@link #expired} on the executor.
+	 */
 	private void expire(Deadline due) {
 		Registration found = this.table.mirrored(due.path());
 		RegistrationPlan plan = found.expire(due.version(), this.table.at(found.address()));
@@ -262,6 +329,11 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			.thenAccept((reply) -> this.thread.execute(() -> expired(due, found, reply)));
 	}
 
+	/**
+	 * Handles the reply to an expiry. On success, logs the expiry and cancels the
+	 * record's deadlines. On a version conflict, restarts the TTL of a record without
+	 * checks. Logs a warning for unexpected failures.
+	 */
 	private void expired(Deadline due, Registration found, Reply reply) {
 		if (reply.isDone()) {
 			found.instanceNodes()
@@ -271,7 +343,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			forget(due.path());
 		}
 		else if (reply.outcome() == Outcome.BAD_VERSION) {
-			// Kept by a heartbeat that is about to show.
+			// A heartbeat has renewed the record, and the mirror is about to report it.
 			Deadline still = this.deadlines.getOrDefault(due.path(), Map.of()).get(due.check());
 			if (still != null && still.version() == due.version() && due.check().isEmpty()) {
 				put(still.renewed(this.ticker.getAsLong()));
@@ -288,15 +360,17 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * When a record expires, or a check of it fails, unless something is written.
+	 * The time at which a record expires or one of its checks fails, unless a write
+	 * renews it first. Deadlines are ordered by due time, path and check id.
 	 *
-	 * @param path its znode
-	 * @param check the check, empty for a record without checks
-	 * @param czxid the transaction that made it, and its instance
-	 * @param version the version of its data
-	 * @param state what must stay the same until then
-	 * @param ttl in nanoseconds
-	 * @param due on the ticker
+	 * @param path the path of the record
+	 * @param check the id of the check, or an empty string for a record without checks
+	 * @param czxid the id of the transaction that created the record and its instance
+	 * @param version the data version of the record
+	 * @param state the value that must stay unchanged until the deadline: the version of
+	 * the record, the report count of the check, or {@link #FAILED}
+	 * @param ttl the full duration, in nanoseconds
+	 * @param due the due time on the ticker
 	 */
 	private record Deadline(String path, String check, long czxid, int version, long state, long ttl,
 			long due) implements Comparable<Deadline> {
@@ -308,17 +382,25 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			return new Deadline(this.path, this.check, this.czxid, this.version, this.state, this.ttl, time);
 		}
 
+		/**
+		 * Returns a copy that is due a full TTL after the given time.
+		 */
 		Deadline renewed(long now) {
 			return at(now + this.ttl);
 		}
 
+		/**
+		 * Returns whether the other deadline has the same creation zxid, state and TTL,
+		 * so that the running timer still applies.
+		 */
 		boolean isFor(Deadline other) {
 			return this.czxid == other.czxid && this.state == other.state && this.ttl == other.ttl;
 		}
 
 		@Override
 		public int compareTo(Deadline other) {
-			// Differences, not values: a monotonic clock may run over.
+			// Compare the difference and not the values, because a monotonic clock may
+			// overflow.
 			int byTime = Long.signum(this.due - other.due);
 			int byPath = (byTime != 0) ? byTime : this.path.compareTo(other.path);
 			return (byPath != 0) ? byPath : this.check.compareTo(other.check);

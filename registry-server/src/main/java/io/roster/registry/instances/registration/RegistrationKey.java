@@ -11,33 +11,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names a registration whose client has chosen its id. The client knows no other name for
- * it, and may call any replica.
+ * The key of a registration whose id was chosen by the client. The client knows no other
+ * name for the registration, and may call any replica.
  * <p>
- * The registration id is made of it. This id stands in the data of the instance, and is
- * the name of the record. An id of another form is of no registration over HTTP.
+ * The registration id is derived from this key. It is stored in the data of the instance,
+ * and is the name of the record znode. An id in a format that this class does not
+ * generate does not belong to a registration over HTTP.
  *
- * @param client the kind of client, in lower-case letters: {@code eureka}
- * @param scope where the id is unique, such as a service, or the host of the client
- * @param id the id, any text
+ * @param client the type of client in lower-case letters, such as {@code eureka}
+ * @param scope the scope in which the id is unique, such as a service or the client's
+ * host
+ * @param id the id that the client has chosen, which may be any text
  */
 public record RegistrationKey(String client, String scope, String id) {
 
-	/** The client of a registration over Roster's own API. */
+	/**
+	 * The client type of registrations through Roster's own API.
+	 */
 	static final String REST = "rest";
 
 	private static final String PREFIX = REST + "-";
 
 	private static final int DIGITS = 40;
 
-	/** Others may choose ids that begin alike, such as {@code rest-gateway-1}. */
+	/**
+	 * The format of the ids of Roster's own API. The prefix alone is not enough, because
+	 * applications may choose ids such as {@code rest-gateway-1}.
+	 */
 	private static final Pattern OWN = Pattern.compile(PREFIX + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
 	private static final String ZOOKEEPER = "zookeeper";
 
 	/**
-	 * Checks the kind of client, which becomes a part of names.
-	 * @throws IllegalArgumentException if it has anything but lower-case letters
+	 * Validates the client type, which becomes part of znode names.
+	 * @throws IllegalArgumentException if the type is empty or contains anything but
+	 * lower-case letters
 	 */
 	public RegistrationKey {
 		if (client.isEmpty() || !consistsOf(client, 0, client.length(), RegistrationKey::isLetter)) {
@@ -46,9 +54,9 @@ public record RegistrationKey(String client, String scope, String id) {
 	}
 
 	/**
-	 * Names the registration: the same for the same key, so that every replica finds the
-	 * record.
-	 * @return the id
+	 * Derives the registration id from the client type and a hash of the scope and the
+	 * id. Equal keys produce the same id, so that every replica finds the record.
+	 * @return the registration id
 	 */
 	public String registrationId() {
 		String text = this.scope.length() + ":" + this.scope + this.id;
@@ -65,31 +73,36 @@ public record RegistrationKey(String client, String scope, String id) {
 		}
 	}
 
-	/** A registration id for a client that has not chosen an id. */
+	/**
+	 * Generates a random registration id for a client that has not chosen an id.
+	 */
 	static String newRegistrationId() {
 		return PREFIX + UUID.randomUUID();
 	}
 
 	/**
-	 * Whether an instance was registered over HTTP.
-	 * @param registrationId the id in its data
-	 * @return {@code true} if it looks so
+	 * Returns whether an instance was registered over HTTP, judging by the format of its
+	 * registration id.
+	 * @param registrationId the registration id in the data of the instance
+	 * @return {@code true} if the id has a format that this class generates
 	 */
 	public static boolean isOverHttp(String registrationId) {
 		return !clientOf(registrationId).equals(ZOOKEEPER);
 	}
 
 	/**
-	 * By which client an instance was registered.
-	 * @param registrationId the id in its data, {@code null} for none
+	 * Returns the type of client that registered an instance.
+	 * @param registrationId the registration id in the data of the instance, or
+	 * {@code null} if it has none
 	 * @return the {@link #client()} of the key, {@code rest} for Roster's own API, or
-	 * {@code zookeeper} for a client that writes its znode itself
+	 * {@code zookeeper} for a client that writes its own znode
 	 */
 	public static String clientOf(@Nullable String registrationId) {
 		if (registrationId == null || !registrationId.startsWith(PREFIX)) {
 			return ZOOKEEPER;
 		}
-		// Without a pattern: this is asked for all instances after each change.
+		// Avoid a regular expression, because this runs for all instances after each
+		// change.
 		int end = registrationId.length() - DIGITS - 1;
 		if (end > PREFIX.length() && registrationId.charAt(end) == '-'
 				&& consistsOf(registrationId, PREFIX.length(), end, RegistrationKey::isLetter)

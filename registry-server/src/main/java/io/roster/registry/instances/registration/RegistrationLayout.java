@@ -14,26 +14,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * The paths and the ACLs of the znodes of registrations.
  *
- * @param root the parent of the instances
- * @param access gives the ACLs of new znodes
+ * @param root the path of the parent znode of all instances
+ * @param access the source of the ACLs for new znodes
  */
 record RegistrationLayout(String root, ZnodeAccess access) {
 
 	private static final int FIRST_RANDOM = 1_000_000_000;
 
-	/** Returns the two parents, with the grants to create them with. */
+	/**
+	 * Returns the parent paths of the instances and of the records, each with the grant
+	 * to use when creating it.
+	 */
 	Map<String, ZnodeGrant> parents() {
 		return Map.of(this.root, ZnodeGrant.SHARED, RegistrationRecord.ROOT, ZnodeGrant.PRIVATE);
 	}
 
+	/**
+	 * Parses an instance znode. Returns {@code null} if it is not a valid instance.
+	 */
 	@Nullable Instance parse(Node instance) {
 		return new InstanceParser(this.root, null).parse(instance).orElse(null);
 	}
 
 	/**
-	 * The id of an instance of Roster's own API is all that its heartbeats show.
-	 * ZooKeeper would give the same ids again after a loss of data. So their numbers are
-	 * random, and above those that ZooKeeper gives.
+	 * Returns the operation that creates a persistent instance znode. The name ends with
+	 * a sequence number, or with a random number for an instance of Roster's own API.
+	 * <p>
+	 * The heartbeats of that API carry only the instance id, and ZooKeeper would assign
+	 * the same sequence numbers again after a loss of data. The random number is derived
+	 * from the registration id, and is higher than the numbers that ZooKeeper assigns.
 	 */
 	Op createInstance(String service, String registrationId, byte[] data) {
 		String path = (this.root.equals("/") ? "" : this.root) + "/" + service;
@@ -44,6 +53,9 @@ record RegistrationLayout(String root, ZnodeAccess access) {
 		return Op.create(path + number, data, this.access.acl(ZnodeGrant.READABLE), CreateMode.PERSISTENT);
 	}
 
+	/**
+	 * Returns the operation that creates a persistent record znode with a private ACL.
+	 */
 	Op createRecord(String path, byte[] data) {
 		return Op.create(path, data, this.access.acl(ZnodeGrant.PRIVATE), CreateMode.PERSISTENT);
 	}

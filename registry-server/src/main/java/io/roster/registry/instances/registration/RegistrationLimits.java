@@ -23,16 +23,19 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Limits how many bytes all registrations over HTTP take in ZooKeeper, so that no client
- * can fill it. An application reads the names of all instances in one answer, which has
- * at most 1 MB ({@code jute.maxbuffer}). The members keep all data in their memory.
+ * Limits the number of bytes that registrations over HTTP use in ZooKeeper, so that no
+ * client can fill it. Names are limited because an application reads the names of all
+ * instances in one response of at most 1 MB ({@code jute.maxbuffer}). Data is limited
+ * because the ZooKeeper members keep all data in memory.
  * <p>
- * The copies of reserves have a room of their own, of the same size. Both rooms share the
- * lists of names. As a list grows, first new copies are refused, then copies are
- * withdrawn. Only if that fails are instances at home refused for their sake.
+ * Reserve copies, which are instances imported from another data centre, have a separate
+ * quota of the same size. They share the lists of znode names with the local instances.
+ * As a list grows, new copies are rejected first, and then existing copies are withdrawn.
+ * Only if that fails are local instances rejected because of the copies.
  * <p>
- * Counts what this replica sees, and what it writes at the moment. Several replicas
- * together may exceed a limit by a little. Thread-safe.
+ * The usage consists of the registrations in this replica's mirrors and its pending
+ * writes, so several replicas together may slightly exceed a limit. This class is
+ * thread-safe.
  */
 @Component
 final class RegistrationLimits implements RegistrationListener, AutoCloseable {
@@ -42,15 +45,22 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	/** The number of bytes by which an existing registration may always grow. */
 	private static final int GROWTH = 1_024;
 
-	/** Copies are withdrawn from a longer list, unless max-names is above it. */
+	/**
+	 * The size of a name list, in bytes, above which reserve copies are withdrawn. If
+	 * {@code max-names} is higher, it applies instead.
+	 */
 	private static final long CROWDED = 896 * 1_024;
 
-	/** Copies are refused so far below a crowded list, and all others so far above. */
+	/**
+	 * The distance in bytes from the withdrawal threshold at which new registrations are
+	 * rejected: below the threshold for reserve copies, and above it for all others.
+	 */
 	private static final long MARGIN = 96 * 1_024;
 
 	/**
-	 * After this time, the mirrors show what was written, or it has gone meanwhile. With
-	 * two processors, the default executor would start a thread for each registration.
+	 * The executor that releases a reservation after a delay, by which time the write has
+	 * either reached the mirrors or been deleted again. Tasks run directly, because with
+	 * two processors the default executor would start a thread for each registration.
 	 */
 	private static final Executor SHOWN = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Runnable::run);
 
@@ -58,16 +68,21 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	private final RegistrationProperties properties;
 
-	/** The writes that the mirrors do not show yet, by the path of the record. */
+	/**
+	 * The space reserved for writes that have not reached the mirrors yet, by record
+	 * path.
+	 */
 	private final Map<String, RegistrationShare> written = new HashMap<>();
 
 	/**
-	 * The data of each registration when there was last room for it, or less if it has
-	 * shrunk since; by the path of the record.
+	 * Map from record path to the data size that the registration had when the usage was
+	 * last within the limits, or to its smaller size if it has shrunk since.
 	 */
 	private final Map<String, Long> admitted = new HashMap<>();
 
-	/** The sum of what stands and what is written, by principal. */
+	/**
+	 * The stored and reserved bytes of each principal.
+	 */
 	private final Map<String, Size> principals = new HashMap<>();
 
 	private Size home = Size.NONE;
@@ -85,6 +100,9 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		this.subscription = table.subscribe(this);
 	}
 
+	/**
+	 * Releases all reservations, and then applies the changes.
+	 */
 	@Override
 	public synchronized void synced(List<Change> changes) {
 		// The mirrors miss a registration that began and ended during an outage.
@@ -92,12 +110,16 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		changes.forEach(this::changed);
 	}
 
+	/**
+	 * Updates the usage and the admitted size of the registration. Releases its
+	 * reservation once the registration is complete or one of its znodes is deleted.
+	 */
 	@Override
 	public synchronized void changed(Change change) {
 		String record = change.recordPath();
 		RegistrationShare share = change.after().share();
 		replace(change.before().share(), share);
-		// Each of the two znodes may show first.
+		// Either of the two znodes may reach its mirror first.
 		if (change.after().complete() || change.cause() instanceof NodeChange.Deleted) {
 			release(record);
 		}
@@ -112,25 +134,45 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns whether a name list has become so large that reserve copies must be
+	 * withdrawn.
+	 */
 	synchronized boolean isCrowded() {
 		return longestList() > this.crowded;
 	}
 
+	/**
+	 * Returns the size in bytes of the names of all instances or of all registrations
+	 * over HTTP, whichever is larger.
+	 */
 	private long longestList() {
 		return Math.max(this.table.instanceListBytes(), this.home.names() + this.copies.names());
 	}
 
+	/**
+	 * Returns whether the current data usage is within both the total limit and the limit
+	 * of the principal, if there is one.
+	 * @param copy whether to check the total of the reserve copies instead of the local
+	 * registrations
+	 */
 	private boolean hasRoom(@Nullable String principal, boolean copy) {
 		long max = this.properties.maxData().toBytes();
 		return (copy ? this.copies : this.home).data() <= max
 				&& (principal == null || of(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100);
 	}
 
-	/** Releases the room that was reserved for a write. */
+	/**
+	 * Releases the space that is reserved for a write of the given record, if any.
+	 */
 	private void release(String record) {
 		replace(this.written.remove(record), null);
 	}
 
+	/**
+	 * Subtracts the first share from the usage and adds the second. Either may be
+	 * {@code null}.
+	 */
 	private void replace(@Nullable RegistrationShare before, @Nullable RegistrationShare now) {
 		if (before != null) {
 			add(before, before.size().times(-1));
@@ -140,6 +182,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Adds a size, which may be negative, to the usage that the share counts towards:
+	 * that of the reserve copies, or that of the local registrations and the principal.
+	 */
 	private void add(RegistrationShare share, Size size) {
 		if (share.copy()) {
 			this.copies = this.copies.plus(size);
@@ -157,15 +203,18 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Writes a registration if there is room for it. For a little more data than it had
-	 * there is always room, so that a client can register a running instance again, or
-	 * say that it is down.
-	 * @param principal to whom it belongs, {@code null} for nobody
-	 * @param found what stands of it
+	 * Reserves space for the growth of a registration, and then runs the write. The
+	 * reservation ends when the write fails or reaches the mirrors, or after a delay.
+	 * <p>
+	 * An existing registration may always grow slightly, so that a client can register a
+	 * running instance again or report that it is down.
+	 * @param principal the owner of the registration, or {@code null} if it has none
+	 * @param found the registration before the write
 	 * @param result the registration after the write
-	 * @param write writes it
-	 * @return the outcome
-	 * @throws ProblemException if a limit would be exceeded. Nothing is written then
+	 * @param write starts the write
+	 * @return the reply to the write
+	 * @throws ProblemException if a limit would be exceeded, in which case nothing is
+	 * written
 	 */
 	CompletableFuture<Reply> write(@Nullable String principal, Registration found, Registration result,
 			Supplier<CompletableFuture<Reply>> write) {
@@ -189,7 +238,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 			});
 	}
 
-	/** Refuses what exceeds a limit, and counts the rest before it is written. */
+	/**
+	 * Reserves space for a write, replacing any earlier reservation for the record.
+	 * @throws ProblemException if a limit would be exceeded
+	 */
 	private synchronized void reserve(String record, RegistrationShare adding) {
 		String principal = adding.principal();
 		if (principal != null) {
@@ -205,22 +257,36 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		replace(this.written.put(record, adding), adding);
 	}
 
+	/**
+	 * Releases the record's reservation, provided that it still equals the given one.
+	 */
 	private synchronized void forget(String record, RegistrationShare adding) {
 		if (adding.equals(this.written.get(record))) {
 			release(record);
 		}
 	}
 
-	/** So much data a registration may always have. */
+	/**
+	 * Returns the data size that a registration may reach regardless of the limits: its
+	 * admitted size plus {@link #GROWTH}, or 0 if the registration is new or incomplete.
+	 */
 	private synchronized long free(String record, Registration found) {
 		return found.isComplete() ? this.admitted.getOrDefault(record, Size.of(found).data()) + GROWTH : 0;
 	}
 
+	/**
+	 * Throws a {@link ProblemException} if the additional names or data would exceed the
+	 * given percentage of their configured limit.
+	 */
 	private void require(String whose, Size now, Size more, int percent) {
 		require(whose, "names", now.names(), more.names(), this.properties.maxNames(), percent);
 		require(whose, "data", now.data(), more.data(), this.properties.maxData(), percent);
 	}
 
+	/**
+	 * Throws a {@link ProblemException} if bytes are added and the total would exceed the
+	 * given percentage of the maximum. The two strings are used in the error message.
+	 */
 	private static void require(String whose, String what, long now, long more, DataSize max, int percent) {
 		long limit = max.toBytes() * percent / 100;
 		if (more > 0 && now + more > limit) {

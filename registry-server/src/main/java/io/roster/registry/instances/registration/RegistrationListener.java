@@ -9,27 +9,30 @@ import io.roster.coordination.NodeChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the {@link RegistrationTable}. The calls come one at a time, usually on
- * ZooKeeper's event thread, and must not block. The table already has the change.
+ * Listener for changes of the {@link RegistrationTable}. Callbacks are invoked one at a
+ * time after the table has been updated, usually on ZooKeeper's event thread, and must
+ * not block.
  */
 interface RegistrationListener {
 
-	/** One znode of a registration has changed. Not called for heartbeats. */
+	/**
+	 * Called when one znode of a registration has changed, except by a heartbeat.
+	 */
 	default void changed(Change change) {
 	}
 
 	/**
-	 * One of the mirrors was read as a whole, or this listener is new. The changes are
-	 * reported by this call only.
+	 * Called when one of the mirrors has been fully loaded, and when this listener
+	 * subscribes. The given changes are not also reported to {@link #changed}.
 	 */
 	default void synced(List<Change> changes) {
 	}
 
 	/**
-	 * A record was created or written, also by a heartbeat.
-	 * @param node its znode
-	 * @param record returns its content, or {@code null} if it is unreadable. Parses the
-	 * data unless the table has done so
+	 * Called when a record was created or written, including by a heartbeat.
+	 * @param node the record znode
+	 * @param record supplies the content, or {@code null} if it is unreadable. Parses the
+	 * data unless the table has already done so
 	 */
 	default void recordWritten(Node node, Supplier<@Nullable RegistrationRecord> record) {
 	}
@@ -37,11 +40,17 @@ interface RegistrationListener {
 	default void recordDeleted(String recordPath) {
 	}
 
-	/** All records were read. From now on, each write and deletion is reported. */
+	/**
+	 * Called when all records have been loaded. From then on, each write and deletion is
+	 * reported.
+	 */
 	default void recordsSynced(Collection<Node> records) {
 	}
 
-	/** Writes and deletions are missed until the next {@link #recordsSynced}. */
+	/**
+	 * Called when the mirror of the records has lost its connection. Writes and deletions
+	 * are not reported until the next {@link #recordsSynced}.
+	 */
 	default void recordsDisconnected() {
 	}
 

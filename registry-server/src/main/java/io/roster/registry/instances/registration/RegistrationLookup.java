@@ -10,41 +10,48 @@ import io.roster.coordination.znode.Znodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds one registration: in the mirrors, and because absence in a mirror is never an
- * answer, in the ensemble where something is missing there.
+ * Finds one registration. Looks in the mirrors first, and reads from ZooKeeper if a znode
+ * is missing there, because absence from a mirror does not prove that the znode does not
+ * exist.
  *
- * @param table where to look
- * @param path the znode that the registration is found by: its record or its instance
+ * @param table the table with the mirrors
+ * @param path the path of either the record or the instance
  */
 record RegistrationLookup(RegistrationTable table, String path) {
 
 	/**
-	 * For how many answers of the ensemble the mirror may be behind. It stays behind for
-	 * longer only if a record was copied from elsewhere, after all instances.
+	 * The maximum number of round trips to ZooKeeper to wait for the mirror of the
+	 * instances to catch up. The mirror stays behind for longer only if a record was
+	 * copied from elsewhere after all instances.
 	 */
 	private static final int ANSWERS = 100;
 
 	/**
-	 * Looks for an instance.
-	 * @param table where to look
-	 * @param id the name of the instance's znode
+	 * Creates a lookup that finds a registration by its instance id.
+	 * @param table the table with the mirrors
+	 * @param id the name of the instance znode
 	 */
 	static RegistrationLookup ofInstance(RegistrationTable table, String id) {
 		return new RegistrationLookup(table, table.instances().child(id));
 	}
 
 	/**
-	 * Finds the registration.
-	 * @param znodes where to ask
-	 * @return what stands of it, at once or on ZooKeeper's event thread; exceptionally
-	 * with what else the ensemble answers
+	 * Returns the registration from the mirrors if it is complete there, and otherwise
+	 * reads it from ZooKeeper.
+	 * @param znodes the session to read from
+	 * @return a future with the existing parts of the registration, completed immediately
+	 * or on ZooKeeper's event thread. It fails if ZooKeeper reports an error other than a
+	 * missing znode
 	 */
 	CompletableFuture<Registration> find(Znodes znodes) {
 		Registration mirrored = mirrored();
 		return mirrored.isComplete() ? CompletableFuture.completedFuture(mirrored) : ask(znodes);
 	}
 
-	/** Reads the znodes of the registration from the ensemble, after all writes. */
+	/**
+	 * Reads the registration from ZooKeeper after a sync, so that the result reflects all
+	 * earlier writes.
+	 */
 	CompletableFuture<Registration> ask(Znodes znodes) {
 		return znodes.sync()
 			.thenApply(Reply::required)
@@ -53,7 +60,9 @@ record RegistrationLookup(RegistrationTable table, String path) {
 					? addInstance(znodes, node.orElse(null), ANSWERS) : addRecord(znodes, node.orElse(null)));
 	}
 
-	/** The registration as this replica knows it. */
+	/**
+	 * Returns the registration from the mirrors, without a request to ZooKeeper.
+	 */
 	Registration mirrored() {
 		if (RegistrationRecord.isPath(this.path)) {
 			return this.table.mirrored(this.path);
@@ -64,14 +73,21 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		return Registration.of(this.table.layout(), instance, recordPath, record, List.of());
 	}
 
-	/** The data of the instance names the record. */
+	/**
+	 * Reads the record that the data of the instance refers to, and combines both into a
+	 * registration.
+	 */
 	private CompletableFuture<Registration> addRecord(Znodes znodes, @Nullable Node instance) {
 		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
 		return read(znodes, recordPath).thenApply(
 				(record) -> Registration.of(this.table.layout(), instance, recordPath, record.orElse(null), List.of()));
 	}
 
-	/** The mirror of the instances tells which of them has the record. */
+	/**
+	 * Finds the record's instance in the mirror, reads it from ZooKeeper, and combines
+	 * both into a registration. If the mirror has not caught up with the record yet,
+	 * first waits for up to the given number of round trips.
+	 */
 	private CompletableFuture<Registration> addInstance(Znodes znodes, @Nullable Node record, int answers) {
 		if (record != null && !this.table.isCaughtUp(record.czxid()) && answers > 0) {
 			return read(znodes, this.path).thenCompose((again) -> addInstance(znodes, record, answers - 1));
@@ -83,7 +99,10 @@ record RegistrationLookup(RegistrationTable table, String path) {
 						node.orElse(null), this.path, record, mirrored.others()));
 	}
 
-	/** Reads a znode that may not be there. Without a path, there is none. */
+	/**
+	 * Reads a znode. The result is empty if the znode does not exist or the path is
+	 * {@code null}.
+	 */
 	static CompletableFuture<Optional<Node>> read(Znodes znodes, @Nullable String path) {
 		return (path != null) ? znodes.read(path).thenApply((reply) -> reply.decided().nodes().stream().findFirst())
 				: CompletableFuture.completedFuture(Optional.empty());

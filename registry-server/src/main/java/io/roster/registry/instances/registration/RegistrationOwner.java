@@ -11,24 +11,26 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks for a registration, and what it may change.
+ * The identity of a caller that creates or changes registrations, with the checks of its
+ * permissions.
  *
- * @param name the principal, {@code null} where nobody is asked for credentials
+ * @param name the principal, or {@code null} if the server requires no credentials
  * @param type the type of the principal's credentials
- * @param operator whether what others have registered may be changed too
+ * @param operator whether the caller may also change the registrations of others
  */
 public record RegistrationOwner(@Nullable String name, @Nullable String type, boolean operator) {
 
 	/**
-	 * registry-server itself. What it registers belongs to nobody: an instance that
-	 * registers itself later takes its registration over.
+	 * The identity of registry-server itself. Its registrations have no owner, so an
+	 * instance that later registers itself takes over the registration.
 	 */
 	public static final RegistrationOwner SERVER = new RegistrationOwner(null, null, true);
 
 	/**
-	 * Who sends a request.
+	 * Returns the identity of the sender of a request.
 	 * @param request the request
-	 * @return its caller
+	 * @return the caller, or an anonymous identity without operator rights if the request
+	 * has none
 	 */
 	public static RegistrationOwner of(HttpServletRequest request) {
 		return Caller.of(request)
@@ -37,34 +39,44 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 			.orElseGet(() -> new RegistrationOwner(null, null, false));
 	}
 
-	/** As the author of a change. */
+	/**
+	 * Returns this caller as the author of a change with the given reason.
+	 */
 	Author author(@Nullable String reason) {
 		return new Author(Objects.requireNonNullElse(this.name, Caller.ANONYMOUS), reason);
 	}
 
 	/**
-	 * Requires that it may register an instance again, and keep it. What belongs to
-	 * nobody is everybody's.
-	 * @param id the name in messages
-	 * @param record the record of the registration, {@code null} if there is none
-	 * @throws ProblemException if the registration is somebody else's
+	 * Checks that this caller may register an instance again or renew it. The owner and
+	 * operators may do so, and any caller may if the registration has no owner.
+	 * @param id the name of the instance in error messages
+	 * @param record the record of the registration, or {@code null} if there is none
+	 * @throws ProblemException if the caller is not permitted
 	 */
 	void requireOwn(String id, @Nullable RegistrationRecord record) {
 		require(id, record, true);
 	}
 
 	/**
-	 * Requires that it may end a registration, and change it as an operator does. Names
-	 * that clients have chosen can be guessed. So what belongs to nobody is changed by
-	 * operators alone; its client can register it as its own.
-	 * @param id the name in messages
-	 * @param record the record of the registration, {@code null} if there is none
-	 * @throws ProblemException if it may not
+	 * Checks that this caller may remove a registration or edit it as an operator does.
+	 * The owner and operators may do so.
+	 * <p>
+	 * A registration without an owner is open to other principals only if it has no
+	 * client data, because ids that clients have chosen can be guessed. Its client can
+	 * become the owner by registering it again.
+	 * @param id the name of the instance in error messages
+	 * @param record the record of the registration, or {@code null} if there is none
+	 * @throws ProblemException if the caller is not permitted
 	 */
 	void requireControl(String id, @Nullable RegistrationRecord record) {
 		require(id, record, record == null || record.client() == null);
 	}
 
+	/**
+	 * Throws a {@link ProblemException} if the record exists and this caller is neither
+	 * its owner nor an operator.
+	 * @param nobodysToo whether a record without an owner is open to any caller
+	 */
 	private void require(String id, @Nullable RegistrationRecord record, boolean nobodysToo) {
 		if (record == null || controls(record) || (nobodysToo && record.principal() == null)) {
 			return;
@@ -74,11 +86,17 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 						+ "'" + ((this.type != null) ? " (" + this.type + ")." : "."));
 	}
 
-	/** Whether it is an operator, or the owner. */
+	/**
+	 * Returns whether this caller is an operator or the owner of the record.
+	 */
 	boolean controls(RegistrationRecord record) {
 		return this.operator || owns(record);
 	}
 
+	/**
+	 * Returns whether the record has this caller's principal and, if it stores a
+	 * credential type, also this caller's type.
+	 */
 	boolean owns(RegistrationRecord record) {
 		return Objects.equals(record.principal(), this.name)
 				&& (record.principalType() == null || record.principalType().equals(this.type));

@@ -7,12 +7,13 @@ import io.roster.coordination.znode.Outcome;
 import org.apache.zookeeper.Op;
 
 /**
- * A transaction that changes a {@link Registration}, and its result.
+ * A planned transaction that changes a {@link Registration}, with its expected result.
  *
- * @param kind decides how the transaction is sent and retried
- * @param ops the operations, none if there is nothing to write. If the instance is new,
+ * @param kind the kind of transaction, which determines how it is sent and retried
+ * @param ops the operations, empty if there is nothing to write. If the instance is new,
  * the first operation creates it
- * @param plainDeletes what is sent instead if a quota refuses an {@link Kind#END}
+ * @param plainDeletes the operations to send instead if a quota rejects an
+ * {@link Kind#END}
  * @param result the registration after the transaction. Znodes with new data have no
  * stat, and the path of a new sequential znode lacks its number
  */
@@ -22,16 +23,23 @@ record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, Registra
 		this(kind, ops, List.of(), result);
 	}
 
-	/** Adds operations on other znodes at the start of the transaction. */
+	/**
+	 * Returns a copy whose transaction starts with the given operations on other znodes.
+	 */
 	RegistrationPlan precededBy(List<Op> others) {
 		return withOps(others, this.ops);
 	}
 
-	/** Adds operations on other znodes at the end of the transaction. */
+	/**
+	 * Returns a copy whose transaction ends with the given operations on other znodes.
+	 */
 	RegistrationPlan followedBy(List<Op> others) {
 		return withOps(this.ops, others);
 	}
 
+	/**
+	 * Returns a copy whose operations are the concatenation of the two lists.
+	 */
 	private RegistrationPlan withOps(List<Op> first, List<Op> second) {
 		List<Op> all = Stream.concat(first.stream(), second.stream()).toList();
 		return new RegistrationPlan(this.kind, all, this.plainDeletes, this.result);
@@ -52,7 +60,11 @@ record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, Registra
 		/** Deletes the record that an expired instance has left. */
 		DISCARD;
 
-		/** Returns whether a transaction is planned again after this conflict. */
+		/**
+		 * Returns whether the transaction is planned again after the given conflict. A
+		 * change or a removal always is, a heartbeat only after a version conflict, and a
+		 * discard never.
+		 */
 		boolean isRetriedAfter(Outcome conflict) {
 			return switch (this) {
 				case CHANGE, END -> true;

@@ -33,7 +33,8 @@ public record RegistrationProperties(@DefaultValue("30s") Duration defaultTtl, @
 	private static final Duration SHORTEST = Duration.ofSeconds(1);
 
 	/**
-	 * Checks that the times are in order, and the share of a principal is one.
+	 * Validates that {@code 1s <= minTtl <= defaultTtl <= maxTtl}, and that the
+	 * percentage per principal is from 1 to 100.
 	 */
 	public RegistrationProperties {
 		if (minTtl.compareTo(SHORTEST) < 0 || defaultTtl.compareTo(minTtl) < 0 || maxTtl.compareTo(defaultTtl) < 0) {

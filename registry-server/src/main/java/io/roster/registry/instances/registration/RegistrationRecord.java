@@ -20,38 +20,51 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What is written of a registration beside its instance, where no caller of the service
- * looks. A heartbeat writes the same again: only the version of the znode tells.
+ * The private part of a registration, stored as JSON in a separate znode that the
+ * consumers of the service do not read. A heartbeat writes the same data again, so only
+ * the version of the znode changes.
  *
- * @param ttlMs how long the instance stays after the last write, in milliseconds
- * @param principal to whom it belongs, {@code null} for anybody
+ * @param ttlMs how long the instance stays registered after the last write, in
+ * milliseconds
+ * @param principal the owner, or {@code null} if the registration has none
  * @param principalType the type of the principal's credentials. It is {@code null} if a
- * replica of 0.1.0-preview.2 or older has written the record: then the name alone counts
- * @param client what the client and operators have said, {@code null} for an instance of
- * Roster's own API without checks
- * @param former where the instance stood, if it has expired. It is {@code null} if a
- * replica of 0.1.0-preview.2 or older has written the record
+ * replica of 0.1.0-preview.2 or older wrote the record, in which case only the name is
+ * compared
+ * @param client the client's data and the operators' edits, or {@code null} for an
+ * instance of Roster's own API without checks
+ * @param former the last address and owner, if the instance has expired. It is
+ * {@code null} if a replica of 0.1.0-preview.2 or older wrote the record
  */
 record RegistrationRecord(long ttlMs, @Nullable String principal,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String principalType,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientData client,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Former former) {
 
-	/** Below it the records stand, by their registration ids. */
+	/**
+	 * The parent znode of all records, which are named after their registration ids.
+	 */
 	static final String ROOT = "/roster/registrations";
 
-	/** For a client that never comes back. */
+	/**
+	 * How long operators' edits are retained if the client never registers again.
+	 */
 	private static final Duration OPERATOR_DATA_KEPT = Duration.ofDays(30);
 
-	/** For a record that cannot be read. */
+	/**
+	 * The minimum time for which an unreadable record is retained.
+	 */
 	private static final Duration UNREADABLE_KEPT = Duration.ofDays(1);
 
-	/** An upgrade of all replicas does not take longer. */
+	/**
+	 * The longest time that an upgrade of all replicas is assumed to take.
+	 */
 	private static final Duration LONGEST_UPGRADE = Duration.ofDays(30);
 
 	private static final long LONGEST_TTL = Duration.ofDays(3_650).toMillis();
 
-	/** Ignores unknown fields, which a later version may write. */
+	/**
+	 * The JSON mapper. It ignores unknown fields, which a later version may write.
+	 */
 	private static final JsonMapper JSON = JsonMapper.shared();
 
 	RegistrationRecord(long ttlMs, @Nullable String principal, @Nullable String principalType,
@@ -63,20 +76,31 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		return ROOT + "/" + registrationId;
 	}
 
+	/**
+	 * Returns whether the path is below {@link #ROOT}.
+	 */
 	static boolean isPath(String path) {
 		return path.startsWith(ROOT + "/");
 	}
 
+	/**
+	 * Extracts the registration id from the path of a record.
+	 */
 	static String id(String path) {
 		return path.substring(ROOT.length() + 1);
 	}
 
-	/** Whether the record at a path is of a registration over Roster's own API. */
+	/**
+	 * Returns whether the record path belongs to a registration through Roster's own API.
+	 */
 	static boolean isOfOwnApi(String path) {
 		return RegistrationKey.clientOf(id(path)).equals(RegistrationKey.REST);
 	}
 
-	/** The record as it names the owner of the instance, also after the expiry. */
+	/**
+	 * Returns a copy that belongs to the owner from before the expiry, or this record if
+	 * it has no former owner.
+	 */
 	RegistrationRecord withFormerOwner() {
 		if (this.former == null) {
 			return this;
@@ -84,18 +108,26 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		return copy(this.ttlMs, this.former.principal, this.former.principalType, this.client, null);
 	}
 
-	/** Returns a copy for an instance that has not expired. */
+	/**
+	 * Returns a copy with the given values, for an instance that has not expired.
+	 */
 	RegistrationRecord with(Duration ttl, RegistrationOwner owner, ClientData client) {
 		return copy(ttl.toMillis(), owner.name(), owner.type(), client, null);
 	}
 
-	/** Every copy is created here, so that none drops a new component. */
+	/**
+	 * Returns a copy with the given values. All copies are created here, so that none of
+	 * them drops a newly added component.
+	 */
 	private RegistrationRecord copy(long ttlMs, @Nullable String principal, @Nullable String principalType,
 			@Nullable ClientData client, @Nullable Former former) {
 		return new RegistrationRecord(ttlMs, principal, principalType, client, former);
 	}
 
-	/** The owner, who keeps the registration if an operator changes it. */
+	/**
+	 * Returns the owner, without operator rights. A change by an operator does not
+	 * transfer the ownership.
+	 */
 	RegistrationOwner owner() {
 		return new RegistrationOwner(this.principal, this.principalType, false);
 	}
@@ -104,14 +136,18 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		return Duration.ofMillis(this.ttlMs);
 	}
 
+	/**
+	 * Serializes this record as JSON.
+	 */
 	byte[] bytes() {
 		return JSON.writeValueAsBytes(this);
 	}
 
 	/**
-	 * Reads a record.
-	 * @param data what stands in a znode
-	 * @return the record; {@code null} if it is none
+	 * Parses a record.
+	 * @param data the data of a znode
+	 * @return the record, or {@code null} if the data is not a valid record with a
+	 * positive TTL
 	 */
 	static @Nullable RegistrationRecord read(byte @Nullable [] data) {
 		if (data == null || data.length == 0) {
@@ -123,23 +159,29 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			return (record != null && record.ttlMs > 0) ? record : null;
 		}
 		catch (JacksonException ex) {
-			// Somebody else's data.
+			// Another program has written the data.
 			return null;
 		}
 	}
 
-	/** A heartbeat writes the same again. */
+	/**
+	 * Returns whether the change is an update that left the data unchanged, as a
+	 * heartbeat does.
+	 */
 	static boolean isHeartbeat(NodeChange change) {
 		return change instanceof NodeChange.Updated updated
 				&& Arrays.equals(updated.before().data(), updated.after().data());
 	}
 
 	/**
-	 * Stands in for a record that cannot be read. A client that sends heartbeats, and is
-	 * alive, registers again, because the heartbeats find no record. A later version may
-	 * also have written a record that needs no heartbeats, and can read it.
-	 * @param data what stands in a znode
-	 * @return a record with nothing but a time to live
+	 * Creates a placeholder that determines when an unreadable record expires. The TTL is
+	 * at least a day, and longer if the data specifies a longer TTL or has checks.
+	 * <p>
+	 * A live client that sends heartbeats registers again, because its heartbeats find no
+	 * record. But a later version of Roster may have written a record that needs no
+	 * heartbeats, and can still read it, so such a record must outlast an upgrade.
+	 * @param data the data of the znode
+	 * @return a record that has only a TTL
 	 */
 	static RegistrationRecord unreadable(byte @Nullable [] data) {
 		long ttl = UNREADABLE_KEPT.toMillis();
@@ -151,23 +193,25 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			}
 		}
 		catch (JacksonException ex) {
-			// No version of Roster has written it.
+			// The data is not JSON, so no version of Roster has written it.
 		}
 		return new RegistrationRecord(ttl, null, null, null);
 	}
 
 	/**
-	 * What stays when the instance has expired.
-	 * @param shown what is in the znode of the instance, {@code null} if it is gone
-	 * @param address where the instance stood, {@code null} if that is not known
-	 * @return the record with what operators have said; {@code null} if nothing stays
+	 * Returns the record that retains the operators' edits after the instance has
+	 * expired. That record has no owner and no checks.
+	 * @param shown the data in the instance znode, or {@code null} if the znode is gone
+	 * @param address the last address of the instance, or {@code null} if it is unknown
+	 * @return the record to retain, or {@code null} if there are no edits or if this
+	 * record is already a retained one
 	 */
 	@Nullable RegistrationRecord expired(@Nullable InstanceData shown, @Nullable ServiceAddress address) {
 		if (this.client != null && this.client.isAway()) {
 			return null;
 		}
 		ClientData said = (this.client != null) ? this.client.withOperatorsOf(shown) : ClientData.ofStatus(shown);
-		// UP keeps nothing from the callers that would have to stay.
+		// An override of UP keeps no traffic away, so it need not be retained.
 		InstanceStatus override = (said.override != InstanceStatus.UP) ? said.override : null;
 		if (override == null && said.edits.isEmpty()) {
 			return null;
@@ -178,32 +222,34 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
-	 * An instance that has expired. Its record belongs to nobody, so that any principal
-	 * can register the id again.
+	 * The last address and owner of an expired instance. The record itself then has no
+	 * owner, so that any principal can register the id again.
 	 *
-	 * @param address where it stood, {@code null} if that is not known
-	 * @param principal to whom it belonged, {@code null} for anybody
+	 * @param address the last address, or {@code null} if it is unknown
+	 * @param principal the former owner, or {@code null} if there was none
 	 * @param principalType the type of the principal's credentials
 	 */
 	record Former(@Nullable ServiceAddress address, @Nullable String principal, @Nullable String principalType) {
 	}
 
 	/**
-	 * What the client of an instance has said last, and what operators have changed.
-	 * Together they make the data in the znode of the instance. An operator may also
-	 * write there: the difference tells when the client registers again.
+	 * The latest data that the client has submitted, and the operators' edits. Together
+	 * they determine the data of the instance znode. An operator may also write to that
+	 * znode directly. Such an edit is detected by comparison when the client registers
+	 * again.
 	 *
 	 * @param status the client's own status
-	 * @param override the status that stands above it, {@code null} for none
+	 * @param override the status that overrides the client's own, or {@code null} if
+	 * there is none
 	 * @param metadata the client's own metadata
-	 * @param fields what only clients of the same protocol see
-	 * @param checks the checks of the instance
-	 * @param edits what operators have changed in the metadata: by key the value,
-	 * {@code null} for an entry that they have removed
-	 * @param away {@code true} if the instance has expired and only what operators have
-	 * said is left, which counts again when the client comes back
-	 * @param overrideText the word of the client's protocol for the override,
-	 * {@code null} for the usual one
+	 * @param fields the fields that are visible only to clients of the same protocol
+	 * @param checks the health checks of the instance
+	 * @param edits the metadata entries that operators have changed, with a {@code null}
+	 * value for a removed entry
+	 * @param away {@code true} if the instance has expired and only the operators' edits
+	 * remain, which apply again when the client returns
+	 * @param overrideText the name of the override in the client's protocol, or
+	 * {@code null} for the default name
 	 */
 	record ClientData(InstanceStatus status, @Nullable InstanceStatus override, Map<String, String> metadata,
 			JsonNode fields, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HealthCheck> checks,
@@ -216,7 +262,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			Objects.requireNonNull(status);
 			Objects.requireNonNull(metadata);
 			Objects.requireNonNull(fields);
-			// Without checks, none are written.
+			// Empty collections are omitted from the JSON, and are read as null.
 			checks = (checks != null) ? List.copyOf(checks) : List.of();
 			edits = (edits != null) ? edits : Map.of();
 		}
@@ -227,9 +273,12 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		}
 
 		/**
-		 * Reads an instance of Roster's own API without checks. Its client has no status
-		 * of its own, so each status but UP is an operator's.
-		 * @param shown what is in the znode of the instance, {@code null} if it is gone
+		 * Derives client data for an instance of Roster's own API without checks. Such a
+		 * client has no status of its own, so any status other than {@code UP} becomes an
+		 * override. Of the metadata, only the entries of the {@link StatusSetting} are
+		 * kept.
+		 * @param shown the data in the instance znode, or {@code null} if the znode is
+		 * gone
 		 */
 		private static ClientData ofStatus(@Nullable InstanceData shown) {
 			ClientData none = new ClientData(InstanceStatus.UP, null, Map.of(), JSON.createObjectNode(), List.of(),
@@ -242,33 +291,41 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			return none.with(shown.status(), null, setting);
 		}
 
+		/**
+		 * Returns whether the instance has expired and only the operators' edits remain.
+		 */
 		boolean isAway() {
 			return Boolean.TRUE.equals(this.away);
 		}
 
-		/** The status in the znode of the instance. */
+		/**
+		 * Returns the status for the instance znode: the override if there is one, and
+		 * otherwise the client's own status.
+		 */
 		InstanceStatus effectiveStatus() {
 			return (this.override != null) ? this.override : this.status;
 		}
 
 		/**
-		 * The data for the znode of the instance.
-		 * @param own the address of the instance
+		 * Returns the data for the instance znode, with the effective status and with the
+		 * operators' edits applied to the client's metadata.
+		 * @param own the data that provides the address of the instance
 		 */
 		InstanceData withOperatorData(InstanceData own) {
 			return own.withStatus(effectiveStatus()).withMetadata(edited(this.metadata, this.edits));
 		}
 
 		/**
-		 * Follows when the client registers again. What operators have said stays.
-		 * @param said what the client says now
-		 * @param shown what is in the znode of the instance, {@code null} if it is gone
+		 * Returns the client data after the client has registered again. Operators' edits
+		 * are preserved, except that an override of {@code UP} ends when the client's own
+		 * status changes.
+		 * @param said the data that the client has now submitted
+		 * @param shown the data in the instance znode, or {@code null} if the znode is
+		 * gone
 		 */
 		ClientData next(ClientRegistration said, @Nullable InstanceData shown) {
 			ClientData before = withOperatorsOf(shown);
-			// Only Eureka's API can set UP above the own status of the client, and that
-			// UP ends when the own status changes, also from OUT_OF_SERVICE to DOWN,
-			// which only the fields show.
+			// Only Eureka's API can override the client's status with UP.
 			boolean kept = before.override != InstanceStatus.UP || (said.data().status() == this.status
 					&& said.fields().path("status").equals(this.fields.path("status")));
 			return of(said).with(kept ? before.override : null, kept ? before.overrideText : null,
@@ -276,8 +333,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		}
 
 		/**
-		 * Adds what operators have written into the znode of the instance alone.
-		 * @param shown what is there, {@code null} if it is gone
+		 * Returns a copy that includes the status and the metadata that operators have
+		 * written directly to the instance znode.
+		 * @param shown the data in the instance znode, or {@code null} if the znode is
+		 * gone, in which case this object is returned
 		 */
 		private ClientData withOperatorsOf(@Nullable InstanceData shown) {
 			if (shown == null) {
@@ -291,11 +350,13 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		}
 
 		/**
-		 * Follows when an operator says something.
-		 * @param status the status above the client's own, {@code null} for none
-		 * @param text the word of the client's protocol for the status, {@code null} for
-		 * the usual one
-		 * @param shown the metadata for the znode of the instance
+		 * Returns a copy with the given override, and with the edits that turn the
+		 * client's metadata into the given metadata. The copy is not marked as expired.
+		 * @param status the status that overrides the client's own, or {@code null} for
+		 * none
+		 * @param text the name of the status in the client's protocol, or {@code null}
+		 * for the default name
+		 * @param shown the complete metadata for the instance znode
 		 */
 		ClientData with(@Nullable InstanceStatus status, @Nullable String text, Map<String, String> shown) {
 			return copy(status, text, this.checks, edits(this.metadata, shown), null);
@@ -306,6 +367,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			return new ClientData(this.status, override, this.metadata, this.fields, checks, edits, away, overrideText);
 		}
 
+		/**
+		 * Returns the edits that turn the first map into the second, with a {@code null}
+		 * value for each removed entry.
+		 */
 		private static Map<String, @Nullable String> edits(Map<String, String> own, Map<String, String> shown) {
 			Map<String, @Nullable String> edits = new TreeMap<>();
 			Stream.concat(own.keySet().stream(), shown.keySet().stream())
@@ -314,7 +379,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			return edits;
 		}
 
-		/** Sets entries, and removes those with the value {@code null}. */
+		/**
+		 * Returns a copy of the metadata with the edits applied. An edit with a
+		 * {@code null} value removes the entry.
+		 */
 		static Map<String, String> edited(Map<String, String> metadata, Map<String, @Nullable String> edits) {
 			Map<String, String> edited = new LinkedHashMap<>(metadata);
 			edits.forEach((key, value) -> edited.compute(key, (same, before) -> value));

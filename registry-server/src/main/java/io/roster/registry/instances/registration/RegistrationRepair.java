@@ -20,26 +20,41 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mends registrations of which somebody has deleted one of the two znodes: writes it
- * again as it was. If no replica has seen it, the other znode goes, too. Several replicas
- * may do so at the same time: only one succeeds. Confined to the thread of the
- * {@link RegistrationExpiry}.
+ * Repairs registrations after one of their two znodes was deleted externally, by
+ * recreating the znode with its last data. If no replica has seen that data, the
+ * remaining znode is deleted too. Several replicas may attempt a repair at the same time,
+ * but only one succeeds.
+ * <p>
+ * This class is confined to the thread of the {@link RegistrationExpiry}.
  */
 @Slf4j
 @RequiredArgsConstructor
 final class RegistrationRepair {
 
-	/** Both znodes are in mirrors of their own, which may be behind each other. */
+	/**
+	 * The delay before a repair if this replica has seen the change. The two znodes are
+	 * in separate mirrors, either of which may lag behind the other.
+	 */
 	private static final long SEEN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	/** Another replica may have seen it. */
+	/**
+	 * The delay before a repair if this replica has missed the deletion. Another replica
+	 * may have seen the znode, and gets time to restore it.
+	 */
 	private static final long UNSEEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	private final RegistrationTable table;
 
+	/**
+	 * The registrations that may need a repair, by record path.
+	 */
 	private final Map<String, Broken> broken = new HashMap<>();
 
-	/** Notes a change that may have broken a registration, at a time of the ticker. */
+	/**
+	 * Schedules an examination of the registration if the change has deleted one of its
+	 * znodes, or has created a znode while several instances refer to the record.
+	 * @param now the current ticker time
+	 */
 	void changed(Change change, long now) {
 		if (change.cause() instanceof NodeChange.Deleted deleted) {
 			this.broken.put(change.recordPath(), new Broken(deleted.node(), now + SEEN_NANOS));
@@ -49,7 +64,10 @@ final class RegistrationRepair {
 		}
 	}
 
-	/** Examines all registrations, because this replica may have missed deletions. */
+	/**
+	 * Examines all mirrored registrations and schedules a repair of the broken ones,
+	 * because this replica may have missed deletions.
+	 */
 	void findBroken(long now) {
 		for (String record : this.table.recordPaths()) {
 			if (isBroken(this.table.mirrored(record))) {
@@ -59,14 +77,18 @@ final class RegistrationRepair {
 	}
 
 	/**
-	 * Whether there is an instance that is no record's, or a record that lacks its
-	 * instance. A record that waits for heartbeats expires if its client does not come
-	 * back.
+	 * Returns whether the registration has an orphaned instance, or a record with checks
+	 * but no instance. A record without checks needs no repair, because it expires if its
+	 * client does not return.
 	 */
 	private static boolean isBroken(Registration found) {
 		return !found.others().isEmpty() || (found.instanceNode() == null && !found.checks().isEmpty());
 	}
 
+	/**
+	 * Starts the repairs that are due and still needed, each with a fresh read from
+	 * ZooKeeper. Does nothing until both mirrors are loaded.
+	 */
 	void tick(long now) {
 		if (this.broken.isEmpty() || !this.table.instances().snapshot().loaded()
 				|| !this.table.records().snapshot().loaded()) {
@@ -84,6 +106,14 @@ final class RegistrationRepair {
 		});
 	}
 
+	/**
+	 * Sends the transaction that repairs a registration, if it is still broken. Recreates
+	 * the missing znode if its data is known. Otherwise deletes the orphaned instances,
+	 * and the record if it has no instance. The transaction fails if the record has
+	 * changed since it was read.
+	 * @param missing the last known state of the deleted znode, or {@code null} if it is
+	 * unknown
+	 */
 	private void mend(Znodes znodes, Registration found, @Nullable Node missing) {
 		if (!isBroken(found)) {
 			return;
@@ -95,7 +125,7 @@ final class RegistrationRepair {
 			ops.add(Op.check(path, Registration.version(record)));
 		}
 		else {
-			// There is still no record.
+			// Creating and deleting the record asserts that it still does not exist.
 			ops.add(found.layout().createRecord(path, new RegistrationRecord(1, null, null, null).bytes()));
 			ops.add(Op.delete(path, Znodes.ANY));
 		}
@@ -120,10 +150,10 @@ final class RegistrationRepair {
 	}
 
 	/**
-	 * What may be broken.
+	 * A registration that may need a repair.
 	 *
-	 * @param missing the znode that was deleted, {@code null} if that is not known
-	 * @param due when to look, on the ticker
+	 * @param missing the znode that was deleted, or {@code null} if it is unknown
+	 * @param due the ticker time at which to examine the registration
 	 */
 	private record Broken(@Nullable Node missing, long due) {
 	}

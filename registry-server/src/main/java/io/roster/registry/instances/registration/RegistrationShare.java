@@ -8,17 +8,20 @@ import io.roster.discovery.reserve.ReserveFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a registration takes of the {@link RegistrationLimits}.
+ * The usage of one registration that counts towards the {@link RegistrationLimits}.
  *
- * @param principal its owner, {@code null} for nobody
- * @param copy whether it is the copy of a reserve
- * @param size its bytes
+ * @param principal the owner, or {@code null} if the registration has none
+ * @param copy whether the registration is a reserve copy, imported from another data
+ * centre
+ * @param size the size in bytes
  */
 record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 
 	private static final String IMPORTS = RegistrationRecord.path("rest-import-");
 
-	/** Returns {@code null} for a registration without a readable record. */
+	/**
+	 * Returns the share of a registration, or {@code null} if it has no readable record.
+	 */
 	static @Nullable RegistrationShare of(Registration registration) {
 		RegistrationRecord record = registration.record();
 		if (record == null) {
@@ -27,7 +30,11 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 		return new RegistrationShare(record.principal(), isCopy(registration), Size.of(registration));
 	}
 
-	/** Any client can set the metadata, but only an import has such an id. */
+	/**
+	 * Returns whether the registration is a reserve copy: it has the id of an import, and
+	 * its metadata names a data centre. The metadata alone is not enough, because any
+	 * client can set it.
+	 */
 	static boolean isCopy(Registration registration) {
 		RegistrationRecord.ClientData client = registration.client();
 		return String.valueOf(registration.recordPath()).startsWith(IMPORTS) && client != null
@@ -35,18 +42,25 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 	}
 
 	/**
-	 * The bytes of registrations.
+	 * The size of one or more registrations, in bytes.
 	 *
-	 * @param names in the longer one of two lists: of all instances, and of all records
-	 * @param data of the instances and of the records
+	 * @param names the size of the names in the list of all instances or the list of all
+	 * records, whichever is larger
+	 * @param data the size of the data of the instances and the records
 	 */
 	record Size(long names, long data) {
 
 		static final Size NONE = new Size(0, 0);
 
-		/** In a list, the length of each name takes as many bytes. */
+		/**
+		 * The size of the length prefix of each name in a list, in bytes.
+		 */
 		private static final int LENGTH = 4;
 
+		/**
+		 * Returns the size of a registration: the longer name and the combined data of
+		 * its two znodes.
+		 */
 		static Size of(Registration registration) {
 			long names = 0;
 			long data = 0;
@@ -59,12 +73,18 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 			return new Size(names, data);
 		}
 
+		/**
+		 * Returns the number of bytes that the last segment of the path uses in a list of
+		 * children, including the length prefix.
+		 */
 		static int ofName(String path) {
 			return path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8).length + LENGTH;
 		}
 
 		/**
-		 * Returns the added bytes. The data counts only if there is more than is free.
+		 * Returns the growth compared with an earlier size, which is never negative.
+		 * @param before the earlier size
+		 * @param free the total data size up to which a growth of the data counts as zero
 		 */
 		Size growthSince(Size before, long free) {
 			long moreData = (this.data <= free) ? 0 : Math.max(0, this.data - before.data);

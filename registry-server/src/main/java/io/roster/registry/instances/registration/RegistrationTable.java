@@ -30,22 +30,24 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All {@linkplain Registration registrations} as this replica knows them. Follows the
+ * This replica's view of all {@linkplain Registration registrations}. Subscribes to the
  * mirrors of the instances and of the records, keeps one {@link RegistrationRow} for each
  * registration, and reports each change to its {@linkplain RegistrationListener
- * listeners}. The package's description says what follows from the lag between the
+ * listeners}. See the package documentation for the consequences of the lag between the
  * mirrors.
  * <p>
- * The data of an instance names its record. Usually one instance does. There are more if
- * somebody has deleted the record alone, and the client has registered again.
+ * The data of an instance refers to its record. A record usually has one instance, but
+ * can have more if only the record was deleted and the client has registered again.
  * <p>
- * Thread-safe. Events and new listeners take this object's lock; queries do not.
+ * This class is thread-safe. Events and subscriptions synchronize on the table; queries
+ * do not.
  */
 @Slf4j
 final class RegistrationTable implements AutoCloseable {
 
 	/**
-	 * Reading more registrations at one address would hold up ZooKeeper's event thread.
+	 * The maximum number of registrations returned for one address. Parsing more would
+	 * delay ZooKeeper's event thread.
 	 */
 	private static final int MOST_AT_ONE_ADDRESS = 16;
 
@@ -61,24 +63,32 @@ final class RegistrationTable implements AutoCloseable {
 
 	private final List<Subscription> subscriptions;
 
-	/** By the path of the record. */
+	/**
+	 * Map from record path to row.
+	 */
 	private final Map<String, RegistrationRow> rows = new ConcurrentHashMap<>();
 
-	/** The keys of the rows by their address. Guarded by itself. */
+	/**
+	 * Index from address to record paths. Guarded by its own monitor.
+	 */
 	private final SetMap<ServiceAddress, String> byAddress = new SetMap<>();
 
 	private final AtomicLong instanceListBytes = new AtomicLong();
 
 	private boolean recordsInSync;
 
-	/** The newest transaction whose instances are known here. */
+	/**
+	 * The id of the latest transaction that the mirror of the instances is known to have
+	 * reached.
+	 */
 	private volatile long newest;
 
 	/**
-	 * Follows two mirrors.
-	 * @param instances a mirror with data of the sequential layout; stays open
-	 * @param records a mirror with data of {@value RegistrationRecord#ROOT}; stays open
-	 * @param znodes gives the znodes that both mirrors are in step with
+	 * Creates a table that subscribes to the two mirrors. The table does not close them.
+	 * @param instances a mirror, including data, of the instances in the sequential
+	 * layout
+	 * @param records a mirror, including data, of {@value RegistrationRecord#ROOT}
+	 * @param znodes supplies access to the session that both mirrors use
 	 */
 	RegistrationTable(Mirror instances, Mirror records, Supplier<Znodes> znodes) {
 		this.instances = instances;
@@ -100,7 +110,10 @@ final class RegistrationTable implements AutoCloseable {
 		return this.layout;
 	}
 
-	/** For one task. */
+	/**
+	 * Returns access to the session that both mirrors currently use. The result should be
+	 * used for one task only.
+	 */
 	Znodes znodes() {
 		return this.znodes.get();
 	}
@@ -117,6 +130,10 @@ final class RegistrationTable implements AutoCloseable {
 		return () -> this.listeners.remove(listener);
 	}
 
+	/**
+	 * Applies an event of the instance mirror to the rows, the size of the name list and
+	 * the latest zxid, and notifies the listeners.
+	 */
 	private synchronized void onInstances(MirrorEvent event) {
 		List<Change> changes = new ArrayList<>();
 		for (NodeChange change : event.changes()) {
@@ -133,7 +150,8 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * Corrects the rows from a snapshot. After a loss of data, another instance may have
+	 * Recomputes from a snapshot which instances belong to each record, and returns the
+	 * changes of the corrected rows. After a loss of data, a different instance may have
 	 * the same path and the same zxid, and the mirror reports no change for it.
 	 */
 	private List<Change> reassignInstances(Snapshot snapshot) {
@@ -154,6 +172,10 @@ final class RegistrationTable implements AutoCloseable {
 		return changes;
 	}
 
+	/**
+	 * Returns the zxid that the instance mirror has reached with the event. Only a full
+	 * load, a creation or a deletion changes the value.
+	 */
 	private long newestAfter(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			return event.snapshot().revision();
@@ -169,6 +191,10 @@ final class RegistrationTable implements AutoCloseable {
 		return this.newest;
 	}
 
+	/**
+	 * Adds the name of a created instance to the size of the name list, or subtracts the
+	 * name of a deleted one.
+	 */
 	private void countName(NodeChange change) {
 		String path = change.node().path();
 		if (!(change instanceof NodeChange.Updated) && !path.startsWith(RegistrationRecord.ROOT)) {
@@ -177,7 +203,11 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
-	/** Changes two rows if the new data of the instance names another record. */
+	/**
+	 * Applies the change of an instance to the row of its record, if any, and returns the
+	 * row changes. Two rows change if the new data of the instance refers to a different
+	 * record.
+	 */
 	private List<Change> applyInstance(NodeChange change) {
 		List<Change> changes = new ArrayList<>();
 		String recordPath = recordPath(change.node());
@@ -193,6 +223,10 @@ final class RegistrationTable implements AutoCloseable {
 		return changes;
 	}
 
+	/**
+	 * Adds the changed instance to the row of the given record or removes it from that
+	 * row, and returns the row change.
+	 */
 	private Change applyInstance(NodeChange change, String recordPath, boolean belongsToRecord) {
 		List<String> paths = new ArrayList<>(instancePaths(recordPath));
 		paths.remove(change.node().path());
@@ -202,6 +236,10 @@ final class RegistrationTable implements AutoCloseable {
 		return store(recordPath, paths, join(recordPath, recordNode(recordPath), paths), change);
 	}
 
+	/**
+	 * Applies an event of the record mirror to the rows, and notifies the listeners of
+	 * row changes, record writes and the connection state. A heartbeat changes no row.
+	 */
 	private synchronized void onRecords(MirrorEvent event) {
 		List<Change> changes = new ArrayList<>();
 		for (NodeChange change : event.changes()) {
@@ -230,7 +268,11 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
-	/** Replaces a row in one step, so that no query misses an instance that stays. */
+	/**
+	 * Updates a row and the address index, and returns the change. A row without znodes
+	 * is removed. The row is replaced atomically, so that no query misses an instance
+	 * that still exists.
+	 */
 	private Change store(String recordPath, List<String> instancePaths, Registration found,
 			@Nullable NodeChange cause) {
 		RegistrationRow before = this.rows.getOrDefault(recordPath, RegistrationRow.ABSENT);
@@ -252,6 +294,10 @@ final class RegistrationTable implements AutoCloseable {
 		return new Change(recordPath, before, after, cause);
 	}
 
+	/**
+	 * Reports row changes to the listeners: all at once after a full load, and otherwise
+	 * one by one.
+	 */
 	private void publish(MirrorEvent event, List<Change> changes) {
 		if (event instanceof MirrorEvent.Synced) {
 			tell((listener) -> listener.synced(changes));
@@ -261,6 +307,10 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Notifies the listeners that a record was written or deleted. Reuses the already
+	 * parsed record if it matches the changed znode.
+	 */
 	private void publishRecord(NodeChange change, @Nullable Registration parsed) {
 		Node node = change.node();
 		if (change instanceof NodeChange.Deleted) {
@@ -275,6 +325,10 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Invokes the callback for each listener. An exception is logged and does not affect
+	 * the other listeners.
+	 */
 	private void tell(Consumer<RegistrationListener> call) {
 		for (RegistrationListener listener : this.listeners) {
 			try {
@@ -287,9 +341,10 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * Where the record of a registration stands.
-	 * @param node the znode of an instance, or the record itself
-	 * @return the path; {@code null} if the znode belongs to no registration over HTTP
+	 * Returns the path of the record that a znode belongs to.
+	 * @param node an instance znode, or the record itself
+	 * @return the path, or {@code null} if the znode is not part of a registration over
+	 * HTTP
 	 */
 	static @Nullable String recordPath(Node node) {
 		if (RegistrationRecord.isPath(node.path())) {
@@ -307,34 +362,45 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * Whether the mirror has caught up with a transaction. It reads the data of a new
-	 * instance before it shows it, and so is some answers behind the ensemble.
-	 * @param czxid the transaction that created a record
-	 * @return whether its instance is known here, if it stands
+	 * Returns whether the instance mirror has caught up with a transaction. The mirror
+	 * reads the data of a new instance before publishing it, and so lags a few replies
+	 * behind ZooKeeper.
+	 * @param czxid the id of the transaction that created a record
+	 * @return {@code true} if the table has the record's instance, provided that it
+	 * exists
 	 */
 	boolean isCaughtUp(long czxid) {
 		return czxid <= this.newest;
 	}
 
 	/**
-	 * Waits until this replica shows all that the ensemble has answered: a client may
-	 * read what it has written, change that and write it back.
+	 * Returns a future that completes when both mirrors reflect everything that ZooKeeper
+	 * has acknowledged so far. This lets a client read its own write, modify the data and
+	 * write it back.
 	 */
 	CompletableFuture<Void> caughtUp() {
 		return CompletableFuture.allOf(this.instances.caughtUp(), this.records.caughtUp());
 	}
 
-	/** How many instances are registered over HTTP, as far as this replica knows. */
+	/**
+	 * Returns the number of registrations over HTTP that have an instance in the mirror.
+	 */
 	int size() {
 		return (int) this.rows.values().stream().filter((row) -> !row.instancePaths().isEmpty()).count();
 	}
 
-	/** Returns the bytes of the names of all instances, also of those with a session. */
+	/**
+	 * Returns the size in bytes of the names of all instances, including those with their
+	 * own session.
+	 */
 	long instanceListBytes() {
 		return this.instanceListBytes.get();
 	}
 
-	/** Returns the keys of all registrations of which at least one znode shows. */
+	/**
+	 * Returns the record paths of all registrations that have at least one znode in the
+	 * mirrors.
+	 */
 	List<String> recordPaths() {
 		return List.copyOf(this.rows.keySet());
 	}
@@ -347,13 +413,17 @@ final class RegistrationTable implements AutoCloseable {
 		return this.records.snapshot().node(recordPath).orElse(null);
 	}
 
-	/** A registration as this replica knows it. */
+	/**
+	 * Returns a registration from the mirrors. Its znodes are {@code null} if the mirrors
+	 * do not have them.
+	 */
 	Registration mirrored(String recordPath) {
 		return withRecord(recordPath, recordNode(recordPath));
 	}
 
 	/**
-	 * The newest registrations at an address as this replica knows them, newest first.
+	 * Returns up to {@link #MOST_AT_ONE_ADDRESS} mirrored registrations at an address,
+	 * newest first. The list is empty if the address is {@code null}.
 	 */
 	List<Registration> at(@Nullable ServiceAddress address) {
 		Snapshot snapshot = this.records.snapshot();
@@ -369,11 +439,18 @@ final class RegistrationTable implements AutoCloseable {
 			.toList();
 	}
 
-	/** A registration with a record that was just read. */
+	/**
+	 * Combines the given record znode, which the caller has just read, with its mirrored
+	 * instances into a registration.
+	 */
 	Registration withRecord(String recordPath, @Nullable Node record) {
 		return join(recordPath, record, instancePaths(recordPath));
 	}
 
+	/**
+	 * Combines the record znode with the mirrored instances at the given paths into a
+	 * registration.
+	 */
 	private Registration join(String recordPath, @Nullable Node record, List<String> instancePaths) {
 		Snapshot snapshot = this.instances.snapshot();
 		List<Node> known = instancePaths.stream().flatMap((path) -> snapshot.node(path).stream()).toList();

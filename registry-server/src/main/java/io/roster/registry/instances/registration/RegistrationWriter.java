@@ -15,15 +15,18 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write loop of registrations: plans a transaction, commits it, and reads the
- * registration again if somebody else was first. Thread-safe; nothing in it blocks.
+ * Writes registrations with optimistic locking: plans a transaction, commits it, and
+ * after a conflict reads the registration again and retries. This class is thread-safe
+ * and non-blocking.
  */
 @RequiredArgsConstructor
 final class RegistrationWriter {
 
 	private static final int TRIES = 10;
 
-	/** A heartbeat writes a record at most this often in its TTL. */
+	/**
+	 * The maximum number of times per TTL that heartbeats write a record.
+	 */
 	private static final int WRITES_PER_TTL = 3;
 
 	private static final Reply NOTHING_SENT = Reply.done(List.of());
@@ -32,20 +35,30 @@ final class RegistrationWriter {
 
 	private final LongSupplier ticker;
 
-	/** By record, when this replica sent its last confirmed write. */
+	/**
+	 * Map from record path to the ticker time at which this replica sent its last
+	 * confirmed write.
+	 */
 	private final Map<String, Long> lastWrites = new ConcurrentHashMap<>();
 
 	/**
-	 * Runs the loop.
-	 * @param write what to write
-	 * @param found the registration that the first try is planned for
-	 * @return the last try, which may have ended in a conflict; exceptionally if the
-	 * planner, a limit or ZooKeeper refuses the write, or if the answer is lost
+	 * Plans and commits a write, with up to {@link #TRIES} attempts in case of conflicts.
+	 * @param write the write to perform
+	 * @param found the registration on which the first attempt is based
+	 * @return a future with the last attempt, which may have ended in a conflict. It
+	 * fails if the planner, a limit or ZooKeeper rejects the write, or if the reply is
+	 * lost
 	 */
 	CompletableFuture<Written> write(Write write, Registration found) {
 		return attempt(write, found, 1);
 	}
 
+	/**
+	 * Plans and commits one attempt, and starts the next one after a retryable conflict.
+	 * Sends nothing for an empty plan or an early heartbeat. Keeps the time of the
+	 * record's last write up to date.
+	 * @param number the number of the attempt, starting at 1
+	 */
 	private CompletableFuture<Written> attempt(Write write, Registration found, int number) {
 		boolean isLast = number == TRIES;
 		RegistrationPlan plan = write.planner().plan(found, isLast);
@@ -60,7 +73,7 @@ final class RegistrationWriter {
 		}
 		return commitWithinLimits(write, found, plan).thenCompose((reply) -> {
 			if (plan.kind() == Kind.END) {
-				// Even if the answer is lost, the next heartbeat must ask ZooKeeper.
+				// Even if the reply is lost, the next heartbeat must go to ZooKeeper.
 				forget(recordPath);
 			}
 			boolean isDone = reply.decided().isDone();
@@ -77,12 +90,20 @@ final class RegistrationWriter {
 		});
 	}
 
+	/**
+	 * Returns whether the plan is a heartbeat that can be skipped, because less than a
+	 * third of the TTL has passed since the last write.
+	 */
 	private static boolean isEarlyHeartbeat(RegistrationPlan plan, long nanosSinceWrite) {
 		RegistrationRecord record = plan.result().record();
 		return plan.kind() == Kind.HEARTBEAT && record != null
 				&& nanosSinceWrite < record.ttl().toNanos() / WRITES_PER_TTL;
 	}
 
+	/**
+	 * Commits the plan subject to the {@link RegistrationLimits}, unless the write is
+	 * exempt from them.
+	 */
 	private CompletableFuture<Reply> commitWithinLimits(Write write, Registration found, RegistrationPlan plan) {
 		RegistrationOwner limited = write.limited();
 		if (limited == null) {
@@ -91,7 +112,11 @@ final class RegistrationWriter {
 		return this.limits.write(limited.name(), found, plan.result(), () -> commit(write.znodes(), plan));
 	}
 
-	/** Commits a plan without limits and retries. */
+	/**
+	 * Commits a plan without checking limits or retrying conflicts. A change creates
+	 * missing parent znodes, and a removal falls back to plain deletes if a quota rejects
+	 * it.
+	 */
 	static CompletableFuture<Reply> commit(Znodes znodes, RegistrationPlan plan) {
 		return switch (plan.kind()) {
 			case CHANGE -> znodes.commit(plan.ops(), plan.result().layout().parents());
@@ -100,38 +125,47 @@ final class RegistrationWriter {
 		};
 	}
 
-	/** Forgets the last write of a record that may be gone. */
+	/**
+	 * Discards the time of the last write of a record that may have been deleted, so that
+	 * the next heartbeat is not skipped.
+	 */
 	void forget(String recordPath) {
 		this.lastWrites.remove(recordPath);
 	}
 
-	/** Plans one try, or throws to refuse the write. */
+	/**
+	 * Strategy that plans the transaction for each attempt of a write.
+	 */
 	@FunctionalInterface
 	interface Planner {
 
+		/**
+		 * Returns the plan for the current state of the registration, or throws an
+		 * exception to reject the write.
+		 */
 		RegistrationPlan plan(Registration found, boolean isLastTry);
 
 	}
 
 	/**
-	 * The input of the loop.
+	 * A request to write a registration.
 	 *
-	 * @param znodes the session of all tries
-	 * @param limited whose share of the {@link RegistrationLimits} counts; {@code null}
-	 * for a write that is always allowed, such as the result of a check
-	 * @param reread reads the registration after a conflict
-	 * @param planner plans each try
+	 * @param znodes the session for all attempts
+	 * @param limited the caller whose share of the {@link RegistrationLimits} is charged,
+	 * or {@code null} for a write that is always allowed, such as the result of a check
+	 * @param reread reads the registration again after a conflict
+	 * @param planner plans each attempt
 	 */
 	record Write(Znodes znodes, @Nullable RegistrationOwner limited, Supplier<CompletableFuture<Registration>> reread,
 			Planner planner) {
 	}
 
 	/**
-	 * The last try of a write.
+	 * The result of the last attempt of a write.
 	 *
-	 * @param plan its plan
-	 * @param reply ZooKeeper's answer; done if nothing had to be sent
-	 * @param sent when it was sent, on the ticker. For a heartbeat that was not needed,
+	 * @param plan the plan of the attempt
+	 * @param reply ZooKeeper's reply, or a successful reply if nothing had to be sent
+	 * @param sent the ticker time at which the attempt was sent. For a skipped heartbeat,
 	 * the time of the previous write
 	 */
 	record Written(RegistrationPlan plan, Reply reply, long sent) {

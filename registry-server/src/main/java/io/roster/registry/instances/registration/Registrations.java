@@ -32,17 +32,19 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Registers instances for programs that have no ZooKeeper session of their own. Clients
- * of Roster's own API get an id. Clients of other protocols choose the id themselves, and
- * repeat the registration: that changes the instance in its place.
+ * of Roster's own API are assigned an id. Clients of other protocols choose their own id,
+ * and update the instance in place by registering it again.
  * <p>
- * {@link Registration} says what stands in ZooKeeper, and what to write.
- * {@link RegistrationWriter} sends it, and looks again if somebody else was first.
- * {@link ClientStates} reads what was written.
+ * {@link Registration} represents the stored state and plans the transactions.
+ * {@link RegistrationWriter} commits them and retries after conflicts.
+ * {@link ClientStates} provides read access to the result.
  * <p>
- * When a change completes, the lists of this replica have it. All calls end within ten
- * seconds: exceptionally with {@link ProblemException}, with a {@link KeeperException},
- * or with a {@link TimeoutException}. A call whose answer is lost fails, and what it may
- * have registered goes with its TTL. Safe for use by many threads; nothing in it blocks.
+ * When a change completes, it is visible in this replica's instance lists. All futures
+ * complete within ten seconds, and may fail with a {@link ProblemException}, a
+ * {@link KeeperException} or a {@link TimeoutException}. A call fails if ZooKeeper's
+ * reply is lost, and any instance that it has registered expires with its TTL.
+ * <p>
+ * This class is thread-safe and non-blocking.
  */
 public final class Registrations {
 
@@ -59,17 +61,18 @@ public final class Registrations {
 	private final Clock clock;
 
 	/**
-	 * The records of instances with checks whose clients were told that the answer is
-	 * lost. Such an instance would stay for as long as its checks pass.
+	 * The record paths of instances with checks whose clients received an error because
+	 * ZooKeeper's reply was lost. Unless removed, such an instance would stay registered
+	 * for as long as its checks pass.
 	 */
 	private final Set<String> unconfirmed = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Registers instances.
-	 * @param table where they stand
-	 * @param limits how much they may take
-	 * @param ticker nanoseconds of a monotonic clock
-	 * @param clock the time of day
+	 * Creates a new instance.
+	 * @param table this replica's view of the registrations
+	 * @param limits the size limits to enforce
+	 * @param ticker a monotonic clock, in nanoseconds
+	 * @param clock the wall clock
 	 */
 	Registrations(RegistrationTable table, RegistrationLimits limits, LongSupplier ticker, Clock clock) {
 		this.table = table;
@@ -81,11 +84,11 @@ public final class Registrations {
 	}
 
 	/**
-	 * Registers an instance, or changes it if it is there.
-	 * @param key the client's name for it
-	 * @param said what the client says
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Registers an instance, or updates it if it already exists.
+	 * @param key the client's key for the instance
+	 * @param said the data that the client has submitted
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said, RegistrationOwner caller) {
@@ -93,13 +96,14 @@ public final class Registrations {
 	}
 
 	/**
-	 * The same with checks that depend on those that the instance has.
-	 * @param key the client's name for it
-	 * @param said what the client says
-	 * @param checks makes the checks of those that are there; called again if somebody
-	 * else changes them meanwhile
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Registers or updates an instance, with health checks that are computed from its
+	 * current checks.
+	 * @param key the client's key for the instance
+	 * @param said the data that the client has submitted
+	 * @param checks computes the new checks from the current ones; called again after a
+	 * concurrent change
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said,
@@ -108,13 +112,13 @@ public final class Registrations {
 	}
 
 	/**
-	 * Registers an instance that may have been registered anew since the call was made.
-	 * @param key the client's name for it
-	 * @param said what is said of it
-	 * @param newer whether the fields that are registered are newer: then they stay, for
-	 * another TTL
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Registers or updates an instance, unless the stored registration is newer than the
+	 * request. In that case, the stored registration is only renewed for another TTL.
+	 * @param key the client's key for the instance
+	 * @param said the submitted data
+	 * @param newer tests whether the stored fields are newer than the submitted ones
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	public CompletableFuture<Void> registerUnlessOlder(RegistrationKey key, ClientRegistration said,
@@ -130,8 +134,9 @@ public final class Registrations {
 	}
 
 	/**
-	 * Writes a new instance without asking ZooKeeper first. If the mirror lacks a record
-	 * that stands, the write fails, and the next try reads it.
+	 * Registers or updates an imported instance on behalf of the server. If the mirror
+	 * has no record, the instance is written without reading from ZooKeeper first. Should
+	 * the record exist after all, the write fails and the next attempt reads it.
 	 */
 	CompletableFuture<Void> registerImported(RegistrationKey key, ClientRegistration said) {
 		RegistrationOwner server = RegistrationOwner.SERVER;
@@ -145,13 +150,19 @@ public final class Registrations {
 	}
 
 	/**
-	 * Whether the copies of reserves must make room for the instances at home.
+	 * Returns whether the copies of reserves must be withdrawn to make room for local
+	 * instances.
 	 * @return {@code true} if a list of names in ZooKeeper is nearly full
 	 */
 	public boolean isCrowded() {
 		return this.limits.isCrowded();
 	}
 
+	/**
+	 * Returns a planner that checks the caller's permission and then registers the
+	 * instance, or only renews it if the stored fields are newer. A new registration
+	 * inherits from its {@link Predecessors}.
+	 */
 	private Planner registering(RegistrationKey key, ClientRegistration said, Predicate<JsonNode> newer,
 			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
 		return (found, last) -> {
@@ -167,7 +178,11 @@ public final class Registrations {
 		};
 	}
 
-	/** Finds a registration, and changes it with a {@link Write}. */
+	/**
+	 * Looks up a registration and commits the change that the planner returns, with a
+	 * timeout.
+	 * @param limited the caller whose limits apply, or {@code null} to skip the limits
+	 */
 	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
 			Planner planner) {
 		RegistrationLookup lookup = lookup(registrationId);
@@ -177,6 +192,10 @@ public final class Registrations {
 			.thenCompose((found) -> change(znodes, lookup, found, limited, planner)));
 	}
 
+	/**
+	 * Commits a change of a registration that has already been looked up, and completes
+	 * when the mirrors have caught up. Fails if the last attempt ends in a conflict.
+	 */
 	private CompletableFuture<Void> change(Znodes znodes, RegistrationLookup lookup, Registration found,
 			@Nullable RegistrationOwner limited, Planner planner) {
 		Write write = new Write(znodes, limited, () -> lookup.ask(znodes).thenCompose(this::withPredecessorsShown),
@@ -187,7 +206,9 @@ public final class Registrations {
 	}
 
 	/**
-	 * ZooKeeper was asked for the missing record. The mirrors catch up with its answer.
+	 * Completes with the given registration, after waiting for the mirrors to catch up if
+	 * it has no client data. The missing record has just been requested from ZooKeeper,
+	 * so the mirrors then have all predecessors as of that reply.
 	 */
 	private CompletableFuture<Registration> withPredecessorsShown(Registration found) {
 		return (found.client() != null) ? CompletableFuture.completedFuture(found)
@@ -199,16 +220,21 @@ public final class Registrations {
 	}
 
 	/**
-	 * Registers an instance, and chooses its id.
-	 * @param said what the client says. With checks, the instance needs no heartbeat
-	 * @param caller who asks
-	 * @return the instance, when the ensemble has committed it
+	 * Registers an instance under a generated id.
+	 * @param said the data that the client has submitted. An instance with checks needs
+	 * no heartbeats
+	 * @param caller the sender of the request
+	 * @return a future that completes with the instance when ZooKeeper has committed it
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
 		return this.ownApi.register(said, caller);
 	}
 
+	/**
+	 * Marks the registration for removal by {@link #endUnconfirmed} if the given future
+	 * fails with a timeout or a lost connection.
+	 */
 	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {
 		CompletableFuture<?> unused = answer.whenComplete((done, failure) -> {
 			if (failure instanceof TimeoutException
@@ -218,7 +244,11 @@ public final class Registrations {
 		});
 	}
 
-	/** Ends what was registered although its client was told otherwise. */
+	/**
+	 * Withdraws the instances that may have been registered although their clients
+	 * received an error. Does nothing without a session. A withdrawal that is itself
+	 * unconfirmed is retried by a later call.
+	 */
 	void endUnconfirmed() {
 		if (this.unconfirmed.isEmpty() || this.table.znodes().session() == 0) {
 			return;
@@ -230,15 +260,15 @@ public final class Registrations {
 	}
 
 	/**
-	 * Writes results of the checks of an instance, or removes checks. Changes the status
-	 * of the instance if the checks say so. Checks that stay the same are not written.
-	 * @param registrationId the registration, as {@link RegistrationKey#registrationId}
-	 * names it
-	 * @param name what its client calls it, for messages
-	 * @param change makes the checks of those that are there; called again if somebody
-	 * else changes them meanwhile
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Writes check results or removes checks, and updates the status of the instance
+	 * accordingly. The size limits do not apply. Nothing is written if the checks are
+	 * unchanged.
+	 * @param registrationId the id, as returned by {@link RegistrationKey#registrationId}
+	 * @param name the client's name for the instance, used in error messages
+	 * @param change computes the new checks from the current ones; called again after a
+	 * concurrent change
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> changeChecks(String registrationId, String name,
 			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
@@ -246,7 +276,10 @@ public final class Registrations {
 				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
 	}
 
-	/** Writes a result that this server has found to the matching checks. */
+	/**
+	 * Stores a result that this server has determined in all checks of the registration
+	 * that match the predicate.
+	 */
 	public CompletableFuture<Void> report(String id, Predicate<HealthCheck> which, HealthCheck.State state,
 			String output) {
 		UnaryOperator<HealthCheck> report = (check) -> which.test(check) ? check.reported(state, output) : check;
@@ -254,14 +287,14 @@ public final class Registrations {
 	}
 
 	/**
-	 * Adds checks to an instance, if there is room for them.
-	 * @param registrationId the registration, as {@link RegistrationKey#registrationId}
-	 * names it
-	 * @param name what its client calls it, for messages
-	 * @param change makes the checks of those that are there; called again if somebody
-	 * else changes them meanwhile
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Adds checks to an instance. Unlike {@link #changeChecks}, this method enforces the
+	 * size limits.
+	 * @param registrationId the id, as returned by {@link RegistrationKey#registrationId}
+	 * @param name the client's name for the instance, used in error messages
+	 * @param change computes the new checks from the current ones; called again after a
+	 * concurrent change
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> addChecks(String registrationId, String name,
 			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
@@ -270,13 +303,13 @@ public final class Registrations {
 	}
 
 	/**
-	 * Sets a status above what the client says of its instance, as an operator does. It
-	 * stays when the client registers again.
-	 * @param key the client's name for it
-	 * @param status the status; {@code null} so that the client's own counts again. UP
-	 * ends when the client's own status changes
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Overrides the status that the client reports, as an operator does. The override is
+	 * preserved when the client registers again.
+	 * @param key the client's key for the instance
+	 * @param status the status, or {@code null} to remove the override. An override of
+	 * {@code UP} ends when the client's own status changes
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
 			RegistrationOwner caller) {
@@ -284,14 +317,15 @@ public final class Registrations {
 	}
 
 	/**
-	 * The same with a word that only clients of the same protocol see, and a reason.
-	 * @param key the client's name for it
-	 * @param status the status
-	 * @param text the word of the client's protocol for the status, {@code null} for the
-	 * usual one
-	 * @param reason why, for people; {@code null} if nobody says it
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Overrides the status that the client reports, with a protocol-specific status name
+	 * and a reason. A reason is stored as a {@link StatusSetting}.
+	 * @param key the client's key for the instance
+	 * @param status the status, or {@code null} to remove the override
+	 * @param text the name of the status that only clients of the same protocol see, or
+	 * {@code null} for the default name
+	 * @param reason a human-readable reason, or {@code null} if none was given
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
 			@Nullable String text, @Nullable String reason, RegistrationOwner caller) {
@@ -303,12 +337,12 @@ public final class Registrations {
 	}
 
 	/**
-	 * Adds metadata to an instance, as an operator does. It stays when the client
-	 * registers again.
-	 * @param key the client's name for it
-	 * @param metadata the entries to set; the others stay
-	 * @param caller who asks
-	 * @return completes when the ensemble has committed it
+	 * Adds metadata to an instance, as an operator does. The entries are preserved when
+	 * the client registers again.
+	 * @param key the client's key for the instance
+	 * @param metadata the entries to set; other entries are unchanged
+	 * @param caller the sender of the request
+	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> addMetadata(RegistrationKey key, Map<String, String> metadata,
 			RegistrationOwner caller) {
@@ -318,15 +352,15 @@ public final class Registrations {
 	}
 
 	/**
-	 * Changes the status of an instance, or its metadata, or both, in one transaction
-	 * with something else.
+	 * Applies an operator's change of the status, the metadata or both, in one
+	 * transaction with the given operations.
 	 * @param instance an instance whose record
-	 * {@linkplain ClientStates#keepsOperatorEdits keeps what operators say}
-	 * @param status the status. UP takes back what was set above the client's own status,
-	 * and {@code null} changes nothing of it
-	 * @param metadata entries to be set, and with the value {@code null} removed
-	 * @param together further operations: all are done, or none
-	 * @return the instance after the change
+	 * {@linkplain ClientStates#keepsOperatorEdits stores operators' edits}
+	 * @param status the new status. {@code UP} removes the override, and {@code null}
+	 * leaves the status unchanged
+	 * @param metadata the entries to set; a {@code null} value removes the entry
+	 * @param together additional operations to commit atomically with the change
+	 * @return a future with the changed instance
 	 */
 	CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
 			Map<String, @Nullable String> metadata, List<Op> together) {
@@ -342,10 +376,10 @@ public final class Registrations {
 	}
 
 	/**
-	 * Keeps an instance for another TTL.
-	 * @param id the name of its znode
-	 * @param caller who asks
-	 * @return the instance
+	 * Renews an instance for another TTL.
+	 * @param id the name of the instance znode
+	 * @param caller the sender of the request
+	 * @return a future with the renewed instance
 	 */
 	CompletableFuture<Registered> heartbeat(String id, RegistrationOwner caller) {
 		return Tasks.bounded(this.heartbeats
@@ -354,12 +388,12 @@ public final class Registrations {
 	}
 
 	/**
-	 * Keeps an instance for another TTL.
-	 * @param key the client's name for it
-	 * @param expected whether the fields that were registered are those that the client
-	 * means; if not, the registration is gone
-	 * @param caller who asks
-	 * @return completes when the instance surely stays
+	 * Renews an instance for another TTL.
+	 * @param key the client's key for the instance
+	 * @param expected tests whether the stored fields are those that the client expects.
+	 * If not, the heartbeat fails as if the registration did not exist
+	 * @param caller the sender of the request
+	 * @return a future that completes when the instance is guaranteed to stay registered
 	 */
 	public CompletableFuture<Void> heartbeat(RegistrationKey key, Predicate<JsonNode> expected,
 			RegistrationOwner caller) {
@@ -371,31 +405,34 @@ public final class Registrations {
 	}
 
 	/**
-	 * Ends a registration in good order: consumers drop the instance at once.
-	 * @param id the name of its znode
-	 * @param caller who asks
-	 * @return whether it was there, when it is gone
+	 * Deregisters an instance gracefully, so that consumers drop it immediately.
+	 * @param id the name of the instance znode
+	 * @param caller the sender of the request
+	 * @return a future that completes after the removal, with whether the instance
+	 * existed
 	 */
 	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
 		return end(RegistrationLookup.ofInstance(this.table, id), (found, last) -> found.deregister(id, caller));
 	}
 
 	/**
-	 * Ends a registration in good order: consumers drop the instance at once.
-	 * @param key the client's name for it
-	 * @param caller who asks
-	 * @return whether it was there, when it is gone
+	 * Deregisters an instance gracefully, so that consumers drop it immediately.
+	 * @param key the client's key for the instance
+	 * @param caller the sender of the request
+	 * @return a future that completes after the removal, with whether the instance
+	 * existed
 	 */
 	public CompletableFuture<Boolean> deregister(RegistrationKey key, RegistrationOwner caller) {
 		return end(lookup(key.registrationId()), (found, last) -> found.deregister(key.id(), caller));
 	}
 
 	/**
-	 * Ends an instance that may come back, although its client has not deregistered.
-	 * Consumers drop the instance at once. What operators have said stays, as after an
+	 * Removes an instance whose client has not deregistered, and which may return.
+	 * Consumers drop the instance immediately. Operators' edits are retained, as after an
 	 * expiry.
-	 * @param key the client's name for it
-	 * @return whether it was there, when it is gone
+	 * @param key the client's key for the instance
+	 * @return a future that completes after the removal, with whether the instance
+	 * existed
 	 */
 	public CompletableFuture<Boolean> withdraw(RegistrationKey key) {
 		return withdraw(lookup(key.registrationId()));
@@ -405,6 +442,10 @@ public final class Registrations {
 		return end(lookup, (found, last) -> found.withdraw(this.table.at(found.address())));
 	}
 
+	/**
+	 * Looks up a registration and commits the removal that the planner returns. Completes
+	 * when the mirrors have caught up, with whether this call removed an instance.
+	 */
 	private CompletableFuture<Boolean> end(RegistrationLookup lookup, Planner planner) {
 		Znodes znodes = this.table.znodes();
 		Write write = new Write(znodes, null, () -> lookup.ask(znodes), planner);
@@ -414,7 +455,9 @@ public final class Registrations {
 			.thenCompose((there) -> this.table.caughtUp().thenApply((done) -> there)));
 	}
 
-	/** Nobody remembers what is gone. */
+	/**
+	 * Discards the cached time of the last write of a deleted record.
+	 */
 	void forget(String recordPath) {
 		this.writer.forget(recordPath);
 	}

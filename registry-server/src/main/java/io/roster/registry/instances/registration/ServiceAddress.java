@@ -5,8 +5,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a service is called. An operator's status belongs to it, because the id of an
- * instance may change with each registration.
+ * A service name together with the host and the port of an instance. An operator's status
+ * is tied to this address, because the id of an instance may change with each
+ * registration.
  *
  * @param service the name of the service
  * @param host the host name or the IP address, in lower case
@@ -14,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ServiceAddress(String service, String host, int port) {
 
-	/** Returns {@code null} for an instance without a host or a port. */
+	/**
+	 * Creates an address with the host in lower case. Returns {@code null} if the host or
+	 * the port is missing.
+	 */
 	static @Nullable ServiceAddress of(String service, @Nullable String host, @Nullable Integer port) {
 		return (host != null && port != null) ? new ServiceAddress(service, host.toLowerCase(Locale.ROOT), port) : null;
 	}

@@ -14,8 +14,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operator has set the status of an instance. It stands in the metadata of the
- * instance for as long as the status does.
+ * The time, the author and the reason of a status that an operator has set. These details
+ * are stored in the metadata of the instance for as long as the status applies.
  */
 @Schema(name = "StatusSetting", description = "The operator who has set the status of an instance.")
 public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
@@ -28,12 +28,15 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 
 	private static final String REASON = "instance_status_reason";
 
+	/**
+	 * The metadata keys under which a setting is stored.
+	 */
 	static final List<String> KEYS = List.of(AT, BY, REASON);
 
 	/**
-	 * The metadata of an instance as its clients know it.
+	 * Returns the metadata of an instance without the entries of the status setting.
 	 * @param instance the instance
-	 * @return its metadata without what belongs to its status
+	 * @return the metadata to show to clients
 	 */
 	public static Map<String, String> metadataOf(Instance instance) {
 		if (!instance.metadata().containsKey(BY)) {
@@ -45,9 +48,10 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	}
 
 	/**
-	 * Who has set the status of an instance.
+	 * Reads the status setting from the metadata of an instance.
 	 * @param instance the instance
-	 * @return the setting; {@code null} if no operator has set the status
+	 * @return the setting, or {@code null} if the instance is {@code UP} or no operator
+	 * has set its status
 	 */
 	public static @Nullable StatusSetting of(Instance instance) {
 		String by = instance.metadata().get(BY);
@@ -55,17 +59,24 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 				? new StatusSetting(time(instance.metadata().get(AT)), by, instance.metadata().get(REASON)) : null;
 	}
 
+	/**
+	 * Parses an ISO-8601 instant. Returns {@code null} if the text is missing or invalid.
+	 */
 	private static @Nullable Instant time(@Nullable String text) {
 		try {
 			return (text != null) ? Instant.parse(text) : null;
 		}
 		catch (DateTimeException ex) {
-			// Anybody may write there.
+			// Any client can write arbitrary text to the metadata.
 			return null;
 		}
 	}
 
-	/** The entries to set with a status; UP ends it. An entry that is null is removed. */
+	/**
+	 * Returns the metadata edits that record who set a status, when and why. For
+	 * {@code UP}, the edits remove the setting instead. A {@code null} value removes an
+	 * entry.
+	 */
 	static Map<String, @Nullable String> entries(InstanceStatus status, Author author, Instant now) {
 		Map<String, @Nullable String> entries = none();
 		if (status != InstanceStatus.UP) {
@@ -76,7 +87,10 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 		return entries;
 	}
 
-	/** The entries to set with a status of which nobody is known who has set it. */
+	/**
+	 * Returns the metadata edits that remove a setting, as a mutable map with a
+	 * {@code null} value for each key. Used for a status whose author is unknown.
+	 */
 	static Map<String, @Nullable String> none() {
 		Map<String, @Nullable String> entries = new HashMap<>();
 		KEYS.forEach((key) -> entries.put(key, null));
