@@ -61,11 +61,16 @@ public final class CheckedInstances {
 			}
 		}
 		else if (path.startsWith(this.root + "/")) {
-			InstanceFormat.registrationId(data)
-				.filter(RegistrationKey::isOverHttp)
-				.ifPresent((id) -> this.instances.merge(RegistrationRecord.path(id), new Node(path, czxid, null, data),
-						(one, other) -> (one.czxid() > other.czxid()) ? one : other));
+			String id = InstanceFormat.registrationId(data).orElse(null);
+			if (id != null && RegistrationKey.isOverHttp(id)) {
+				Node instance = new Node(path, czxid, null, data);
+				this.instances.merge(RegistrationRecord.path(id), instance, CheckedInstances::newerOf);
+			}
 		}
+	}
+
+	private static Node newerOf(Node first, Node second) {
+		return (first.czxid() > second.czxid()) ? first : second;
 	}
 
 	/**
@@ -106,12 +111,14 @@ public final class CheckedInstances {
 		 */
 		public List<Op> creation(Znodes znodes, boolean isNameTaken) {
 			String path = this.instance.path();
-			return List.of(
-					isNameTaken
-							? znodes.creation(path.substring(0, path.lastIndexOf('/') + 1) + this.instance.name(),
-									this.data, ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL)
-							: znodes.creation(path, this.data, ZnodeGrant.READABLE, CreateMode.PERSISTENT),
-					znodes.creation(this.recordPath, this.record, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT));
+			CreateMode mode = CreateMode.PERSISTENT;
+			if (isNameTaken) {
+				path = path.substring(0, path.lastIndexOf('/') + 1) + this.instance.name();
+				mode = CreateMode.PERSISTENT_SEQUENTIAL;
+			}
+			Op createInstance = znodes.creation(path, this.data, ZnodeGrant.READABLE, mode);
+			Op createRecord = znodes.creation(this.recordPath, this.record, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+			return List.of(createInstance, createRecord);
 		}
 
 	}

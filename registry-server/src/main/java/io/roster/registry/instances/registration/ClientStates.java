@@ -147,8 +147,10 @@ public final class ClientStates implements AutoCloseable {
 	 */
 	public @Nullable ClientState state(Instance instance) {
 		String id = instance.registrationId();
-		return (id == null || !this.versions.containsKey(id)) ? null
-				: this.records.snapshot().node(RegistrationRecord.path(id)).map(ClientStates::state).orElse(null);
+		if (id == null || !this.versions.containsKey(id)) {
+			return null;
+		}
+		return this.records.snapshot().node(RegistrationRecord.path(id)).map(ClientStates::state).orElse(null);
 	}
 
 	/**
@@ -160,12 +162,16 @@ public final class ClientStates implements AutoCloseable {
 	 * @return {@code true} if the record exists, is readable and is not marked as expired
 	 */
 	public boolean isRecorded(String registrationId, long czxid) {
-		return this.records.snapshot()
-			.node(RegistrationRecord.path(registrationId))
-			.filter((record) -> record.czxid() <= czxid)
-			.map((record) -> RegistrationRecord.read(record.data()))
-			.filter((record) -> record.client() == null || !record.client().isAway())
-			.isPresent();
+		Node node = this.records.snapshot().node(RegistrationRecord.path(registrationId)).orElse(null);
+		if (node == null || node.czxid() > czxid) {
+			return false;
+		}
+		RegistrationRecord record = RegistrationRecord.read(node.data());
+		if (record == null) {
+			return false;
+		}
+		ClientData client = record.client();
+		return client == null || !client.isAway();
 	}
 
 	/**
@@ -190,8 +196,7 @@ public final class ClientStates implements AutoCloseable {
 	public Subscription subscribe(Listener listener) {
 		return this.records.subscribe((event) -> {
 			for (NodeChange change : event.changes()) {
-				Node node = change.node();
-				listener.changed(node.name(), () -> (change instanceof NodeChange.Deleted) ? null : state(node));
+				listener.changed(change.node().name(), () -> stateAfter(change));
 			}
 			if (event instanceof MirrorEvent.Synced) {
 				listener.loaded();
@@ -200,17 +205,33 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the client state after the change, or {@code null} if the record was
+	 * deleted or has no such state.
+	 */
+	private static @Nullable ClientState stateAfter(NodeChange change) {
+		if (change instanceof NodeChange.Deleted) {
+			return null;
+		}
+		return state(change.node());
+	}
+
+	/**
 	 * Parses the client state from a record znode. Returns {@code null} if the record is
 	 * unreadable, has no client data, or belongs to an expired instance.
 	 */
 	private static @Nullable ClientState state(Node node) {
 		RegistrationRecord record = RegistrationRecord.read(node.data());
-		ClientData client = (record != null) ? record.client() : null;
+		if (record == null) {
+			return null;
+		}
+		ClientData client = record.client();
+		if (client == null || client.isAway()) {
+			return null;
+		}
 		Stat stat = node.stat();
-		return (record != null && client != null && !client.isAway())
-				? new ClientState(client.fields(), client.checks(), client.override(), client.overrideText(),
-						record.principal(), (stat != null) ? stat.getMtime() : 0)
-				: null;
+		long renewedAt = (stat != null) ? stat.getMtime() : 0;
+		return new ClientState(client.fields(), client.checks(), client.override(), client.overrideText(),
+				record.principal(), renewedAt);
 	}
 
 	@Override

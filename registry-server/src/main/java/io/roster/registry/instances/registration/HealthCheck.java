@@ -36,7 +36,10 @@ public record HealthCheck(String id, String name, State state, String output, lo
 		int end = Math.min(output.length(), LONGEST_OUTPUT);
 		// Do not cut a surrogate pair in half.
 		boolean half = end > 0 && Character.isHighSurrogate(output.charAt(end - 1));
-		output = output.substring(0, half ? end - 1 : end);
+		if (half) {
+			end--;
+		}
+		output = output.substring(0, end);
 	}
 
 	/**
@@ -67,7 +70,8 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	 * result.
 	 */
 	int length() {
-		return this.id.length() + this.name.length() + ((this.probe != null) ? this.probe.length() : 0);
+		int probeLength = (this.probe != null) ? this.probe.length() : 0;
+		return this.id.length() + this.name.length() + probeLength;
 	}
 
 	/**

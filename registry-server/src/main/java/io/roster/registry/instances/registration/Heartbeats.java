@@ -93,10 +93,11 @@ final class Heartbeats {
 	Registered registered(Node node, Duration ttl, long sent) {
 		Instance instance = this.table.layout().parse(node);
 		if (instance == null) {
-			throw new IllegalStateException(node.path() + " is no instance");
+			throw new IllegalStateException(node.path() + " is not a valid instance");
 		}
 		Duration left = ttl.minusNanos(this.ticker.getAsLong() - sent);
-		return new Registered(instance, ttl, left.isNegative() ? Duration.ZERO : left);
+		Duration expiresIn = left.isNegative() ? Duration.ZERO : left;
+		return new Registered(instance, ttl, expiresIn);
 	}
 
 	/**

@@ -159,7 +159,8 @@ public final class ImportedInstances {
 	 * @param reason the reason why the instance cannot be registered
 	 */
 	public void warnOnce(RegistrationKey key, @Nullable String reason) {
-		if (this.refusedNow.add(key) && !this.refused.contains(key)) {
+		boolean isFirstInRound = this.refusedNow.add(key);
+		if (isFirstInRound && !this.refused.contains(key)) {
 			log.warn("The instance {} cannot be registered here ({}): {}", key.id(), key.scope(), reason);
 		}
 	}

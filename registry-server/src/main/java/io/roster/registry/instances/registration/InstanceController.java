@@ -81,7 +81,8 @@ class InstanceController {
 			.filter((each) -> each.id().equals(id) && !each.suspect())
 			.findFirst()
 			.orElseThrow(() -> unknown(name, id));
-		return Tasks.bounded(edit(instance, edit, record(instance, body, author))).handle((edited, failure) -> {
+		Op changeLogEntry = record(instance, body, author);
+		return Tasks.bounded(edit(instance, edit, changeLogEntry)).handle((edited, failure) -> {
 			if (failure != null) {
 				throw toProblem(instance, failure);
 			}
@@ -96,10 +97,11 @@ class InstanceController {
 	 * instance once this replica sees the change.
 	 */
 	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op record) {
-		return this.clientStates.keepsOperatorEdits(instance)
-				? this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(record))
-				: new InstanceEditor(this.coordination).edit(instance, edit, List.of(record))
-					.thenCompose((edited) -> this.directory.caughtUp().thenApply((done) -> edited));
+		if (this.clientStates.keepsOperatorEdits(instance)) {
+			return this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(record));
+		}
+		return new InstanceEditor(this.coordination).edit(instance, edit, List.of(record))
+			.thenCompose((edited) -> this.directory.caughtUp().thenApply((done) -> edited));
 	}
 
 	/**
@@ -117,8 +119,9 @@ class InstanceController {
 	 * in a {@link CompletionException}.
 	 */
 	private static RuntimeException toProblem(Instance instance, Throwable cause) {
-		if (cause instanceof ProblemException || (cause instanceof KeeperException.NoNodeException missing
-				&& instance.path().equals(missing.getPath()))) {
+		boolean isInstanceDeleted = cause instanceof KeeperException.NoNodeException missing
+				&& instance.path().equals(missing.getPath());
+		if (cause instanceof ProblemException || isInstanceDeleted) {
 			return unknown(instance.name(), instance.id());
 		}
 		if (cause instanceof InstanceTooLargeException) {
@@ -163,7 +166,8 @@ class InstanceController {
 				}
 			}
 			InstanceStatus parsed = parsedStatus();
-			Map<String, @Nullable String> entries = new HashMap<>((this.metadata != null) ? this.metadata : Map.of());
+			Map<String, @Nullable String> requestedEntries = (this.metadata != null) ? this.metadata : Map.of();
+			Map<String, @Nullable String> entries = new HashMap<>(requestedEntries);
 			if (parsed != null) {
 				entries.putAll(StatusSetting.entries(parsed, author, Instant.now()));
 			}

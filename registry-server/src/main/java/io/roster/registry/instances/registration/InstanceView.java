@@ -75,9 +75,10 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 	static String registrationOf(Instance instance) {
 		String id = instance.registrationId();
 		Instant time = instance.registrationTime();
-		return (id != null && time != null && !RegistrationKey.isOverHttp(id))
-				? id + "@" + instance.address() + ":" + instance.port() + "@" + time.toEpochMilli()
-				: Long.toString(instance.czxid());
+		if (id == null || time == null || RegistrationKey.isOverHttp(id)) {
+			return Long.toString(instance.czxid());
+		}
+		return id + "@" + instance.address() + ":" + instance.port() + "@" + time.toEpochMilli();
 	}
 
 }

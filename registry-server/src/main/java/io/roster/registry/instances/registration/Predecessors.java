@@ -37,13 +37,16 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 */
 	static Predecessors find(RegistrationTable table, String recordPath, ClientRegistration said,
 			RegistrationOwner caller) {
-		List<Registration> all = table.at(ServiceAddress.of(said.service(), said.data().address(), said.data().port()))
+		ServiceAddress address = ServiceAddress.of(said.service(), said.data().address(), said.data().port());
+		List<Registration> all = table.at(address)
 			.stream()
 			.filter((each) -> !recordPath.equals(each.recordPath()) && each.passesTo(caller))
 			.toList();
 		boolean replaces = RegistrationRecord.isOfOwnApi(recordPath) && !said.checks().isEmpty();
-		return new Predecessors(all,
-				all.stream().filter((each) -> each.isAway() || (replaces && isCheckedFor(caller, each))).toList());
+		List<Registration> replaced = all.stream()
+			.filter((each) -> each.isAway() || (replaces && isCheckedFor(caller, each)))
+			.toList();
+		return new Predecessors(all, replaced);
 	}
 
 	/**
@@ -68,14 +71,22 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * that consumers keep using an instance that is registered again.
 	 */
 	List<HealthCheck> continuing(List<HealthCheck> checks) {
-		return checks.stream()
-			.map((check) -> this.replaced.stream()
-				.flatMap((each) -> each.checks().stream())
-				.filter((before) -> Objects.equals(before.probe(), check.probe()))
-				.findFirst()
-				.map(check::continuing)
-				.orElse(check))
-			.toList();
+		return checks.stream().map(this::withPreviousResult).toList();
+	}
+
+	/**
+	 * Returns the check with the result of the first replaced check that has the same
+	 * probe, or unchanged if there is none.
+	 */
+	private HealthCheck withPreviousResult(HealthCheck check) {
+		for (Registration predecessor : this.replaced) {
+			for (HealthCheck previous : predecessor.checks()) {
+				if (Objects.equals(previous.probe(), check.probe())) {
+					return check.continuing(previous);
+				}
+			}
+		}
+		return check;
 	}
 
 	/**
@@ -107,7 +118,9 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 			Node read = (instance != null) ? instance : Objects.requireNonNull(newest.recordNode());
 			ops.add(Op.check(read.path(), Registration.version(read)));
 		}
-		this.replaced.forEach((each) -> ops.addAll(each.deletion(Registration::version)));
+		for (Registration predecessor : this.replaced) {
+			ops.addAll(predecessor.deletion(Registration::version));
+		}
 		return plan.followedBy(ops);
 	}
 

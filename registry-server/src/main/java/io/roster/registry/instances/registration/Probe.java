@@ -83,11 +83,14 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 	 * Returns the number of characters in the address, the path and the headers.
 	 */
 	int length() {
-		return this.address.length() + ((this.path != null) ? this.path.length() : 0)
-				+ this.headers.entrySet()
-					.stream()
-					.mapToInt((header) -> header.getKey().length() + header.getValue().length())
-					.sum();
+		int length = this.address.length();
+		if (this.path != null) {
+			length += this.path.length();
+		}
+		for (Map.Entry<String, String> header : this.headers.entrySet()) {
+			length += header.getKey().length() + header.getValue().length();
+		}
+		return length;
 	}
 
 	/**
@@ -98,14 +101,20 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 	 */
 	@Override
 	public String toString() {
-		return ((this.path != null) ? this.method + " " + this.path.split("\\?", 2)[0] : "TCP") + " at " + authority();
+		if (this.path == null) {
+			return "TCP at " + authority();
+		}
+		String pathWithoutQuery = this.path.split("\\?", 2)[0];
+		return this.method + " " + pathWithoutQuery + " at " + authority();
 	}
 
 	/**
 	 * Returns {@code host:port} for use in a URL, with an IPv6 address in brackets.
 	 */
 	public String authority() {
-		return ((this.address.indexOf(':') >= 0) ? "[" + this.address + "]" : this.address) + ":" + this.port;
+		boolean isIpv6 = this.address.indexOf(':') >= 0;
+		String host = isIpv6 ? "[" + this.address + "]" : this.address;
+		return host + ":" + this.port;
 	}
 
 }

@@ -52,8 +52,8 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	 */
 	static Registration of(RegistrationLayout layout, @Nullable Node instance, @Nullable String recordPath,
 			@Nullable Node recordNode, List<Node> others) {
-		return new Registration(layout, instance, recordPath, recordNode,
-				(recordNode != null) ? RegistrationRecord.read(recordNode.data()) : null, others);
+		RegistrationRecord record = (recordNode != null) ? RegistrationRecord.read(recordNode.data()) : null;
+		return new Registration(layout, instance, recordPath, recordNode, record, others);
 	}
 
 	/**
@@ -63,10 +63,25 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	 */
 	static Registration ofRecord(RegistrationLayout layout, List<Node> instances, String recordPath,
 			@Nullable Node recordNode) {
-		Node own = (recordNode == null) ? null : instances.stream()
-			.max(Comparator.comparing((Node each) -> each.czxid() == recordNode.czxid()).thenComparing(Node::czxid))
-			.orElse(null);
-		return of(layout, own, recordPath, recordNode, instances.stream().filter((each) -> !each.equals(own)).toList());
+		Node own = selectInstance(instances, recordNode);
+		List<Node> others = instances.stream().filter((each) -> !each.equals(own)).toList();
+		return of(layout, own, recordPath, recordNode, others);
+	}
+
+	/**
+	 * Returns the instance that was created together with the record, or else the newest
+	 * one. Returns {@code null} if there is no record or no instance.
+	 */
+	private static @Nullable Node selectInstance(List<Node> instances, @Nullable Node recordNode) {
+		if (recordNode == null) {
+			return null;
+		}
+		for (Node instance : instances) {
+			if (instance.czxid() == recordNode.czxid()) {
+				return instance;
+			}
+		}
+		return instances.stream().max(Comparator.comparingLong(Node::czxid)).orElse(null);
 	}
 
 	/**
@@ -151,7 +166,11 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	 */
 	private @Nullable RegistrationRecord expired() {
 		Instance current = instance();
-		return (this.record != null) ? this.record.expired((current != null) ? current.data() : null, address()) : null;
+		if (this.record == null) {
+			return null;
+		}
+		InstanceData currentData = (current != null) ? current.data() : null;
+		return this.record.expired(currentData, address());
 	}
 
 	/**
@@ -178,13 +197,23 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 			Instant now) {
 		Instance current = instance();
 		ClientData before = client();
-		if (this.record != null && before != null && current != null && isJoined()
-				&& current.name().equals(said.service())) {
+		boolean isSameInstance = current != null && isJoined() && current.name().equals(said.service());
+		if (isSameInstance && this.record != null && before != null) {
 			boolean becomesOwn = this.record.principal() == null || caller.owns(this.record);
-			return change(current, before, said, becomesOwn ? caller : this.record.owner(), now);
+			RegistrationOwner owner = becomesOwn ? caller : this.record.owner();
+			return change(Objects.requireNonNull(current), before, said, owner, now);
 		}
-		ClientData client = (before != null) ? before.next(said, (current != null) ? current.data() : null)
-				: ((inherited != null) ? inherited.next(said, null) : ClientData.of(said));
+		ClientData client;
+		if (before != null) {
+			InstanceData currentData = (current != null) ? current.data() : null;
+			client = before.next(said, currentData);
+		}
+		else if (inherited != null) {
+			client = inherited.next(said, null);
+		}
+		else {
+			client = ClientData.of(said);
+		}
 		String path = String.valueOf(this.recordPath);
 		String id = RegistrationRecord.id(path);
 		byte[] data = InstanceFormat.write(said.service(), id, now, client.withOperatorData(said.data()));
@@ -194,9 +223,10 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		// picks up the edit.
 		ops.addAll(deletion(Registration::version));
 		boolean saysNoMore = RegistrationRecord.isOfOwnApi(path) && said.checks().isEmpty();
-		Registration result = with(planned(creation.getPath(), data),
-				new RegistrationRecord(said.ttl().toMillis(), caller.name(), caller.type(), saysNoMore ? null : client),
-				List.of());
+		ClientData storedClient = saysNoMore ? null : client;
+		RegistrationRecord newRecord = new RegistrationRecord(said.ttl().toMillis(), caller.name(), caller.type(),
+				storedClient);
+		Registration result = with(planned(creation.getPath(), data), newRecord, List.of());
 		ops.add(this.layout.createRecord(path, bytes(result.recordNode)));
 		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
@@ -245,15 +275,17 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	private RegistrationPlan change(Instance current, ClientData before, ClientRegistration said,
 			RegistrationOwner owner, Instant now) {
 		ClientData after = before.next(said, current.data());
-		Registration result = with(instanceWith(current, after.withOperatorData(said.data()), now),
-				Objects.requireNonNull(this.record).with(said.ttl(), owner, after), this.others);
-		Op instance = writeInstance(result);
-		Op record = writeRecord(result);
-		// Readers of both see one a moment before the other: never a failing instance
-		// without a failing check.
-		List<Op> ops = (after.effectiveStatus() == InstanceStatus.UP) ? List.of(instance, record)
-				: List.of(record, instance);
-		return new RegistrationPlan(Kind.CHANGE, ops, result);
+		Node newInstance = instanceWith(current, after.withOperatorData(said.data()), now);
+		RegistrationRecord newRecord = Objects.requireNonNull(this.record).with(said.ttl(), owner, after);
+		Registration result = with(newInstance, newRecord, this.others);
+		Op instanceOp = writeInstance(result);
+		Op recordOp = writeRecord(result);
+		// Readers see one znode change shortly before the other. Order the writes so
+		// that they never see a failing instance without a failing check.
+		if (after.effectiveStatus() == InstanceStatus.UP) {
+			return new RegistrationPlan(Kind.CHANGE, List.of(instanceOp, recordOp), result);
+		}
+		return new RegistrationPlan(Kind.CHANGE, List.of(recordOp, instanceOp), result);
 	}
 
 	/**
@@ -299,14 +331,24 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		}
 		caller.requireControl(name, this.record);
 		Map<String, String> metadata = ClientData.edited(current.data().metadata(), edit.metadata());
-		ClientData after = edit.setsStatus() ? before.with(edit.status(), edit.text(), metadata)
-				: before.with(before.override(), before.overrideText(), metadata);
-		InstanceStatus status = edit.setsStatus() ? after.effectiveStatus() : current.status();
-		Registration result = with(instanceWith(current, current.data().withStatus(status).withMetadata(metadata), now),
-				this.record.with(this.record.ttl(), this.record.owner(), after), List.of());
+		ClientData after;
+		InstanceStatus status;
+		if (edit.setsStatus()) {
+			after = before.with(edit.status(), edit.text(), metadata);
+			status = after.effectiveStatus();
+		}
+		else {
+			after = before.with(before.override(), before.overrideText(), metadata);
+			status = current.status();
+		}
+		Node newInstance = instanceWith(current, current.data().withStatus(status).withMetadata(metadata), now);
+		RegistrationRecord newRecord = this.record.with(this.record.ttl(), this.record.owner(), after);
+		Registration result = with(newInstance, newRecord, List.of());
 		List<Op> ops = new ArrayList<>(List.of(writeInstance(result), writeRecord(result)));
 		// Delete the orphans, so that consumers see no instance without the edit.
-		this.others.forEach((other) -> ops.add(Op.delete(other.path(), version(other))));
+		for (Node orphan : this.others) {
+			ops.add(Op.delete(orphan.path(), version(orphan)));
+		}
 		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
@@ -411,8 +453,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		if (this.recordNode != null) {
 			ops.add(Op.delete(this.recordNode.path(), version.applyAsInt(this.recordNode)));
 		}
-		instanceNodes().forEach((instance) -> ops
-			.addAll(DeregistrationMarker.andDelete(instance.path(), version.applyAsInt(instance))));
+		for (Node instance : instanceNodes().toList()) {
+			ops.addAll(DeregistrationMarker.andDelete(instance.path(), version.applyAsInt(instance)));
+		}
 		return ops;
 	}
 
@@ -426,7 +469,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		if (this.recordNode != null) {
 			ops.add(Op.delete(this.recordNode.path(), version));
 		}
-		instanceNodes().forEach((instance) -> ops.add(Op.delete(instance.path(), Znodes.ANY)));
+		for (Node instance : instanceNodes().toList()) {
+			ops.add(Op.delete(instance.path(), Znodes.ANY));
+		}
 		return ops;
 	}
 
@@ -441,11 +486,18 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 		String path = String.valueOf(this.recordPath);
 		Registration result = ended(left(neighbours));
 		List<Op> ops = new ArrayList<>();
-		ops.add((result.record != null) ? Op.setData(path, bytes(result.recordNode), version)
-				: Op.delete(path, version));
-		// Without client data, only the instance's version shows an operator's change.
-		instanceNodes().forEach(
-				(instance) -> ops.add(Op.delete(instance.path(), (client() != null) ? Znodes.ANY : version(instance))));
+		if (result.record != null) {
+			ops.add(Op.setData(path, bytes(result.recordNode), version));
+		}
+		else {
+			ops.add(Op.delete(path, version));
+		}
+		for (Node instance : instanceNodes().toList()) {
+			// Without client data, only the instance's version reveals a concurrent edit
+			// by an operator.
+			int instanceVersion = (client() != null) ? Znodes.ANY : version(instance);
+			ops.add(Op.delete(instance.path(), instanceVersion));
+		}
 		return new RegistrationPlan(Kind.END, ops, plainDeletion(version), result);
 	}
 
@@ -464,8 +516,9 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 			return new RegistrationPlan(Kind.END, deletion(Registration::version), plainDeletion(Znodes.ANY), result);
 		}
 		List<Op> ops = new ArrayList<>(List.of(writeRecord(result)));
-		instanceNodes()
-			.forEach((instance) -> ops.addAll(DeregistrationMarker.andDelete(instance.path(), version(instance))));
+		for (Node instance : instanceNodes().toList()) {
+			ops.addAll(DeregistrationMarker.andDelete(instance.path(), version(instance)));
+		}
 		return new RegistrationPlan(Kind.END, ops, plainDeletion(Znodes.ANY), result);
 	}
 
@@ -477,7 +530,10 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	 */
 	private @Nullable RegistrationRecord left(List<Registration> neighbours) {
 		RegistrationRecord left = expired();
-		return (left != null && neighbours.stream().noneMatch(this::precedes)) ? left : null;
+		if (left == null || neighbours.stream().anyMatch(this::precedes)) {
+			return null;
+		}
+		return left;
 	}
 
 	/**
@@ -485,9 +541,11 @@ record Registration(RegistrationLayout layout, @Nullable Node instanceNode, @Nul
 	 * newer, and its owner may inherit from this registration.
 	 */
 	private boolean precedes(Registration other) {
-		return this.recordNode != null && other.recordNode != null && other.record != null
-				&& other.recordNode.czxid() > this.recordNode.czxid()
-				&& passesTo(other.record.withFormerOwner().owner());
+		if (this.recordNode == null || other.recordNode == null || other.record == null) {
+			return false;
+		}
+		boolean isOtherNewer = other.recordNode.czxid() > this.recordNode.czxid();
+		return isOtherNewer && passesTo(other.record.withFormerOwner().owner());
 	}
 
 	/**

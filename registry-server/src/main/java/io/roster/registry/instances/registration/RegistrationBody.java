@@ -93,7 +93,10 @@ record RegistrationBody(
 	 * @param ttl how long the check may fail before the instance is removed
 	 */
 	List<HealthCheck> checks(Duration ttl) {
-		return (this.check != null) ? List.of(this.check.toCheck(checkedData(), ttl)) : List.of();
+		if (this.check == null) {
+			return List.of();
+		}
+		return List.of(this.check.toCheck(checkedData(), ttl));
 	}
 
 	/**
@@ -149,17 +152,22 @@ record RegistrationBody(
 		 * @param removal how long the check may fail before the instance is removed
 		 */
 		HealthCheck toCheck(InstanceData data, Duration removal) {
-			if ((this.http == null) == !Boolean.TRUE.equals(this.tcp)) {
+			boolean isHttp = this.http != null;
+			boolean isTcp = Boolean.TRUE.equals(this.tcp);
+			boolean hasExactlyOneType = (isHttp && !isTcp) || (isTcp && !isHttp);
+			if (!hasExactlyOneType) {
 				throw new InvalidRequestException("check",
-						"check has one of http, such as /health, and tcp, which is true.");
+						"check must have either http, with a path such as /health, or tcp, with the value true.");
 			}
 			int at = number("check.port", this.port, Objects.requireNonNull(data.port()), HIGHEST_PORT);
 			String address = Objects.requireNonNull(data.address());
-			Probe probe = new Probe(address, at, data.secure(), (this.http != null) ? path(this.http) : null, "GET",
-					Map.of(), duration("check.interval", this.interval, "10s", "1s", "1h"),
-					duration("check.timeout", this.timeout, "5s", "100ms", "1m"),
-					number("check.successes", this.successes, 1, MOST),
-					number("check.failures", this.failures, 1, MOST));
+			String httpPath = (this.http != null) ? path(this.http) : null;
+			long intervalMs = duration("check.interval", this.interval, "10s", "1s", "1h");
+			long timeoutMs = duration("check.timeout", this.timeout, "5s", "100ms", "1m");
+			int successThreshold = number("check.successes", this.successes, 1, MOST);
+			int failureThreshold = number("check.failures", this.failures, 1, MOST);
+			Probe probe = new Probe(address, at, data.secure(), httpPath, "GET", Map.of(), intervalMs, timeoutMs,
+					successThreshold, failureThreshold);
 			return new HealthCheck(ID, ID, HealthCheck.State.CRITICAL, "", 0, 0, removal.toMillis(), probe);
 		}
 
@@ -193,7 +201,7 @@ record RegistrationBody(
 		 * range, and returns it in milliseconds.
 		 */
 		private static long duration(String field, @Nullable String text, String byDefault, String least, String most) {
-			Duration given = DurationText.parse(field, (text != null) ? text : byDefault);
+			Duration given = DurationText.parse(field, Objects.requireNonNullElse(text, byDefault));
 			if (given.compareTo(DurationText.parse(field, least)) < 0
 					|| given.compareTo(DurationText.parse(field, most)) > 0) {
 				throw new InvalidRequestException(field, "'" + text + "' is not from " + least + " to " + most + ".");

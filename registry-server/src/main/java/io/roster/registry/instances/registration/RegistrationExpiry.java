@@ -210,7 +210,9 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 */
 	private void resume(String path) {
 		long now = this.ticker.getAsLong();
-		this.paused.getOrDefault(path, List.of()).forEach((each) -> put(each.at(now + each.due())));
+		for (Deadline deadline : this.paused.getOrDefault(path, List.of())) {
+			put(deadline.at(now + deadline.due()));
+		}
 	}
 
 	/**
@@ -231,21 +233,30 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		Map<String, Deadline> before = forget(node.path());
 		ClientData client = record.client();
 		if (client == null || client.checks().isEmpty()) {
-			// Restarts would renew what stands for weeks.
-			Duration passed = (client != null && client.isAway())
-					? Duration.between(Instant.ofEpochMilli(stat.getMtime()), this.clock.instant()) : Duration.ZERO;
-			put(new Deadline(node.path(), "", node.czxid(), stat.getVersion(), stat.getVersion(),
-					record.ttl().minus(passed).toNanos(), 0)
-				.renewed(this.ticker.getAsLong()));
+			Duration remaining = record.ttl();
+			if (client != null && client.isAway()) {
+				// This record is kept for weeks, so restarts must not renew it.
+				Duration age = Duration.between(Instant.ofEpochMilli(stat.getMtime()), this.clock.instant());
+				remaining = remaining.minus(age);
+			}
+			Deadline deadline = new Deadline(node.path(), "", node.czxid(), stat.getVersion(), stat.getVersion(),
+					remaining.toNanos(), 0);
+			put(deadline.renewed(this.ticker.getAsLong()));
 			return;
 		}
 		for (HealthCheck check : client.checks()) {
-			long ttl = TimeUnit.MILLISECONDS.toNanos(check.fails() ? check.removalMs() : check.ttlMs());
+			long ttlMs = check.fails() ? check.removalMs() : check.ttlMs();
+			long ttl = TimeUnit.MILLISECONDS.toNanos(ttlMs);
 			if (ttl > 0) {
-				Deadline next = new Deadline(node.path(), check.id(), node.czxid(), stat.getVersion(),
-						check.fails() ? Deadline.FAILED : check.reports(), ttl, 0);
+				long state = check.fails() ? Deadline.FAILED : check.reports();
+				Deadline next = new Deadline(node.path(), check.id(), node.czxid(), stat.getVersion(), state, ttl, 0);
 				Deadline last = before.get(check.id());
-				put((last != null && last.isFor(next)) ? next.at(last.due()) : next.renewed(this.ticker.getAsLong()));
+				if (last != null && last.isFor(next)) {
+					put(next.at(last.due()));
+				}
+				else {
+					put(next.renewed(this.ticker.getAsLong()));
+				}
 			}
 		}
 	}
@@ -280,9 +291,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		long now = this.ticker.getAsLong();
 		long late = now - this.lastTick;
 		if (late > STALL_NANOS) {
-			List.copyOf(this.ordered)
-				.forEach((each) -> put(
-						(each.state() == Deadline.FAILED) ? each.at(each.due() + late) : each.renewed(now)));
+			extendDeadlinesAfterStall(now, late);
 		}
 		this.lastTick = now;
 		this.repair.tick(now);
@@ -302,6 +311,21 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
+	 * Restarts all TTLs, and postpones the removal timers of failed checks by the
+	 * duration of the stall.
+	 */
+	private void extendDeadlinesAfterStall(long now, long stallNanos) {
+		for (Deadline deadline : List.copyOf(this.ordered)) {
+			if (deadline.state() == Deadline.FAILED) {
+				put(deadline.at(deadline.due() + stallNanos));
+			}
+			else {
+				put(deadline.renewed(now));
+			}
+		}
+	}
+
+	/**
 	 * Asynchronously marks a check as critical because no result was reported in time.
 	 * Has no effect if a new result has arrived, or if another replica has already marked
 	 * the check.
@@ -313,7 +337,8 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		CompletableFuture<Void> unused = this.registrations.report(id, isSilent, HealthCheck.State.CRITICAL, SILENT)
 			.whenComplete((done, failure) -> {
 				if (failure != null) {
-					log.debug("check {} of {} is silent, which could not be written", due.check(), id, failure);
+					log.debug("Check {} of {} has timed out, but could not be marked as failed", due.check(), id,
+							failure);
 				}
 			});
 	}
@@ -336,10 +361,11 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 */
 	private void expired(Deadline due, Registration found, Reply reply) {
 		if (reply.isDone()) {
-			found.instanceNodes()
-				.forEach((instance) -> log.info("{} has expired: {} for {} ms", instance.path(),
-						due.check().isEmpty() ? "no heartbeat" : "its check has failed",
-						TimeUnit.NANOSECONDS.toMillis(due.ttl())));
+			String reason = due.check().isEmpty() ? "no heartbeat" : "its check has failed";
+			long ttlMs = TimeUnit.NANOSECONDS.toMillis(due.ttl());
+			for (Node instance : found.instanceNodes().toList()) {
+				log.info("{} has expired: {} for {} ms", instance.path(), reason, ttlMs);
+			}
 			forget(due.path());
 		}
 		else if (reply.outcome() == Outcome.BAD_VERSION) {
@@ -402,7 +428,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			// Compare the difference and not the values, because a monotonic clock may
 			// overflow.
 			int byTime = Long.signum(this.due - other.due);
-			int byPath = (byTime != 0) ? byTime : this.path.compareTo(other.path);
+			if (byTime != 0) {
+				return byTime;
+			}
+			int byPath = this.path.compareTo(other.path);
 			return (byPath != 0) ? byPath : this.check.compareTo(other.check);
 		}
 

@@ -104,9 +104,10 @@ public record RegistrationKey(String client, String scope, String id) {
 		// Avoid a regular expression, because this runs for all instances after each
 		// change.
 		int end = registrationId.length() - DIGITS - 1;
-		if (end > PREFIX.length() && registrationId.charAt(end) == '-'
+		boolean isDerivedFromKey = end > PREFIX.length() && registrationId.charAt(end) == '-'
 				&& consistsOf(registrationId, PREFIX.length(), end, RegistrationKey::isLetter)
-				&& consistsOf(registrationId, end + 1, registrationId.length(), RegistrationKey::isHexDigit)) {
+				&& consistsOf(registrationId, end + 1, registrationId.length(), RegistrationKey::isHexDigit);
+		if (isDerivedFromKey) {
 			return registrationId.substring(PREFIX.length(), end);
 		}
 		return OWN.matcher(registrationId).matches() ? REST : ZOOKEEPER;

@@ -45,7 +45,8 @@ record RegistrationLayout(String root, ZnodeAccess access) {
 	 * from the registration id, and is higher than the numbers that ZooKeeper assigns.
 	 */
 	Op createInstance(String service, String registrationId, byte[] data) {
-		String path = (this.root.equals("/") ? "" : this.root) + "/" + service;
+		String parent = this.root.equals("/") ? "" : this.root;
+		String path = parent + "/" + service;
 		if (!RegistrationKey.clientOf(registrationId).equals(RegistrationKey.REST)) {
 			return Op.create(path, data, this.access.acl(ZnodeGrant.READABLE), CreateMode.PERSISTENT_SEQUENTIAL);
 		}

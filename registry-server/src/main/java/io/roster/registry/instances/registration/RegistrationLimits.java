@@ -158,8 +158,11 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 */
 	private boolean hasRoom(@Nullable String principal, boolean copy) {
 		long max = this.properties.maxData().toBytes();
-		return (copy ? this.copies : this.home).data() <= max
-				&& (principal == null || of(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100);
+		Size usage = copy ? this.copies : this.home;
+		if (usage.data() > max) {
+			return false;
+		}
+		return principal == null || of(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100;
 	}
 
 	/**
@@ -248,13 +251,19 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 			require("The registrations of '" + principal + "'", of(principal), adding.size(),
 					this.properties.maxPercentPerPrincipal());
 		}
-		require(adding.copy() ? "The copies of reserves" : "All registrations over HTTP",
-				adding.copy() ? this.copies : this.home, adding.size(), 100);
-		if (adding.copy() || this.copies.names() > 0) {
-			require("All instances and the copies of reserves", "names", longestList(), adding.size().names(),
-					DataSize.ofBytes(this.crowded + (adding.copy() ? -MARGIN : MARGIN)), 100);
+		if (adding.copy()) {
+			require("The copies of reserves", this.copies, adding.size(), 100);
 		}
-		replace(this.written.put(record, adding), adding);
+		else {
+			require("All registrations over HTTP", this.home, adding.size(), 100);
+		}
+		if (adding.copy() || this.copies.names() > 0) {
+			long margin = adding.copy() ? -MARGIN : MARGIN;
+			require("All instances and the copies of reserves", "names", longestList(), adding.size().names(),
+					DataSize.ofBytes(this.crowded + margin), 100);
+		}
+		RegistrationShare previous = this.written.put(record, adding);
+		replace(previous, adding);
 	}
 
 	/**
@@ -271,7 +280,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * admitted size plus {@link #GROWTH}, or 0 if the registration is new or incomplete.
 	 */
 	private synchronized long free(String record, Registration found) {
-		return found.isComplete() ? this.admitted.getOrDefault(record, Size.of(found).data()) + GROWTH : 0;
+		if (!found.isComplete()) {
+			return 0;
+		}
+		return this.admitted.getOrDefault(record, Size.of(found).data()) + GROWTH;
 	}
 
 	/**

@@ -45,7 +45,10 @@ record RegistrationLookup(RegistrationTable table, String path) {
 	 */
 	CompletableFuture<Registration> find(Znodes znodes) {
 		Registration mirrored = mirrored();
-		return mirrored.isComplete() ? CompletableFuture.completedFuture(mirrored) : ask(znodes);
+		if (mirrored.isComplete()) {
+			return CompletableFuture.completedFuture(mirrored);
+		}
+		return ask(znodes);
 	}
 
 	/**
@@ -56,8 +59,12 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		return znodes.sync()
 			.thenApply(Reply::required)
 			.thenCompose((synced) -> read(znodes, this.path))
-			.thenCompose((node) -> RegistrationRecord.isPath(this.path)
-					? addInstance(znodes, node.orElse(null), ANSWERS) : addRecord(znodes, node.orElse(null)));
+			.thenCompose((node) -> {
+				if (RegistrationRecord.isPath(this.path)) {
+					return addInstance(znodes, node.orElse(null), ANSWERS);
+				}
+				return addRecord(znodes, node.orElse(null));
+			});
 	}
 
 	/**
@@ -69,7 +76,10 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		}
 		Node instance = this.table.instances().snapshot().node(this.path).orElse(null);
 		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
-		Node record = (recordPath != null) ? this.table.records().snapshot().node(recordPath).orElse(null) : null;
+		Node record = null;
+		if (recordPath != null) {
+			record = this.table.records().snapshot().node(recordPath).orElse(null);
+		}
 		return Registration.of(this.table.layout(), instance, recordPath, record, List.of());
 	}
 
@@ -94,9 +104,11 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		}
 		Registration mirrored = this.table.withRecord(this.path, record);
 		Node instance = mirrored.instanceNode();
-		return (instance == null) ? CompletableFuture.completedFuture(mirrored)
-				: read(znodes, instance.path()).thenApply((node) -> Registration.of(this.table.layout(),
-						node.orElse(null), this.path, record, mirrored.others()));
+		if (instance == null) {
+			return CompletableFuture.completedFuture(mirrored);
+		}
+		return read(znodes, instance.path()).thenApply((node) -> Registration.of(this.table.layout(), node.orElse(null),
+				this.path, record, mirrored.others()));
 	}
 
 	/**
@@ -104,8 +116,10 @@ record RegistrationLookup(RegistrationTable table, String path) {
 	 * {@code null}.
 	 */
 	static CompletableFuture<Optional<Node>> read(Znodes znodes, @Nullable String path) {
-		return (path != null) ? znodes.read(path).thenApply((reply) -> reply.decided().nodes().stream().findFirst())
-				: CompletableFuture.completedFuture(Optional.empty());
+		if (path == null) {
+			return CompletableFuture.completedFuture(Optional.empty());
+		}
+		return znodes.read(path).thenApply((reply) -> reply.decided().nodes().stream().findFirst());
 	}
 
 }

@@ -33,10 +33,11 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	 * has none
 	 */
 	public static RegistrationOwner of(HttpServletRequest request) {
-		return Caller.of(request)
-			.map((caller) -> new RegistrationOwner(caller.principal().orElse(null), caller.type(),
-					caller.role() == Role.OPERATOR))
-			.orElseGet(() -> new RegistrationOwner(null, null, false));
+		Caller caller = Caller.of(request).orElse(null);
+		if (caller == null) {
+			return new RegistrationOwner(null, null, false);
+		}
+		return new RegistrationOwner(caller.principal().orElse(null), caller.type(), caller.role() == Role.OPERATOR);
 	}
 
 	/**
@@ -69,7 +70,8 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	 * @throws ProblemException if the caller is not permitted
 	 */
 	void requireControl(String id, @Nullable RegistrationRecord record) {
-		require(id, record, record == null || record.client() == null);
+		boolean nobodysToo = record == null || record.client() == null;
+		require(id, record, nobodysToo);
 	}
 
 	/**
@@ -81,9 +83,10 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 		if (record == null || controls(record) || (nobodysToo && record.principal() == null)) {
 			return;
 		}
-		throw Problem.NOT_YOURS.exception(
-				"Instance '" + id + "' was not registered by '" + Objects.requireNonNullElse(this.name, "anonymous")
-						+ "'" + ((this.type != null) ? " (" + this.type + ")." : "."));
+		String principal = Objects.requireNonNullElse(this.name, "anonymous");
+		String typeSuffix = (this.type != null) ? " (" + this.type + ")" : "";
+		throw Problem.NOT_YOURS
+			.exception("Instance '" + id + "' was not registered by '" + principal + "'" + typeSuffix + ".");
 	}
 
 	/**

@@ -3,12 +3,13 @@ package io.roster.registry.instances.registration;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.coordination.NodeChange;
@@ -186,8 +187,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	static RegistrationRecord unreadable(byte @Nullable [] data) {
 		long ttl = UNREADABLE_KEPT.toMillis();
 		try {
-			JsonNode later = JSON.readTree((data != null) ? data : new byte[0]);
-			ttl = Math.max(ttl, Math.min(later.path("ttlMs").asLong(0), LONGEST_TTL));
+			byte[] json = (data != null) ? data : new byte[0];
+			JsonNode later = JSON.readTree(json);
+			long storedTtl = Math.min(later.path("ttlMs").asLong(0), LONGEST_TTL);
+			ttl = Math.max(ttl, storedTtl);
 			if (!later.path("client").path("checks").isEmpty()) {
 				ttl = Math.max(ttl, LONGEST_UPGRADE.toMillis());
 			}
@@ -326,10 +329,22 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		ClientData next(ClientRegistration said, @Nullable InstanceData shown) {
 			ClientData before = withOperatorsOf(shown);
 			// Only Eureka's API can override the client's status with UP.
-			boolean kept = before.override != InstanceStatus.UP || (said.data().status() == this.status
-					&& said.fields().path("status").equals(this.fields.path("status")));
-			return of(said).with(kept ? before.override : null, kept ? before.overrideText : null,
-					edited(said.data().metadata(), before.edits));
+			boolean endsOverride = before.override == InstanceStatus.UP && !hasSameStatus(said);
+			Map<String, String> newMetadata = edited(said.data().metadata(), before.edits);
+			if (endsOverride) {
+				return of(said).with(null, null, newMetadata);
+			}
+			return of(said).with(before.override, before.overrideText, newMetadata);
+		}
+
+		/**
+		 * Returns whether the client's own status is unchanged. Also compares the
+		 * protocol-specific status field, because only that field reveals a change from
+		 * {@code OUT_OF_SERVICE} to {@code DOWN}.
+		 */
+		private boolean hasSameStatus(ClientRegistration said) {
+			return said.data().status() == this.status
+					&& said.fields().path("status").equals(this.fields.path("status"));
 		}
 
 		/**
@@ -346,7 +361,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 				return with(this.override, this.overrideText, shown.metadata());
 			}
 			// An operator's UP ends the override.
-			return with((shown.status() != InstanceStatus.UP) ? shown.status() : null, null, shown.metadata());
+			InstanceStatus newOverride = (shown.status() != InstanceStatus.UP) ? shown.status() : null;
+			return with(newOverride, null, shown.metadata());
 		}
 
 		/**
@@ -373,9 +389,13 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 */
 		private static Map<String, @Nullable String> edits(Map<String, String> own, Map<String, String> shown) {
 			Map<String, @Nullable String> edits = new TreeMap<>();
-			Stream.concat(own.keySet().stream(), shown.keySet().stream())
-				.filter((key) -> !Objects.equals(own.get(key), shown.get(key)))
-				.forEach((key) -> edits.put(key, shown.get(key)));
+			Set<String> keys = new HashSet<>(own.keySet());
+			keys.addAll(shown.keySet());
+			for (String key : keys) {
+				if (!Objects.equals(own.get(key), shown.get(key))) {
+					edits.put(key, shown.get(key));
+				}
+			}
 			return edits;
 		}
 
@@ -385,7 +405,14 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 */
 		static Map<String, String> edited(Map<String, String> metadata, Map<String, @Nullable String> edits) {
 			Map<String, String> edited = new LinkedHashMap<>(metadata);
-			edits.forEach((key, value) -> edited.compute(key, (same, before) -> value));
+			edits.forEach((key, value) -> {
+				if (value != null) {
+					edited.put(key, value);
+				}
+				else {
+					edited.remove(key);
+				}
+			});
 			return edited;
 		}
 

@@ -94,16 +94,24 @@ final class RegistrationRepair {
 				|| !this.table.records().snapshot().loaded()) {
 			return;
 		}
-		new LinkedHashMap<>(this.broken).forEach((record, half) -> {
-			boolean isDue = half.due - now <= 0;
-			if (isDue && this.broken.remove(record, half) && isBroken(this.table.mirrored(record))) {
-				// Until it shows that it is mended: the connection may be lost just now.
-				this.broken.put(record, new Broken(half.missing, now + SEEN_NANOS));
+		Map<String, Broken> candidates = new LinkedHashMap<>(this.broken);
+		for (Map.Entry<String, Broken> entry : candidates.entrySet()) {
+			String record = entry.getKey();
+			Broken candidate = entry.getValue();
+			boolean isDue = candidate.due - now <= 0;
+			if (!isDue) {
+				continue;
+			}
+			boolean wasPending = this.broken.remove(record, candidate);
+			if (wasPending && isBroken(this.table.mirrored(record))) {
+				// Retry until the mirrors have the repair, because the connection may
+				// be lost at any moment.
+				this.broken.put(record, new Broken(candidate.missing, now + SEEN_NANOS));
 				Znodes znodes = this.table.znodes();
 				CompletableFuture<Void> unused = new RegistrationLookup(this.table, record).ask(znodes)
-					.thenAccept((found) -> mend(znodes, found, half.missing));
+					.thenAccept((found) -> mend(znodes, found, candidate.missing));
 			}
-		});
+		}
 	}
 
 	/**
@@ -129,24 +137,38 @@ final class RegistrationRepair {
 			ops.add(found.layout().createRecord(path, new RegistrationRecord(1, null, null, null).bytes()));
 			ops.add(Op.delete(path, Znodes.ANY));
 		}
-		// If somebody has deleted both halves, the first half is unknown.
-		Node half = (missing != null && missing.path().equals(path) == (record == null)) ? missing : null;
-		if (found.instanceNode() == null && half != null && half.data() != null) {
-			ops.add(znodes.creation(half.path(), half.data(),
-					(record != null) ? ZnodeGrant.READABLE : ZnodeGrant.PRIVATE, CreateMode.PERSISTENT));
+		if (found.instanceNode() == null && missing != null && missing.data() != null
+				&& isMissingHalf(missing, path, record)) {
+			ZnodeGrant grant = (record != null) ? ZnodeGrant.READABLE : ZnodeGrant.PRIVATE;
+			ops.add(znodes.creation(missing.path(), missing.data(), grant, CreateMode.PERSISTENT));
 		}
 		else {
-			found.others().forEach((node) -> ops.add(Op.delete(node.path(), Registration.version(node))));
+			for (Node orphan : found.others()) {
+				ops.add(Op.delete(orphan.path(), Registration.version(orphan)));
+			}
 			if (found.instanceNode() == null && record != null) {
 				ops.add(Op.delete(path, Registration.version(record)));
 			}
 		}
 		CompletableFuture<Void> unused = znodes.commit(ops).thenAccept((reply) -> {
 			if (reply.isDone()) {
-				log.warn("Somebody had deleted a part of the registration {}. It is mended: {}", found.recordPath(),
+				log.warn("A znode of the registration {} was deleted externally. Repaired: {}", found.recordPath(),
 						reply.nodes().stream().map(Node::path).distinct().toList());
 			}
 		});
+	}
+
+	/**
+	 * Returns whether the deleted znode is the one that the registration lacks: the
+	 * record if there is none, and otherwise the instance. This need not be so if both
+	 * were deleted, because only the last deletion is remembered.
+	 */
+	private static boolean isMissingHalf(Node deleted, String recordPath, @Nullable Node record) {
+		boolean deletedWasRecord = deleted.path().equals(recordPath);
+		if (record == null) {
+			return deletedWasRecord;
+		}
+		return !deletedWasRecord;
 	}
 
 	/**

@@ -156,7 +156,9 @@ final class RegistrationTable implements AutoCloseable {
 	 */
 	private List<Change> reassignInstances(Snapshot snapshot) {
 		Map<String, List<String>> byRecord = new HashMap<>();
-		this.rows.keySet().forEach((recordPath) -> byRecord.put(recordPath, new ArrayList<>()));
+		for (String recordPath : this.rows.keySet()) {
+			byRecord.put(recordPath, new ArrayList<>());
+		}
 		for (Node node : snapshot.children(this.instances.root())) {
 			String recordPath = recordPath(node);
 			if (recordPath != null) {
@@ -164,11 +166,14 @@ final class RegistrationTable implements AutoCloseable {
 			}
 		}
 		List<Change> changes = new ArrayList<>();
-		byRecord.forEach((recordPath, paths) -> {
+		for (Map.Entry<String, List<String>> entry : byRecord.entrySet()) {
+			String recordPath = entry.getKey();
+			List<String> paths = entry.getValue();
 			if (!Set.copyOf(paths).equals(Set.copyOf(instancePaths(recordPath)))) {
-				changes.add(store(recordPath, paths, join(recordPath, recordNode(recordPath), paths), null));
+				Registration registration = join(recordPath, recordNode(recordPath), paths);
+				changes.add(store(recordPath, paths, registration, null));
 			}
-		});
+		}
 		return changes;
 	}
 
@@ -199,7 +204,8 @@ final class RegistrationTable implements AutoCloseable {
 		String path = change.node().path();
 		if (!(change instanceof NodeChange.Updated) && !path.startsWith(RegistrationRecord.ROOT)) {
 			int bytes = Size.ofName(path);
-			this.instanceListBytes.addAndGet((change instanceof NodeChange.Deleted) ? -bytes : bytes);
+			int delta = (change instanceof NodeChange.Deleted) ? -bytes : bytes;
+			this.instanceListBytes.addAndGet(delta);
 		}
 	}
 

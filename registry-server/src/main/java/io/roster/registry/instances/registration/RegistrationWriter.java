@@ -77,7 +77,8 @@ final class RegistrationWriter {
 				forget(recordPath);
 			}
 			boolean isDone = reply.decided().isDone();
-			if (!isDone && !isLast && plan.kind().isRetriedAfter(reply.outcome())) {
+			boolean shouldRetry = !isDone && !isLast && plan.kind().isRetriedAfter(reply.outcome());
+			if (shouldRetry) {
 				return write.reread().get().thenCompose((current) -> attempt(write, current, number + 1));
 			}
 			if (isDone && plan.result().isComplete()) {

@@ -172,8 +172,10 @@ public final class Registrations {
 				return found.renew();
 			}
 			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
-			Predecessors predecessors = (before != null) ? Predecessors.NONE
-					: Predecessors.find(this.table, String.valueOf(found.recordPath()), next, caller);
+			Predecessors predecessors = Predecessors.NONE;
+			if (before == null) {
+				predecessors = Predecessors.find(this.table, String.valueOf(found.recordPath()), next, caller);
+			}
 			return predecessors.succession(found, next, caller, this.clock.instant(), last);
 		};
 	}
@@ -211,8 +213,10 @@ public final class Registrations {
 	 * so the mirrors then have all predecessors as of that reply.
 	 */
 	private CompletableFuture<Registration> withPredecessorsShown(Registration found) {
-		return (found.client() != null) ? CompletableFuture.completedFuture(found)
-				: this.table.caughtUp().thenApply((done) -> found);
+		if (found.client() != null) {
+			return CompletableFuture.completedFuture(found);
+		}
+		return this.table.caughtUp().thenApply((done) -> found);
 	}
 
 	private RegistrationLookup lookup(String registrationId) {
@@ -237,8 +241,8 @@ public final class Registrations {
 	 */
 	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {
 		CompletableFuture<?> unused = answer.whenComplete((done, failure) -> {
-			if (failure instanceof TimeoutException
-					|| (failure instanceof KeeperException lost && Outcome.of(lost.code()) == Outcome.LOST)) {
+			boolean isReplyLost = failure instanceof KeeperException ex && Outcome.of(ex.code()) == Outcome.LOST;
+			if (failure instanceof TimeoutException || isReplyLost) {
 				this.unconfirmed.add(recordPath);
 			}
 		});
@@ -329,8 +333,13 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
 			@Nullable String text, @Nullable String reason, RegistrationOwner caller) {
-		Map<String, @Nullable String> setting = (status != null && reason != null)
-				? StatusSetting.entries(status, caller.author(reason), this.clock.instant()) : StatusSetting.none();
+		Map<String, @Nullable String> setting;
+		if (status != null && reason != null) {
+			setting = StatusSetting.entries(status, caller.author(reason), this.clock.instant());
+		}
+		else {
+			setting = StatusSetting.none();
+		}
 		OperatorEdit edit = new OperatorEdit(true, status, text, setting, Long.MAX_VALUE);
 		return change(key.registrationId(), null,
 				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
@@ -364,8 +373,9 @@ public final class Registrations {
 	 */
 	CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
 			Map<String, @Nullable String> metadata, List<Op> together) {
-		OperatorEdit edit = new OperatorEdit(status != null, (status != InstanceStatus.UP) ? status : null, null,
-				metadata, instance.czxid());
+		boolean setsStatus = status != null;
+		InstanceStatus override = (status != InstanceStatus.UP) ? status : null;
+		OperatorEdit edit = new OperatorEdit(setsStatus, override, null, metadata, instance.czxid());
 		Planner planner = (found, last) -> found
 			.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant())
 			.precededBy(together);
@@ -397,10 +407,13 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> heartbeat(RegistrationKey key, Predicate<JsonNode> expected,
 			RegistrationOwner caller) {
-		return Tasks.bounded(this.heartbeats.heartbeat(key.id(), lookup(key.registrationId()), (found) -> {
+		Predicate<Registration> isExpected = (found) -> {
 			ClientData client = found.client();
 			return found.isJoined() && client != null && expected.test(client.fields());
-		}, caller).thenAccept((registered) -> {
+		};
+		RegistrationLookup lookup = lookup(key.registrationId());
+		CompletableFuture<?> renewal = this.heartbeats.heartbeat(key.id(), lookup, isExpected, caller);
+		return Tasks.bounded(renewal.thenAccept((ignored) -> {
 		}));
 	}
 

@@ -20,7 +20,10 @@ record ServiceAddress(String service, String host, int port) {
 	 * the port is missing.
 	 */
 	static @Nullable ServiceAddress of(String service, @Nullable String host, @Nullable Integer port) {
-		return (host != null && port != null) ? new ServiceAddress(service, host.toLowerCase(Locale.ROOT), port) : null;
+		if (host == null || port == null) {
+			return null;
+		}
+		return new ServiceAddress(service, host.toLowerCase(Locale.ROOT), port);
 	}
 
 }

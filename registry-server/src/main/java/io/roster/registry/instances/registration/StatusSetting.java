@@ -55,8 +55,10 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 */
 	public static @Nullable StatusSetting of(Instance instance) {
 		String by = instance.metadata().get(BY);
-		return (by != null && instance.status() != InstanceStatus.UP)
-				? new StatusSetting(time(instance.metadata().get(AT)), by, instance.metadata().get(REASON)) : null;
+		if (by == null || instance.status() == InstanceStatus.UP) {
+			return null;
+		}
+		return new StatusSetting(time(instance.metadata().get(AT)), by, instance.metadata().get(REASON));
 	}
 
 	/**
@@ -93,7 +95,9 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 */
 	static Map<String, @Nullable String> none() {
 		Map<String, @Nullable String> entries = new HashMap<>();
-		KEYS.forEach((key) -> entries.put(key, null));
+		for (String key : KEYS) {
+			entries.put(key, null);
+		}
 		return entries;
 	}
 
