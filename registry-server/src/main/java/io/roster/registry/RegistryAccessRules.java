@@ -10,26 +10,37 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 
 /**
- * Which call needs which role, beyond what holds for all services: whoever looks is a
- * viewer, and whoever changes something an operator.
+ * Configures the role that each endpoint of the registry requires. These rules extend the
+ * defaults of all Roster servers, under which reading requires the viewer role and making
+ * changes requires the operator role.
  */
 @Configuration(proxyBeanMethods = false)
 class RegistryAccessRules {
 
 	private static final String INSTANCES = "/api/v1/services/{name}/instances";
 
-	/** Clients of Eureka call one of these. */
+	/**
+	 * The paths under which Eureka clients address an application.
+	 */
 	private static final List<String> EUREKA = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
 
-	/** Clients of Consul change what they have registered with these. */
+	/**
+	 * The paths that Consul clients call to change their registrations.
+	 */
 	private static final List<String> CONSUL = List.of("/service/register", "/service/deregister/{*id}",
 			"/service/maintenance/{*id}", "/check/register", "/check/deregister/{*check}");
 
-	/** They repeat these all the time. */
+	/**
+	 * The paths that Consul clients call periodically to report the status of a check.
+	 */
 	private static final List<String> CONSUL_HEARTBEATS = List.of("/check/pass/{*check}", "/check/warn/{*check}",
 			"/check/fail/{*check}", "/check/update/{*check}");
 
-	/** Clients of Consul learn that these are not here, and not that they may not. */
+	/**
+	 * The Consul endpoints that Roster does not implement. Clients are allowed to call
+	 * them, so that the response reports a missing endpoint rather than a missing
+	 * permission.
+	 */
 	private static final List<String> NOT_OF_CONSUL = List.of("/kv/**", "/session/**", "/txn", "/event/**", "/query/**",
 			"/acl/**", "/connect/**", "/config/**", "/agent/connect/**", "/agent/force-leave/**", "/agent/health/**",
 			"/agent/host", "/agent/join/**", "/agent/leave", "/agent/maintenance", "/agent/members",
@@ -46,12 +57,12 @@ class RegistryAccessRules {
 			.require(Role.CLIENT, HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
 			.require(Role.CLIENT, HttpMethod.DELETE, INSTANCES + "/{id}")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/lock-service/audit")
-			// It has the configuration, and the leases.
+			// A backup contains the configuration and the leases.
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/ensemble/backup")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/teams")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/access")
 			.largeBody(HttpMethod.POST, "/api/v1/ensemble/restore")
-			// It changes nothing.
+			// A simulation does not change anything.
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")
 			.renewal(HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
 			.open("/", "/index.html", "/favicon.ico", "/assets/**", "/webjars/**", "/swagger-ui.html", "/swagger-ui/**",
@@ -82,9 +93,9 @@ class RegistryAccessRules {
 				rules = rules.require(Role.CLIENT, method, "/v1" + path);
 			}
 		}
-		// Without credentials, they answer nothing about services.
+		// Without credentials, these endpoints reveal nothing about services.
 		rules = rules.open("/v1/status/leader", "/v1/catalog/services");
-		// Nearly all that a Eureka server tells its peers are heartbeats.
+		// Nearly everything that a Eureka server replicates to its peers is a heartbeat.
 		return rules.renewal(HttpMethod.POST, "/eureka/peerreplication/batch/");
 	}
 

@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
- * The registry server: shows and serves who is registered.
+ * Entry point of the registry server, which displays and serves the registered service
+ * instances.
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan

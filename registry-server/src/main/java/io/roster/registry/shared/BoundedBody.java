@@ -13,15 +13,18 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer in memory, up to a size. What {@code BodySubscribers.limiting}
- * does from Java 25 on.
+ * A body subscriber that collects an HTTP response in memory, and cancels it with a
+ * {@link TooLongException} if it exceeds a size limit. Equivalent to
+ * {@code BodySubscribers.limiting} in Java 25 and later.
  */
 @RequiredArgsConstructor
 public final class BoundedBody implements BodySubscriber<byte[]> {
 
 	private final BodySubscriber<byte[]> body = BodySubscribers.ofByteArray();
 
-	/** The most bytes. */
+	/**
+	 * The maximum size of the body in bytes.
+	 */
 	private final long limit;
 
 	private Flow.@Nullable Subscription subscription;
@@ -63,7 +66,9 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
 		this.body.onComplete();
 	}
 
-	/** The answer is larger than the limit. */
+	/**
+	 * Thrown if the response body exceeds the limit.
+	 */
 	public static final class TooLongException extends IOException {
 
 		private static final long serialVersionUID = 1L;

@@ -14,8 +14,9 @@ import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * Calls another server, and waits no longer than it may, whatever the server does. The
- * timeout of a request ends when the headers of the answer are there.
+ * Utility methods for calling another server with an overall timeout, regardless of how
+ * that server behaves. The timeout of an {@link HttpRequest} is not sufficient, because
+ * it applies only until the response headers have arrived.
  */
 public final class BoundedCall {
 
@@ -25,12 +26,12 @@ public final class BoundedCall {
 	}
 
 	/**
-	 * Makes a call.
+	 * Sends the given request and waits for the complete response.
 	 * @param http the client
 	 * @param request the request
-	 * @param bound the longest time, to the end of the answer
-	 * @return the answer, whatever its status is
-	 * @throws IOException if there is none in time, or it is too large
+	 * @param bound the maximum time to wait, including the response body
+	 * @return the response, regardless of its status code
+	 * @throws IOException if the request fails or times out, or the body exceeds 64 MB
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static HttpResponse<byte[]> send(HttpClient http, HttpRequest request, Duration bound)
@@ -52,9 +53,9 @@ public final class BoundedCall {
 	}
 
 	/**
-	 * Waits for an answer of ZooKeeper.
-	 * @throws KeeperException what ZooKeeper answers instead, or
-	 * {@link KeeperException.OperationTimeoutException} after the bound
+	 * Waits for the result of a ZooKeeper request.
+	 * @throws KeeperException the error that ZooKeeper reports, or
+	 * {@link KeeperException.OperationTimeoutException} if the timeout elapses
 	 */
 	public static <T> T await(CompletableFuture<T> asked, Duration bound) throws KeeperException, InterruptedException {
 		try {
@@ -71,7 +72,9 @@ public final class BoundedCall {
 		}
 	}
 
-	/** Returns a client of HTTP/1.1 that connects within the bound. */
+	/**
+	 * Creates an HTTP/1.1 client with the given connect timeout.
+	 */
 	public static HttpClient client(Duration bound) {
 		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(bound).build();
 	}

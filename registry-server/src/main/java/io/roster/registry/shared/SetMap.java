@@ -6,10 +6,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * A set of values for each key. A key without values takes no memory. Thread-safe.
+ * A thread-safe map from each key to a set of values. A key is removed together with its
+ * last value.
  *
- * @param <K> the keys
- * @param <V> the values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public final class SetMap<K, V> {
 

@@ -9,7 +9,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * The znodes below which everything lives that Roster knows, as they are configured.
+ * The configured root paths of Roster's data in ZooKeeper.
  *
  * @param instances the absolute root of the sequential znodes of instances
  * @param services the absolute root of the instances in Curator's layout
@@ -19,16 +19,24 @@ import org.springframework.stereotype.Component;
 @Component
 public record ZnodeRoots(String instances, String services, String locks, String config) {
 
-	/** Roster's own records. */
+	/**
+	 * The root of Roster's own records.
+	 */
 	public static final String ROSTER = "/roster";
 
-	/** Where the starters up to 0.1.0-preview.3 report on their configuration. */
+	/**
+	 * The root below which starters up to 0.1.0-preview.3 report on their configuration.
+	 */
 	public static final String REFUSALS = ROSTER + "/refusals";
 
-	/** The versions of configuration values; applications read them. */
+	/**
+	 * The root of the version history of configuration values, which applications read.
+	 */
 	public static final String CONFIG_HISTORY = ConfigZnodes.HISTORY;
 
-	/** The records of the teams that were added over HTTP. */
+	/**
+	 * The root of the records of the teams that were added over HTTP.
+	 */
 	public static final String TEAMS = ROSTER + "/teams";
 
 	@Autowired
@@ -39,20 +47,27 @@ public record ZnodeRoots(String instances, String services, String locks, String
 	}
 
 	/**
-	 * Spring Cloud's roots may lack their first slash, or have one at their end.
-	 * @param root a root as it is configured
-	 * @return an absolute path
+	 * Normalizes a configured root by adding a missing leading slash and removing a
+	 * trailing slash. Spring Cloud accepts roots in these forms.
+	 * @param root the configured root
+	 * @return the absolute path
 	 */
 	public static String absolute(String root) {
 		String path = root.startsWith("/") ? root : "/" + root;
 		return (path.length() > 1 && path.endsWith("/")) ? path.substring(0, path.length() - 1) : path;
 	}
 
-	/** Whether the path is the root, or below the root. */
+	/**
+	 * Returns whether the path is the given root or one of its descendants.
+	 */
 	public static boolean isIn(String path, String root) {
 		return path.equals(root) || isBelow(path, root);
 	}
 
+	/**
+	 * Returns whether the path is a descendant of the given root. Every absolute path
+	 * counts as below {@code /}.
+	 */
 	public static boolean isBelow(String path, String root) {
 		return path.startsWith(root.equals("/") ? root : root + "/");
 	}

@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Backs up the ensemble, and restores it.
+ * REST controller for backing up and restoring the ensemble.
  */
 @Tag(name = "Ensemble")
 @RestController
@@ -101,7 +101,8 @@ class BackupController {
 		String chosen = (path != null) ? InvalidRequestException.checked("path", () -> validated(path)) : "/";
 		Path backup = Files.createTempFile("roster-restore-", ".snapshot");
 		try {
-			// Only its owner may read this file. Files.copy would replace it.
+			// The temporary file is readable only by its owner. Files.copy would replace
+			// the file and lose these permissions.
 			try (OutputStream out = Files.newOutputStream(backup)) {
 				request.getInputStream().transferTo(out);
 			}
@@ -126,10 +127,17 @@ class BackupController {
 		this.backups.raiseTokens(record(this.locks, Author.of(request, reason)));
 	}
 
+	/**
+	 * Returns the operation that records a change of the given znode in the change log.
+	 */
 	private Op record(String path, Author author) {
 		return this.changes.toOperation(Change.ofZnode(Change.Action.CHANGED, path, author));
 	}
 
+	/**
+	 * Returns the given path without trailing slashes.
+	 * @throws IllegalArgumentException if the result is not a valid znode path
+	 */
 	private static String validated(String typed) {
 		String path = typed.replaceFirst("(?<=.)/+$", "");
 		PathUtils.validatePath(path);

@@ -13,11 +13,16 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.StatPersisted;
 import org.jspecify.annotations.Nullable;
 
-/** What a restore must know of the whole backup before its first write. */
+/**
+ * The information about a whole backup that a restore needs before its first write.
+ */
 final class BackupSurvey {
 
 	final RestoreScope scope;
 
+	/**
+	 * The instances with health checks that the backup contains.
+	 */
 	final CheckedInstances instances;
 
 	/** The znodes directly below the root, without their data. */
@@ -26,20 +31,31 @@ final class BackupSurvey {
 	/** The records of the teams, by name. */
 	final Map<String, byte[]> teams = new HashMap<>();
 
-	/** By the root of the locks. */
+	/**
+	 * The fencing token floors in the backup, keyed by the root path of their locks.
+	 */
 	final Map<String, FencingFloor> floors = new HashMap<>();
 
 	final Path backup;
 
+	/**
+	 * The path of the team whose part of the backup is read, or empty for the whole
+	 * backup.
+	 */
 	private final String top;
 
 	int count;
 
+	/**
+	 * The latest modification time of any znode, in milliseconds since the epoch.
+	 */
 	long lastChange;
 
 	long lastZxid;
 
-	/** Whether a ZooKeeper server has written the file. */
+	/**
+	 * Whether the file was written by a ZooKeeper server rather than by Roster.
+	 */
 	boolean isOfServer;
 
 	private BackupSurvey(Path backup, String top, ZnodeRoots roots, @Nullable String chosen) {
@@ -50,8 +66,11 @@ final class BackupSurvey {
 	}
 
 	/**
-	 * Reads a backup to its end, and so checks it.
-	 * @param top the path of a team, to see its part as the team does; empty for all
+	 * Reads the given backup to its end, which also verifies that the file is intact.
+	 * @param top the path of a team, to read its subtree with paths relative to the
+	 * team's chroot, or empty to read the whole backup
+	 * @param chosen the root of the subtree to restore, or {@code null} to restore
+	 * everything
 	 */
 	static BackupSurvey of(Path backup, String top, ZnodeRoots roots, @Nullable String chosen)
 			throws KeeperException, InterruptedException {
@@ -60,7 +79,11 @@ final class BackupSurvey {
 		return survey;
 	}
 
-	/** Returns whether a ZooKeeper server has written the file. */
+	/**
+	 * Reads the backup and passes each znode at or below the chroot to the visitor, with
+	 * its path relative to the chroot.
+	 * @return whether the file was written by a ZooKeeper server
+	 */
 	boolean read(SnapshotReader.Visitor visitor) throws KeeperException, InterruptedException {
 		return SnapshotReader.read(this.backup, (znode) -> {
 			if ((znode.path() + "/").startsWith(this.top + "/")) {
@@ -70,6 +93,11 @@ final class BackupSurvey {
 		});
 	}
 
+	/**
+	 * Adds the given znode to the scope and the statistics, and remembers it if it is an
+	 * instance with a health check, a team record, part of a fencing token floor or a
+	 * top-level znode.
+	 */
 	private void learn(StoredZnode znode) {
 		String path = znode.path();
 		StatPersisted stat = znode.stat();
@@ -83,7 +111,7 @@ final class BackupSurvey {
 		if (path.startsWith(ZnodeRoots.TEAMS + "/") && znode.data() != null) {
 			this.teams.put(path.substring(ZnodeRoots.TEAMS.length() + 1), znode.data());
 		}
-		// The names of a floor begin with a space.
+		// The names of the znodes that store a fencing token floor begin with a space.
 		int floor = path.indexOf("/ ");
 		if (floor > 0) {
 			this.floors.merge(path.substring(0, floor), FencingFloor.NONE.with(path.substring(floor + 1)),

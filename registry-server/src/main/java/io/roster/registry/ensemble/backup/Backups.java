@@ -25,13 +25,16 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Backs up, restores, and raises the fencing tokens. Each method blocks, and has a
- * ZooKeeper session of its own.
+ * Creates and restores backups, and raises the fencing tokens. Each operation blocks and
+ * uses its own ZooKeeper session.
  */
 @RequiredArgsConstructor
 final class Backups {
 
-	/** The names of 200,000 children fit, and the usual heap has room for them. */
+	/**
+	 * The maximum size of a ZooKeeper reply, in bytes. Large enough for the names of
+	 * 200,000 children, and small enough for the usual heap.
+	 */
 	static final int LARGEST_ANSWER = 16 << 20;
 
 	private static final int SOME_PATHS = 100;
@@ -44,6 +47,10 @@ final class Backups {
 
 	private final Clock clock;
 
+	/**
+	 * Opens a separate session that accepts large replies. Fails immediately if this
+	 * server is not connected to ZooKeeper.
+	 */
 	private SeparateSession open() throws KeeperException, InterruptedException {
 		if (this.coordination.sessionId().isEmpty()) {
 			throw new KeeperException.ConnectionLossException();
@@ -52,9 +59,9 @@ final class Backups {
 	}
 
 	/**
-	 * Backs up.
-	 * @param isPartial whether znodes may be missing
-	 * @return how many znodes are missing, without those below them
+	 * Writes all non-ephemeral znodes to the given snapshot.
+	 * @param isPartial whether to skip unreadable znodes instead of failing
+	 * @return the number of skipped znodes, not counting their descendants
 	 */
 	int backUp(SnapshotWriter target, boolean isPartial) throws KeeperException, IOException, InterruptedException {
 		try (SeparateSession session = open()) {
@@ -68,9 +75,13 @@ final class Backups {
 	}
 
 	/**
-	 * Restores. The tokens rise first, so that they are safe if the restore breaks off.
-	 * Those of the teams rise once the teams' znodes are back.
-	 * @param record creates the record for the change log; {@code null} for a dry run
+	 * Restores the given backup and returns a report of the changes.
+	 * <p>
+	 * A full restore raises the fencing tokens first, so that they are safe even if the
+	 * restore is interrupted. The tokens of the teams are raised once the teams' znodes
+	 * have been restored.
+	 * @param record the operation that creates the change log record, or {@code null} for
+	 * a dry run
 	 */
 	RestoreView restore(Path backup, Request request, @Nullable Op record)
 			throws KeeperException, InterruptedException {
@@ -119,8 +130,9 @@ final class Backups {
 	}
 
 	/**
-	 * Raises the tokens without a backup.
-	 * @param record creates the record for the change log
+	 * Raises the fencing tokens of this installation and of all teams without a backup.
+	 * Fails with the list of causes if any of the tokens cannot be raised.
+	 * @param record the operation that creates the change log record
 	 */
 	void raiseTokens(Op record) throws KeeperException, InterruptedException {
 		try (SeparateSession session = open()) {
@@ -141,7 +153,11 @@ final class Backups {
 		}
 	}
 
-	/** Returns the transaction, and the time of ZooKeeper's leader. */
+	/**
+	 * Writes the given change log record, creating its parent if necessary.
+	 * @return the stat of the record, which provides a new transaction id and the current
+	 * time on ZooKeeper's leader
+	 */
 	private static Stat record(Znodes znodes, Op record) throws KeeperException, InterruptedException {
 		String parent = record.getPath().substring(0, record.getPath().lastIndexOf('/'));
 		Answers.decided(znodes.ensure(parent, ZnodeGrant.PRIVATE));
@@ -149,11 +165,12 @@ final class Backups {
 	}
 
 	/**
-	 * What to restore.
+	 * The options of a restore.
 	 *
-	 * @param path only this znode and all below it; {@code null} for everything
-	 * @param isPartial whether a server's snapshot without its log is good enough
-	 * @param isAllListed whether the answer has all paths
+	 * @param path the root of the subtree to restore, or {@code null} to restore
+	 * everything
+	 * @param isPartial whether to accept a server's snapshot without its transaction log
+	 * @param isAllListed whether the response lists all paths rather than the first 100
 	 */
 	record Request(@Nullable String path, boolean isPartial, boolean isAllListed) {
 	}

@@ -27,20 +27,31 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Reads all znodes of an ensemble that stay, with many requests on their way. Each znode
- * is as it was at some moment in between. The stats come first, so that the answers on
- * their way fit into the memory.
+ * Copies all non-ephemeral znodes of an ensemble into a snapshot, using pipelined
+ * requests.
+ * <p>
+ * The copy is not atomic: each znode is captured at some point during the backup. The
+ * stats are read first, so that the replies in flight can be limited to what fits into
+ * memory.
  */
 @RequiredArgsConstructor
 final class EnsembleReader {
 
-	/** What ZooKeeper shows for a password to those who may not change the ACL. */
+	/**
+	 * The suffix that ZooKeeper shows in place of a password digest to users who may not
+	 * change the ACL.
+	 */
 	private static final String MASKED = ":x";
 
-	/** The expected bytes for a name in a list. */
+	/**
+	 * The estimated size of one name in a list of children, in bytes.
+	 */
 	private static final int NAME = 200;
 
-	/** From here on, a list may be the cause of a lost connection. */
+	/**
+	 * The number of children from which the size of their list may be the cause of a lost
+	 * connection.
+	 */
 	private static final int WIDE = 10_000;
 
 	private final SeparateSession session;
@@ -56,10 +67,10 @@ final class EnsembleReader {
 	private final Set<String> teams = new HashSet<>();
 
 	/**
-	 * Reads. Blocks until all is read.
-	 * @param configured the teams in the properties
-	 * @return the znodes that this process may not read, or that are too large. They are
-	 * left out, with all below them
+	 * Reads all znodes into the snapshot, blocking until done.
+	 * @param configured the teams that are defined in the configuration properties
+	 * @return the znodes that were skipped, along with their descendants, because they
+	 * are too large or this process may not read them
 	 */
 	PathList readAll(List<Team> configured) throws KeeperException, IOException, InterruptedException {
 		configured.forEach((team) -> this.teams.add(team.strippedPath()));
@@ -70,7 +81,7 @@ final class EnsembleReader {
 		while (!this.unread.isEmpty()) {
 			List<Asked> stats = new ArrayList<>();
 			while (stats.size() < Answers.MOST_AT_ONCE && !this.unread.isEmpty()) {
-				// The last first, so that few names wait.
+				// Traverse depth-first, to keep the queue of unread paths short.
 				String path = this.unread.removeLast();
 				stats.add(new Asked(path, this.session.stat(path)));
 			}
@@ -79,6 +90,10 @@ final class EnsembleReader {
 		return this.missing;
 	}
 
+	/**
+	 * Waits for the given stats and copies their znodes into the snapshot, in batches of
+	 * limited size. Oversized znodes are reported as missing.
+	 */
 	private void read(List<Asked> stats) throws KeeperException, IOException, InterruptedException {
 		List<Reading> readings = new ArrayList<>();
 		long bytes = 0;
@@ -104,8 +119,11 @@ final class EnsembleReader {
 	}
 
 	/**
-	 * Reads the znode after its list. Its stat must count all listed znodes, or ZooKeeper
-	 * would give their sequence numbers again after a restore.
+	 * Sends the requests for the ACL, the children and the data of a znode, without
+	 * waiting for the replies.
+	 * <p>
+	 * The data is requested after the children, because its stat must count all listed
+	 * children. Otherwise ZooKeeper would reuse their sequence numbers after a restore.
 	 */
 	private Reading read(String path, Stat before) {
 		int children = before.getNumChildren();
@@ -116,6 +134,9 @@ final class EnsembleReader {
 				znodes.read(path));
 	}
 
+	/**
+	 * Completes each of the given reads and clears the list.
+	 */
 	private void takeAll(List<Reading> readings) throws KeeperException, IOException, InterruptedException {
 		for (Reading reading : readings) {
 			take(reading);
@@ -123,6 +144,11 @@ final class EnsembleReader {
 		readings.clear();
 	}
 
+	/**
+	 * Waits for the replies for one znode, writes the znode to the snapshot and queues
+	 * its children. Skips a znode that is ephemeral, deleted or unreadable, and fails the
+	 * backup if a reply is incomplete.
+	 */
 	private void take(Reading reading) throws KeeperException, IOException, InterruptedException {
 		String path = reading.path();
 		if (reading.before().getNumChildren() >= WIDE && Answers.await(reading.list()).outcome() == Outcome.LOST) {
@@ -136,7 +162,7 @@ final class EnsembleReader {
 		if (!isThere(path, Answers.decided(reading.permission())) || !isThere(path, list) || !isThere(path, data)) {
 			return;
 		}
-		// No restore writes these two, so their ACLs do not matter.
+		// A restore never writes these two znodes, so their ACLs do not matter.
 		if (!path.equals("/") && !path.equals("/zookeeper")
 				&& reading.acl().stream().anyMatch(EnsembleReader::isMasked)) {
 			hide(path);
@@ -144,7 +170,7 @@ final class EnsembleReader {
 		}
 		Node node = data.node();
 		Stat stat = node.stat();
-		// ZooKeeper's client reports success also if it has read only a part.
+		// The ZooKeeper client reports success even if it has read only part of a reply.
 		if (stat == null || (stat.getCversion() == reading.before().getCversion()
 				&& stat.getCzxid() == reading.before().getCzxid() && stat.getNumChildren() != list.nodes().size())) {
 			throw Problem.BACKUP_IMPOSSIBLE
@@ -157,10 +183,17 @@ final class EnsembleReader {
 		}
 	}
 
+	/**
+	 * Returns whether ZooKeeper has masked the password digest in the given ACL entry.
+	 */
 	private static boolean isMasked(ACL entry) {
 		return entry.getId().getScheme().equals("digest") && entry.getId().getId().endsWith(MASKED);
 	}
 
+	/**
+	 * Returns whether the request succeeded. If ZooKeeper refused it, also handles the
+	 * znode as unreadable.
+	 */
 	private boolean isThere(String path, Reply reply) {
 		if (reply.outcome() == Outcome.REFUSED) {
 			hide(path);
@@ -168,7 +201,14 @@ final class EnsembleReader {
 		return reply.isDone();
 	}
 
-	/** Teams back up their own znodes, and no restore writes what applications hold. */
+	/**
+	 * Reports an unreadable znode as missing, or fails the backup if the znode is the
+	 * root or {@code /roster}.
+	 * <p>
+	 * Znodes below a team are not reported, because teams back up their own data. Neither
+	 * are the znodes of running applications, such as instances and leases, because they
+	 * are never restored.
+	 */
 	private void hide(String path) {
 		if (path.equals("/") || path.equals(ZnodeRoots.ROSTER)) {
 			throw Problem.BACKUP_IMPOSSIBLE.exception(this.session.znodes().access().refusalOf(path) + ".");
@@ -184,7 +224,10 @@ final class EnsembleReader {
 	private record Asked(String path, CompletableFuture<Reply> stat) {
 	}
 
-	/** The requests for one znode. The ACL is filled before its reply. */
+	/**
+	 * The pending requests for one znode. The ACL list is filled before the reply to the
+	 * ACL request completes.
+	 */
 	private record Reading(String path, Stat before, List<ACL> acl, CompletableFuture<Reply> permission,
 			CompletableFuture<Reply> list, CompletableFuture<Reply> data) {
 	}

@@ -24,9 +24,9 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * A tar archive with the snapshots and transaction logs of a ZooKeeper member.
- * ZooKeeper's own code reads them, as at the start of a member. It keeps all znodes in
- * the memory.
+ * Converts a tar archive of a ZooKeeper member's snapshots and transaction logs into a
+ * single snapshot. The files are loaded by ZooKeeper's own code, as they are when a
+ * member starts, which keeps all znodes in memory.
  */
 final class MemberArchive {
 
@@ -34,26 +34,33 @@ final class MemberArchive {
 
 	private static final int BLOCK = 64 * 1024;
 
-	/** The bytes of a znode in the heap, without its path and its data. */
+	/**
+	 * The heap size of a znode in bytes, excluding its path and data.
+	 */
 	private static final int ZNODE = 400;
 
 	private MemberArchive() {
 	}
 
+	/**
+	 * Returns whether the given file is a tar archive, optionally compressed with gzip.
+	 * Returns {@code false} if the file cannot be read.
+	 */
 	static boolean isOne(Path file) {
 		try (InputStream in = SnapshotReader.open(file)) {
 			byte[] head = in.readNBytes(512);
 			return TarArchiveInputStream.matches(head, head.length);
 		}
 		catch (IOException ex) {
-			// The reader of snapshots names the damage.
+			// SnapshotReader reports what is wrong with the file.
 			return false;
 		}
 	}
 
 	/**
-	 * Replaces an archive by a snapshot with the member's last state.
-	 * @return whether the archive had a transaction log
+	 * Overwrites the given archive file with a snapshot of the member's latest state.
+	 * @return whether the archive contained a transaction log
+	 * @throws InvalidRequestException if the archive is invalid or too large for the heap
 	 */
 	static boolean replay(Path archive) throws IOException {
 		Path folder = Files.createTempDirectory("roster-member-");
@@ -74,7 +81,8 @@ final class MemberArchive {
 			}
 			Path replayed = folder.resolve("replayed");
 			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
-			// Only its owner may read the archive's file, and a move would replace it.
+			// The archive file is readable only by its owner. A move would replace the
+			// file and lose these permissions.
 			try (OutputStream out = Files.newOutputStream(archive)) {
 				Files.copy(replayed, out);
 			}
@@ -88,6 +96,11 @@ final class MemberArchive {
 		}
 	}
 
+	/**
+	 * Extracts the snapshots and transaction logs into the given folder. Rejects an
+	 * archive that contains the same file name twice.
+	 * @return the sizes of the extracted files in bytes, by file name
+	 */
 	private static Map<String, Long> unpack(Path archive, Path folder) throws IOException {
 		Map<String, Long> sizes = new TreeMap<>();
 		try (TarArchiveInputStream tar = new TarArchiveInputStream(SnapshotReader.open(archive))) {
@@ -102,7 +115,11 @@ final class MemberArchive {
 		return sizes;
 	}
 
-	/** ZooKeeper fills each log with zeros up to 64 MB. They take no space here. */
+	/**
+	 * Copies the stream into a sparse file and returns its size in bytes. ZooKeeper pads
+	 * each log with zeros up to 64 MB, and this padding takes no disk space in a sparse
+	 * file.
+	 */
 	private static long copy(InputStream in, Path target) throws IOException {
 		byte[] zeros = new byte[BLOCK];
 		long size = 0;
@@ -119,13 +136,19 @@ final class MemberArchive {
 		return size;
 	}
 
-	/** A member in this process may need most of the heap. */
+	/**
+	 * Runs the garbage collector and returns the available heap in bytes. An embedded
+	 * member may be using most of the heap.
+	 */
 	private static long freeHeap() {
 		Runtime runtime = Runtime.getRuntime();
 		runtime.gc();
 		return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
 	}
 
+	/**
+	 * Rejects the archive if it needs more bytes of heap than are available.
+	 */
 	private static void requireRoom(long room, long bytes) {
 		if (bytes > room) {
 			throw refused(

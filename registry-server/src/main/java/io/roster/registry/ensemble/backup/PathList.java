@@ -5,7 +5,10 @@ import java.util.List;
 
 import lombok.RequiredArgsConstructor;
 
-/** Counts paths, and keeps the first ones. */
+/**
+ * A list of paths that counts every added path but retains only the first ones, up to a
+ * limit.
+ */
 @RequiredArgsConstructor
 final class PathList {
 
@@ -15,7 +18,10 @@ final class PathList {
 
 	private int count;
 
-	/** Returns whether the path is kept. */
+	/**
+	 * Counts the given path, and retains it unless the limit has been reached.
+	 * @return whether the path was retained
+	 */
 	boolean add(String path) {
 		return this.count++ < this.most && this.first.add(path);
 	}

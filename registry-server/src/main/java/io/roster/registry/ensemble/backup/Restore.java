@@ -27,16 +27,22 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * One restore of a backup that was checked: the znodes, their counters, and the instances
- * with checks. What was created since stays. An interrupted restore can be repeated.
+ * A single restore of a verified backup. Restores the znodes, their sequence counters and
+ * the instances with health checks. Znodes that were created after the backup are kept.
+ * An interrupted restore can be repeated.
  */
 @RequiredArgsConstructor
 final class Restore {
 
-	/** Creates and deletes in one transaction. */
+	/**
+	 * The maximum number of create and delete pairs in one transaction.
+	 */
 	private static final int TOGETHER = 500;
 
-	/** Further numbers would take minutes. */
+	/**
+	 * The maximum amount by which a sequence counter is advanced. Advancing it further
+	 * would take minutes.
+	 */
 	private static final int MOST_NUMBERS = 2_000_000;
 
 	private final SeparateSession session;
@@ -48,7 +54,10 @@ final class Restore {
 	private final RestoreWrites writes;
 
 	/**
-	 * New ensembles make the same znodes in the same transactions, and at other times.
+	 * Returns whether the backup comes from a different ensemble, that is, whether it has
+	 * top-level znodes and none of them exists here with the same creation transaction
+	 * and time. The time is compared because new ensembles create the same znodes in the
+	 * same transactions.
 	 */
 	boolean isOfAnotherEnsemble() throws KeeperException, InterruptedException {
 		for (StoredZnode top : this.survey.tops) {
@@ -61,6 +70,10 @@ final class Restore {
 		return !this.survey.tops.isEmpty();
 	}
 
+	/**
+	 * Restores the znodes in scope, then advances their sequence counters and sets their
+	 * final ACLs, and finally restores the instances with health checks.
+	 */
 	void run() throws KeeperException, InterruptedException {
 		ZnodeRestore restore = new ZnodeRestore(this.session, this.survey.scope, this.writes);
 		this.survey.read((znode) -> {
@@ -81,8 +94,12 @@ final class Restore {
 	}
 
 	/**
-	 * ZooKeeper numbers a sequential znode with the number of creates below its parent.
-	 * After a loss, this would give the numbers of the backup again.
+	 * Advances the sequence counter of the given znode to its value in the backup, by
+	 * repeatedly creating and deleting a child. Reports the counter as refused if it is
+	 * too far behind or a write fails.
+	 * <p>
+	 * ZooKeeper numbers a sequential znode by counting the children ever created below
+	 * its parent. After a data loss, it would therefore reuse the numbers in the backup.
 	 */
 	private void continueNumbers(StoredZnode parent) throws KeeperException, InterruptedException {
 		String path = parent.path();
@@ -100,7 +117,7 @@ final class Restore {
 		String child = children + "roster-restore";
 		Op creation = this.session.znodes().creation(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY));
-		// A dry run asks once.
+		// A dry run tries only one pair, and none if the parent does not exist yet.
 		for (int left = this.writes.isDryRun ? Math.min(missing, now.isDone() ? 1 : 0)
 				: missing; left > 0; left -= TOGETHER) {
 			List<Op> pairs = new ArrayList<>();
@@ -113,7 +130,11 @@ final class Restore {
 		}
 	}
 
-	/** Nobody registers them again. Those that stand at their address now stay. */
+	/**
+	 * Recreates the instances with health checks, because no client registers them again.
+	 * Skips an instance if its record still exists, or if its service now has an instance
+	 * at the same address and port.
+	 */
 	private void restoreInstances() throws KeeperException, InterruptedException {
 		List<CheckedInstances.Saved> saved = this.survey.instances.all()
 			.stream()
@@ -138,6 +159,10 @@ final class Restore {
 		}
 	}
 
+	/**
+	 * Reads the currently registered instances of the given services and returns their
+	 * {@link #endpoint keys}.
+	 */
 	private Set<String> endpoints(Set<String> services) throws KeeperException, InterruptedException {
 		InstanceParser parser = new InstanceParser(this.roots.instances(), null);
 		Set<String> endpoints = new HashSet<>();
@@ -151,6 +176,9 @@ final class Restore {
 		return endpoints;
 	}
 
+	/**
+	 * Returns a key that consists of the instance's service name, address and port.
+	 */
 	private static String endpoint(Instance instance) {
 		return instance.name() + " " + instance.address() + " " + instance.port();
 	}

@@ -19,32 +19,49 @@ import static io.roster.registry.shared.ZnodeRoots.isBelow;
 import static io.roster.registry.shared.ZnodeRoots.isIn;
 
 /**
- * What a restore writes. Instances and leases are of those who live now, and the records
- * in {@code /roster} are of what has happened in this ensemble. So both stay as they are,
- * and so do other installations. The data of a team has a scope of its own. The shares of
- * lanes are restored like configuration. The record of a team and its empty znode are
- * restored where they are missing.
+ * Decides which znodes of a backup a restore writes.
+ * <p>
+ * Instances and leases belong to the processes that are running now, and the records in
+ * {@code /roster} describe the history of this ensemble. Both are therefore left
+ * unchanged, as are other installations of Roster.
+ * <p>
+ * The data of a team has a separate scope. The traffic shares of lanes are restored like
+ * configuration. The record of a team and its empty znode are restored only if they are
+ * missing.
  */
 @RequiredArgsConstructor
 final class RestoreScope {
 
 	private static final String QUOTAS = "/zookeeper/quota";
 
-	/** Znodes that only Roster makes, below the root of each installation. */
+	/**
+	 * Matches the znodes that only Roster creates, which identify the root of an
+	 * installation.
+	 */
 	private static final Pattern MARK = Pattern
 		.compile("(.+)/roster/(changes|events|replicas|registrations|elections|audit)");
 
-	/** A lease, below any root. It may have been released since. */
+	/**
+	 * Matches a lease below any root. Leases are not restored, because they may have been
+	 * released after the backup.
+	 */
 	private static final Pattern LEASE = Pattern.compile("_c_[0-9a-f-]{36}-(lock-|__READ__|__WRIT__)-?\\d{10}$");
 
 	private static final Pattern NUMBERED_TOP = Pattern.compile("/[^/]*\\d{10}");
 
-	/** Where this installation has its data. */
+	/**
+	 * The root paths of this installation's data.
+	 */
 	private final ZnodeRoots roots;
 
-	/** Only this znode and all below it; {@code null} for everything. */
+	/**
+	 * The root of the subtree to restore, or {@code null} to restore everything.
+	 */
 	private final @Nullable String chosen;
 
+	/**
+	 * The znode at the selected path, or {@code null} if the backup does not contain it.
+	 */
 	private @Nullable StoredZnode found;
 
 	/** The paths of other installations of Roster in the same ensemble. */
@@ -57,7 +74,11 @@ final class RestoreScope {
 
 	private boolean hasNumberedTop;
 
-	/** Takes each znode of the backup, before the first question. */
+	/**
+	 * Records whether the given znode is the selected one, a team record, the marker of
+	 * another installation or a sequential top-level znode. Must be called for every
+	 * znode of the backup before the scope is queried.
+	 */
 	void learn(StoredZnode znode) {
 		if (znode.path().equals(this.chosen)) {
 			this.found = znode;
@@ -73,8 +94,11 @@ final class RestoreScope {
 	}
 
 	/**
-	 * Takes a team, before the first question.
-	 * @param hasPrivateData whether the backup also has what only the team may read
+	 * Registers the team at the given path. The team's subtree is treated as a separate
+	 * installation if the backup has its private data or the selected path belongs to the
+	 * team. Must be called before the scope is queried.
+	 * @param hasPrivateData whether the backup also contains data that only the team may
+	 * read
 	 */
 	void learnTeam(String path, boolean hasPrivateData) {
 		this.teams.add(path);
@@ -86,17 +110,26 @@ final class RestoreScope {
 		}
 	}
 
-	/** Whether the chosen znode is that of a team, or below it. */
+	/**
+	 * Returns whether the given path is that of the team whose subtree contains the
+	 * selected znode.
+	 */
 	boolean isChosenTeam(String path) {
 		return path.equals(this.chosenTeam);
 	}
 
-	/** The other installations in the backup, which stay as they are. */
+	/**
+	 * Returns the sorted paths of the other installations in the selected part of the
+	 * backup. The restore leaves them unchanged.
+	 */
 	List<String> installations() {
 		return this.installations.stream().filter((path) -> isChosen(path) && !isChosenTeam(path)).sorted().toList();
 	}
 
-	/** Refuses a path with a mistake in it. */
+	/**
+	 * Checks that the selected path, if any, exists in the backup and can be restored.
+	 * @throws InvalidRequestException if the path is missing or out of scope
+	 */
 	void requireChosen() {
 		if (this.chosen != null && (this.found == null || (this.chosenTeam == null && !includes(this.found)))) {
 			throw new InvalidRequestException("path",
@@ -104,6 +137,10 @@ final class RestoreScope {
 		}
 	}
 
+	/**
+	 * Returns whether the given znode is to be restored. If a path is selected, only its
+	 * subtree, its ancestors, and the record and quota of its team qualify.
+	 */
 	boolean includes(StoredZnode znode) {
 		String path = znode.path();
 		if (path.equals("/") || !znode.stays()
@@ -125,13 +162,17 @@ final class RestoreScope {
 					.anyMatch((ofTeam) -> isIn(path, ofTeam) || isIn(ofTeam, path)));
 	}
 
+	/**
+	 * Returns whether the given path is in the selected subtree. Every path is if there
+	 * is no selection.
+	 */
 	boolean isChosen(String path) {
 		return this.chosen == null || isIn(path, this.chosen);
 	}
 
 	/**
-	 * Whether somebody may have had the children of a znode numbered, and keep the
-	 * numbers.
+	 * Returns whether the sequence counter of the given znode has to be restored, because
+	 * a client may have created sequential children and may still rely on their numbers.
 	 */
 	boolean hasNumbers(StoredZnode parent) {
 		String path = parent.path();
@@ -142,15 +183,20 @@ final class RestoreScope {
 				|| isTeam(path) || isOfTeamRecords(path) || isBelow(path, QUOTAS)));
 	}
 
-	/** Others need no znode until somebody takes them. */
+	/**
+	 * Returns whether the given znode is an explicitly declared lock. Other locks do not
+	 * need a znode until they are acquired.
+	 */
 	private boolean isDeclaredLock(StoredZnode znode) {
 		String name = znode.path().substring(this.roots.locks().length() + 1);
 		return !FencingFloor.isStoredIn(name) && name.indexOf('/') < 0 && LockConfig.parse(znode.data()).declared();
 	}
 
 	/**
-	 * Whether a znode keeps its data if it is there: ZooKeeper counts in it, it has the
-	 * passwords or the roots that a team has now, or only what is below it was chosen.
+	 * Returns whether the given znode keeps its current data if it already exists. This
+	 * applies to ZooKeeper's quota statistics, to znodes that hold a team's current
+	 * passwords or roots, and to znodes outside the selected subtree, such as its
+	 * ancestors.
 	 */
 	boolean keepsData(StoredZnode znode) {
 		String path = znode.path();
@@ -158,27 +204,40 @@ final class RestoreScope {
 				|| (isTeam(path) && znode.size() == 0) || !isChosen(path);
 	}
 
-	/** Whether only Roster may read what is created at a path. */
+	/**
+	 * Returns whether the given path is in {@code /roster/teams}, which only Roster may
+	 * read.
+	 */
 	boolean isOfTeamRecords(String path) {
 		return isIn(path, ZnodeRoots.TEAMS);
 	}
 
-	/** Whether a path is the znode of a team. */
+	/**
+	 * Returns whether the given path is the root znode of a team.
+	 */
 	boolean isTeam(String path) {
 		return this.teams.contains(path);
 	}
 
-	/** Whether a path belongs to the quota of a team. */
+	/**
+	 * Returns whether the given path belongs to the quota of a team.
+	 */
 	boolean isQuotaOfTeam(String path) {
 		return isBelow(path, QUOTAS) && this.teams.stream().anyMatch((team) -> isIn(path, QUOTAS + team));
 	}
 
-	/** Whether applications can only read what is created at a path. */
+	/**
+	 * Returns whether the given path holds configuration or the shares of lanes, which
+	 * are read-only for applications.
+	 */
 	boolean isConfiguration(String path) {
 		return isIn(path, this.roots.config()) || path.equals(Shares.PATH);
 	}
 
-	/** Whether applications can write what is created at a path. */
+	/**
+	 * Returns whether applications may write to the given path: the tree of the locks, or
+	 * one of the two roots of the instances.
+	 */
 	boolean isShared(String path) {
 		return isIn(path, this.roots.locks()) || path.equals(this.roots.instances())
 				|| path.equals(this.roots.services());

@@ -7,17 +7,18 @@ import java.util.Map;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * What a restore has done, or would do.
+ * The result of a restore, or the expected result in the case of a dry run.
  *
- * @param lastChange when the newest znode of the backup was written
- * @param znodes how many znodes the backup has
- * @param created what is missing now
- * @param changed what has other data now
- * @param refused what is not restored
- * @param reasons why not, by path
- * @param installations the other installations in the backup
- * @param tokensRaised whether the fencing tokens are raised
- * @param otherEnsemble whether all of another ensemble is restored
+ * @param lastChange the time at which the newest znode of the backup was written
+ * @param znodes the number of znodes in the backup
+ * @param created the znodes that were missing
+ * @param changed the znodes whose data differed from the backup
+ * @param refused the znodes that could not be restored
+ * @param reasons the reason for each listed refusal, by path
+ * @param installations the paths of the other installations in the backup
+ * @param tokensRaised whether the fencing tokens were raised
+ * @param otherEnsemble whether this is a full restore of a backup from a different
+ * ensemble
  */
 record RestoreView(@Schema(description = "When the newest znode of the backup was written") Instant lastChange,
 		@Schema(description = "How many znodes the backup has", example = "1234") int znodes,
@@ -33,10 +34,10 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 				example = "false") boolean otherEnsemble) {
 
 	/**
-	 * Some znodes.
+	 * A possibly truncated list of znodes.
 	 *
-	 * @param count how many
-	 * @param paths the first hundred of them, or all
+	 * @param count the total number of znodes
+	 * @param paths the first 100 paths, or all paths if requested
 	 */
 	@Schema(name = "RestoredZnodes")
 	record Some(@Schema(example = "1") int count, @Schema(description = "The first 100 paths, or all",

@@ -21,8 +21,10 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * Sends the writes of a restore, and lists how they end. A dry run sends the same writes
- * in transactions whose last step fails. So ZooKeeper checks them, and changes nothing.
+ * Sends the writes of a restore and records their results.
+ * <p>
+ * A dry run sends the same writes, but in transactions whose last operation always fails.
+ * ZooKeeper therefore validates the writes without changing anything.
  */
 @RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 final class RestoreWrites {
@@ -35,10 +37,14 @@ final class RestoreWrites {
 
 	final PathList refused;
 
-	/** By path, for the refused znodes that are listed. */
+	/**
+	 * The reason for each refused znode that is listed, by path.
+	 */
 	final Map<String, String> reasons;
 
-	/** The path of the team whose session writes; empty for this installation. */
+	/**
+	 * The path of the team whose session is used, or empty for this installation.
+	 */
 	private final String top;
 
 	private final Map<ZnodeGrant, List<ACL>> inherited = new ConcurrentHashMap<>();
@@ -53,8 +59,9 @@ final class RestoreWrites {
 	}
 
 	/**
-	 * The writes of a team's session, in the same lists. The team may have users that
-	 * this server does not know, so new znodes get the ACLs of the team's roots.
+	 * Returns an instance that writes through a team's session and records its results in
+	 * the same lists. New znodes inherit the ACLs of the team's roots, because the team
+	 * may have users that are unknown to this server.
 	 */
 	RestoreWrites below(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
 		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, team, session,
@@ -64,7 +71,12 @@ final class RestoreWrites {
 		return writes;
 	}
 
-	/** A root that the team's server has not protected yet may be open to the world. */
+	/**
+	 * Adopts the ACL of a team's root for new znodes with the given grant, provided that
+	 * the ACL gives all permissions to one of the session's own users. An open ACL is
+	 * adopted only for shared znodes, because a root that the team's server has not
+	 * protected yet may be open to everyone.
+	 */
 	private void inherit(ZnodeGrant grant, List<ACL> acl) {
 		if (this.znodes.access().own().stream().anyMatch((user) -> acl.contains(new ACL(Perms.ALL, user.id())))
 				|| (grant == ZnodeGrant.SHARED && acl.equals(Ids.OPEN_ACL_UNSAFE))) {
@@ -72,10 +84,18 @@ final class RestoreWrites {
 		}
 	}
 
+	/**
+	 * Returns the ACL for a new znode with the given grant: the inherited ACL if there is
+	 * one, otherwise the session's default.
+	 */
 	List<ACL> acl(ZnodeGrant grant) {
 		return this.inherited.getOrDefault(grant, this.znodes.access().acl(grant));
 	}
 
+	/**
+	 * Commits the given operations in one transaction. In a dry run, nothing is changed
+	 * and the reply indicates whether the operations would have succeeded.
+	 */
 	CompletableFuture<Reply> commit(List<Op> changes) {
 		if (!this.isDryRun) {
 			return this.znodes.commit(changes);
@@ -89,13 +109,19 @@ final class RestoreWrites {
 		});
 	}
 
-	/** The same below znodes that the restore creates, which a dry run does not find. */
+	/**
+	 * Commits operations on znodes whose parents the restore creates. A dry run does not
+	 * create those parents, so it treats a missing znode as success.
+	 */
 	CompletableFuture<Reply> commitBelowRestored(List<Op> changes) {
 		return commit(changes).thenApply(
 				(reply) -> (this.isDryRun && reply.outcome() == Outcome.NO_NODE) ? Reply.done(List.of()) : reply);
 	}
 
-	/** Lists a znode as done, or as refused. */
+	/**
+	 * Adds the path to the given list if the write succeeded, and records it as refused
+	 * otherwise.
+	 */
 	void take(PathList done, String path, Reply reply) {
 		if (reply.isDone()) {
 			done.add(this.top + path);
@@ -105,12 +131,19 @@ final class RestoreWrites {
 		}
 	}
 
+	/**
+	 * Records that the given path could not be restored. The reason is kept only if the
+	 * list of refused paths is not full.
+	 */
 	void refuse(String path, String reason) {
 		if (this.refused.add(this.top + path)) {
 			this.reasons.put(this.top + path, reason);
 		}
 	}
 
+	/**
+	 * Returns a human-readable explanation of why a write failed.
+	 */
 	static String reason(Reply reply) {
 		KeeperException failure = reply.failure();
 		return switch ((failure != null) ? failure.code() : KeeperException.Code.OK) {

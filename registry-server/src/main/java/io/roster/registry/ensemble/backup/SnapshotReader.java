@@ -26,8 +26,8 @@ import org.apache.zookeeper.data.StatPersisted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot: one of {@link SnapshotWriter}, or of a ZooKeeper server. It may be
- * compressed with gzip.
+ * Reads a snapshot that was written by {@link SnapshotWriter} or by a ZooKeeper server.
+ * The file may be compressed with gzip.
  */
 final class SnapshotReader {
 
@@ -37,13 +37,16 @@ final class SnapshotReader {
 	}
 
 	/**
-	 * Reads all znodes, parents first. The checksum is at the end, so that a damaged
-	 * snapshot is known only then: read it twice.
+	 * Passes all znodes of a snapshot to the given visitor, parents first.
+	 * <p>
+	 * The checksum is at the end of the file, so damage may be detected only after all
+	 * znodes have been visited. Read the file once to verify it before acting on its
+	 * content.
 	 * @param file the snapshot
-	 * @param visitor takes each znode
-	 * @return whether a ZooKeeper server has written it: a server adds its sessions, and
-	 * a digest behind the checksum
-	 * @throws InvalidRequestException if the file is damaged, or no snapshot
+	 * @param visitor the callback for each znode
+	 * @return whether the file was written by a ZooKeeper server, which adds its sessions
+	 * and appends a digest after the checksum
+	 * @throws InvalidRequestException if the file is damaged or is not a snapshot
 	 */
 	static boolean read(Path file, Visitor visitor) throws KeeperException, InterruptedException {
 		try (InputStream content = open(file)) {
@@ -77,6 +80,9 @@ final class SnapshotReader {
 		}
 	}
 
+	/**
+	 * Opens the given file, decompressing it if it is in gzip format.
+	 */
 	static InputStream open(Path file) throws IOException {
 		InputStream content = new BufferedInputStream(Files.newInputStream(file));
 		content.mark(2);
@@ -85,6 +91,9 @@ final class SnapshotReader {
 		return (magic == GZIP) ? new BufferedInputStream(new GZIPInputStream(content)) : content;
 	}
 
+	/**
+	 * Reads the snapshot's table of ACLs, keyed by the numbers that the znodes refer to.
+	 */
 	private static Map<Long, List<ACL>> readAcls(InputArchive archive) throws IOException {
 		Map<Long, List<ACL>> acls = new HashMap<>();
 		acls.put(SnapshotWriter.OPEN, Ids.OPEN_ACL_UNSAFE);
@@ -101,6 +110,10 @@ final class SnapshotReader {
 		return acls;
 	}
 
+	/**
+	 * Reads the data, ACL and stat of the znode whose path has just been read, and
+	 * validates the path. An empty name denotes the root.
+	 */
 	private static StoredZnode readZnode(@Nullable String name, InputArchive archive, Map<Long, List<ACL>> acls)
 			throws IOException {
 		String path = "".equals(name) ? "/" : String.valueOf(name);
@@ -121,7 +134,10 @@ final class SnapshotReader {
 		return new InvalidRequestException("body", "The backup is damaged: " + how + ".");
 	}
 
-	/** Takes a znode, and may ask the ensemble. */
+	/**
+	 * Callback for each znode of a snapshot. Implementations may send requests to
+	 * ZooKeeper.
+	 */
 	@FunctionalInterface
 	interface Visitor {
 

@@ -18,16 +18,22 @@ import org.apache.zookeeper.data.ACL;
 
 /**
  * Writes a snapshot in ZooKeeper's format, so that a ZooKeeper server can start from it.
- * The ACLs of all znodes come before the znodes, so these wait in a file of their own.
+ * The format puts all ACLs before the znodes, so the znodes are buffered in a temporary
+ * file, which is deleted on close.
  */
 final class SnapshotWriter implements AutoCloseable {
 
-	/** "ZKSN" */
+	/**
+	 * The magic number of a snapshot file, "ZKSN" in ASCII.
+	 */
 	static final int MAGIC = 0x5a4b534e;
 
 	private static final int VERSION = 2;
 
-	/** The number of the ACL that is open to the world. It is not in the list. */
+	/**
+	 * The number of the ACL that is open to everyone. This ACL is not stored in the table
+	 * of ACLs.
+	 */
 	static final long OPEN = -1;
 
 	private final Path file;
@@ -36,7 +42,9 @@ final class SnapshotWriter implements AutoCloseable {
 
 	private final OutputArchive znodes;
 
-	/** With their numbers. */
+	/**
+	 * The distinct ACLs and the numbers by which znodes refer to them.
+	 */
 	private final Map<List<ACL>, Long> acls = new LinkedHashMap<>();
 
 	private int count;
@@ -47,7 +55,9 @@ final class SnapshotWriter implements AutoCloseable {
 		this.znodes = BinaryOutputArchive.getArchive(this.stream);
 	}
 
-	/** Adds a znode, after its parent. */
+	/**
+	 * Adds the given znode. Its parent must have been added before.
+	 */
 	void write(StoredZnode znode) throws IOException {
 		this.znodes.writeString(znode.path().equals("/") ? "" : znode.path(), "path");
 		this.znodes.writeBuffer(znode.data(), "data");
@@ -56,6 +66,9 @@ final class SnapshotWriter implements AutoCloseable {
 		this.count++;
 	}
 
+	/**
+	 * Returns the number of the given ACL, assigning the next free number to a new ACL.
+	 */
 	private long number(List<ACL> acl) {
 		return acl.equals(Ids.OPEN_ACL_UNSAFE) ? OPEN
 				: this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
@@ -65,7 +78,10 @@ final class SnapshotWriter implements AutoCloseable {
 		return this.count;
 	}
 
-	/** Writes the whole snapshot. */
+	/**
+	 * Writes the complete snapshot to the given stream: header, ACLs, znodes and
+	 * checksum.
+	 */
 	void transferTo(OutputStream target) throws IOException {
 		this.stream.flush();
 		OutputStream buffered = new BufferedOutputStream(target);

@@ -8,23 +8,30 @@ import org.apache.zookeeper.data.StatPersisted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A znode as a snapshot has it.
+ * A znode as it is stored in a snapshot.
  *
- * @param path its path
- * @param data its data, which may be missing
- * @param acl who may use it
- * @param stat the rest
+ * @param path the path of the znode
+ * @param data the data, or {@code null} if there is none
+ * @param acl the access control list
+ * @param stat the metadata
  */
 @SuppressWarnings("ArrayRecordComponent") // read once
 record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersisted stat) {
 
-	/** The owner of a znode that ZooKeeper deletes when it is empty. */
+	/**
+	 * The ephemeral owner that marks a container, which ZooKeeper deletes when it is
+	 * empty.
+	 */
 	private static final long CONTAINER = Long.MIN_VALUE;
 
-	/** The first three bytes of the owner of a znode with a TTL. */
+	/**
+	 * The first three bytes of the ephemeral owner that marks a znode with a TTL.
+	 */
 	private static final long WITH_TTL = 0xff0000;
 
-	/** A znode as it is now. */
+	/**
+	 * Creates the stored form of a znode that was read from a running ensemble.
+	 */
 	static StoredZnode of(String path, byte @Nullable [] data, List<ACL> acl, Stat now) {
 		return new StoredZnode(path, data, acl,
 				new StatPersisted(now.getCzxid(), now.getMzxid(), now.getCtime(), now.getMtime(), now.getVersion(),
@@ -32,14 +39,17 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	}
 
 	/**
-	 * How many znodes were ever created below one. ZooKeeper numbers sequential znodes
-	 * with it, and shows the number of creates and deletes instead.
+	 * Returns the number of children that were ever created below a znode. ZooKeeper uses
+	 * this count to number sequential znodes, but reports the sum of creations and
+	 * deletions to clients instead.
 	 */
 	static int created(Stat stat) {
 		return (int) ((stat.getCversion() + (long) stat.getNumChildren()) / 2);
 	}
 
-	/** The bytes of its data. */
+	/**
+	 * Returns the length of the data in bytes.
+	 */
 	int size() {
 		return (this.data != null) ? this.data.length : 0;
 	}
@@ -48,7 +58,10 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 		return this.stat.getCversion() > 0;
 	}
 
-	/** Whether it does not end with a session. */
+	/**
+	 * Returns whether this znode outlives the session that created it. This includes
+	 * containers and znodes with a TTL.
+	 */
 	boolean stays() {
 		long owner = this.stat.getEphemeralOwner();
 		return owner == 0 || owner == CONTAINER || owner >>> 40 == WITH_TTL;

@@ -20,8 +20,9 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * Does for a team what its own registry-server would do, in a session with the team's
- * users and chroot. A team that is refused does not stop the others.
+ * Restores data and raises fencing tokens on behalf of teams, as each team's own
+ * registry-server would. Uses a session with the team's credentials and chroot. A refusal
+ * for one team does not affect the others.
  */
 @RequiredArgsConstructor
 final class TeamRestore {
@@ -35,9 +36,11 @@ final class TeamRestore {
 	private final TokenRaise raise;
 
 	/**
-	 * On an empty ensemble, a team's process may create its chroot, for its own users
-	 * alone. The session then logs in as the team too, and corrects the ACLs of that
-	 * znode and its parents. A dry run only logs in.
+	 * Regains access to a team's znode if this server is locked out of it.
+	 * <p>
+	 * On an empty ensemble, a team's process may have created its chroot with an ACL for
+	 * its own users only. In that case, the given session additionally logs in as the
+	 * team and corrects the ACLs of that znode and its parents. A dry run only logs in.
 	 */
 	void takeBack(SeparateSession session, String team) throws KeeperException, InterruptedException {
 		ZnodeAccess users = Objects.requireNonNull(this.teams.get(team));
@@ -62,12 +65,19 @@ final class TeamRestore {
 		}
 	}
 
+	/**
+	 * Returns whether ZooKeeper refuses to let the session read the given znode. Returns
+	 * {@code false} for an empty path.
+	 */
 	private static boolean isRefused(SeparateSession session, String path)
 			throws KeeperException, InterruptedException {
 		return !path.isEmpty() && Answers.decided(session.znodes().read(path)).outcome() == Outcome.REFUSED;
 	}
 
-	/** Returns whether the tokens of all teams are raised. */
+	/**
+	 * Raises the fencing tokens of every team.
+	 * @return whether this succeeded for all teams
+	 */
 	boolean raiseAll() throws KeeperException, InterruptedException {
 		boolean areRaised = true;
 		for (String team : this.teams.keySet()) {
@@ -78,8 +88,9 @@ final class TeamRestore {
 	}
 
 	/**
-	 * Restores a path, if it belongs to a team.
-	 * @return whether tokens are raised, as they are for a whole team
+	 * Restores the given path if it belongs to a team, and does nothing otherwise.
+	 * @return whether fencing tokens were raised, which happens only when a whole team is
+	 * restored
 	 */
 	boolean restore(BackupSurvey whole, String path) throws KeeperException, InterruptedException {
 		String team = this.teams.keySet().stream().filter(whole.scope::isChosenTeam).findFirst().orElse("");
@@ -97,6 +108,11 @@ final class TeamRestore {
 		});
 	}
 
+	/**
+	 * Runs the given task in a new session with the team's credentials and chroot. If the
+	 * credentials or the team's roots are unusable, records the team as refused instead.
+	 * @return the result of the task, or {@code false} if the team was refused
+	 */
 	private boolean as(String team, Task task) throws KeeperException, InterruptedException {
 		ZnodeAccess access = Objects.requireNonNull(this.teams.get(team));
 		if (!access.closed()) {
@@ -119,12 +135,20 @@ final class TeamRestore {
 		}
 	}
 
+	/**
+	 * Records the team as refused, with the advice to run the command on its own server.
+	 * @return always {@code false}
+	 */
 	private boolean refuse(String team, String cause) {
 		this.all.refuse(team,
 				cause + ". The team must run 'roster restore' or 'roster raise-tokens' at its own server");
 		return false;
 	}
 
+	/**
+	 * An action that runs in a team's session and returns whether it raised the fencing
+	 * tokens.
+	 */
 	private interface Task {
 
 		boolean run(SeparateSession session, ZnodeRoots roots, RestoreWrites writes)

@@ -16,25 +16,31 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 
 /**
- * One raise of the fencing tokens, for this installation and for its teams.
+ * An operation that raises the floor of the fencing tokens, for this installation and for
+ * its teams.
  *
- * @param now the time of day
- * @param written the newest date of a znode, in the ensemble or in the backup
- * @param zxid a new transaction of the ensemble
- * @param ownLocks the root of this installation's locks
- * @param saved the floors in the backup, by the root of their locks
- * @param savedZxid the newest transaction in the backup
+ * @param now the current time on this server
+ * @param written the latest timestamp of a znode, in the ensemble or in the backup
+ * @param zxid the id of a new transaction of the ensemble
+ * @param ownLocks the root path of this installation's locks
+ * @param saved the floors in the backup, keyed by the root path of their locks
+ * @param savedZxid the id of the latest transaction in the backup
  */
 record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<String, FencingFloor> saved,
 		long savedZxid) {
 
-	/** Right clocks differ too, and each raise adds at least a second to the floor. */
+	/**
+	 * The tolerated clock skew. Even correctly set clocks differ, and each raise adds at
+	 * least one second to the floor.
+	 */
 	private static final int SKEW_SECONDS = 60;
 
 	/**
-	 * Raises one floor, or lists it as refused.
-	 * @param top the path of the team whose session writes; empty for this installation
-	 * @return whether the floor is raised
+	 * Raises the floor below the given lock root. Records a refusal if a write fails, if
+	 * higher tokens would overflow, or if this server's clock is behind the data.
+	 * @param top the path of the team whose session is used, or empty for this
+	 * installation
+	 * @return whether the floor was raised without a refusal
 	 */
 	boolean run(Znodes znodes, RestoreWrites writes, String top, String locks)
 			throws KeeperException, InterruptedException {
@@ -44,7 +50,8 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 				stored = stored.with(node.path().substring(locks.length() + 1));
 			}
 		}
-		// Only an archive has a team's floor. Earlier raises gave the team our base.
+		// Only a member's archive contains a team's floor. Earlier raises gave the team
+		// the same base as this installation.
 		FencingFloor before = savedAt(top + locks).atLeast(new FencingFloor(0, savedAt(this.ownLocks).base()));
 		FencingFloor raised = stored.raised(this.now, this.zxid, before, this.savedZxid);
 		for (String path : raised.paths(locks)) {
@@ -68,11 +75,18 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 		return true;
 	}
 
+	/**
+	 * Returns the backup's floor for the given lock root, or {@link FencingFloor#NONE} if
+	 * there is none.
+	 */
 	private FencingFloor savedAt(String locks) {
 		return this.saved.getOrDefault(locks, FencingFloor.NONE);
 	}
 
-	/** Also creates missing parents. */
+	/**
+	 * Creates a persistent znode and any missing parents. An existing znode counts as
+	 * success.
+	 */
 	private static Reply create(RestoreWrites writes, String path, byte[] data)
 			throws KeeperException, InterruptedException {
 		List<Op> creation = List.of(Op.create(path, data, writes.acl(ZnodeGrant.SHARED), CreateMode.PERSISTENT));

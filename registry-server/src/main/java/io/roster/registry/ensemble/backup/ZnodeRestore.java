@@ -28,8 +28,9 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the znodes that are missing, and gives the others the data of the backup. Many
- * requests are on their way. Replies come in their order, so a parent is created first.
+ * Creates missing znodes and overwrites the data of existing ones with the data from the
+ * backup. Requests are pipelined. Replies arrive in request order, so a parent is always
+ * created before its children.
  */
 @RequiredArgsConstructor
 final class ZnodeRestore {
@@ -44,12 +45,17 @@ final class ZnodeRestore {
 
 	private final List<CompletableFuture<Ended>> pending = new ArrayList<>();
 
-	/** In a dry run, what ZooKeeper answers to a create below a parent. */
+	/**
+	 * The cached result of creating a child, by parent path. Used only in a dry run.
+	 */
 	private final Map<String, CompletableFuture<Reply>> below = new ConcurrentHashMap<>();
 
 	private long pendingBytes;
 
-	/** Begins to restore a znode. Blocks if too much is on its way. */
+	/**
+	 * Starts restoring the given znode. Blocks if too many requests or bytes are in
+	 * flight.
+	 */
 	void restore(StoredZnode znode) throws KeeperException, InterruptedException {
 		this.pending.add(this.session.stat(znode.path()).thenCompose((now) -> compare(znode, now)));
 		this.pendingBytes += znode.size();
@@ -58,6 +64,9 @@ final class ZnodeRestore {
 		}
 	}
 
+	/**
+	 * Waits for all pending znodes and records each write as created, changed or refused.
+	 */
 	void awaitAll() throws KeeperException, InterruptedException {
 		for (CompletableFuture<Ended> each : this.pending) {
 			Ended ended = Answers.await(each);
@@ -70,7 +79,12 @@ final class ZnodeRestore {
 		this.pendingBytes = 0;
 	}
 
-	/** Data of another length is not read: it may be large. */
+	/**
+	 * Creates the znode if it is missing, or updates it if its data differs from the
+	 * backup and the scope allows overwriting it. The current data may be large, so it is
+	 * read only if it has the same length.
+	 * @param now the reply to the request for the znode's current stat
+	 */
 	private CompletableFuture<Ended> compare(StoredZnode znode, Reply now) {
 		String path = znode.path();
 		if (now.outcome() == Outcome.NO_NODE) {
@@ -90,6 +104,10 @@ final class ZnodeRestore {
 							? CompletableFuture.completedFuture(new Ended(path, null, read)) : change(znode, stat));
 	}
 
+	/**
+	 * Creates the given znode. A dry run tries only one child of each existing parent,
+	 * and derives the results for its siblings and descendants from that reply.
+	 */
 	private CompletableFuture<Reply> create(StoredZnode znode) {
 		String path = znode.path();
 		if (!this.writes.isDryRun) {
@@ -104,15 +122,22 @@ final class ZnodeRestore {
 		return reply;
 	}
 
-	/** A declaration is the second version of its znode, as lock-service writes it. */
+	/**
+	 * Returns the operations that create the given znode. The data of a declared lock is
+	 * written twice, because lock-service stores a declaration as the second version of
+	 * its znode.
+	 */
 	private List<Op> creation(StoredZnode znode) {
 		Op create = Op.create(znode.path(), znode.data(), withRoomForChildren(znode), CreateMode.PERSISTENT);
 		return isLock(znode) ? List.of(create, Op.setData(znode.path(), znode.data(), 0)) : List.of(create);
 	}
 
 	/**
-	 * The kind of a lock changes only in the transaction that deletes its empty znode.
-	 * Otherwise the waiters of a mutex could become holders of a semaphore.
+	 * Overwrites the data of an existing znode.
+	 * <p>
+	 * A declared lock is deleted and recreated in one transaction instead, so its kind
+	 * can change only while it has no children. Otherwise the waiters of a mutex could
+	 * become holders of a semaphore.
 	 */
 	private CompletableFuture<Ended> change(StoredZnode znode, Stat now) {
 		List<Op> changes = new ArrayList<>();
@@ -126,7 +151,10 @@ final class ZnodeRestore {
 		return this.writes.commit(changes).thenApply((reply) -> new Ended(znode.path(), this.writes.changed, reply));
 	}
 
-	/** Also one of a lock-service with another root. */
+	/**
+	 * Returns whether the given znode holds a lock declaration, including one from a
+	 * lock-service with a different root.
+	 */
 	private boolean isLock(StoredZnode znode) {
 		if (znode.size() == 0 || znode.size() > 100 || this.scope.isConfiguration(znode.path())) {
 			return false;
@@ -136,14 +164,16 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Passwords may have changed since the backup. Then its ACLs would lock Roster out.
+	 * Returns the final ACL of a restored znode. Znodes that Roster manages get an ACL
+	 * with the current users, because the saved ACL would lock Roster out if passwords
+	 * have changed since the backup. Other znodes keep their saved ACL.
 	 */
 	private List<ACL> acl(StoredZnode znode) {
 		if (this.scope.isOfTeamRecords(znode.path())) {
 			return this.writes.acl(ZnodeGrant.PRIVATE);
 		}
 		if (this.scope.isTeam(znode.path())) {
-			// The rounds over the teams remove a former user of Roster.
+			// The periodic maintenance of the teams removes any former Roster user later.
 			List<ACL> acl = new ArrayList<>(znode.acl());
 			this.session.znodes().access().own().forEach((user) -> acl.add(new ACL(Perms.ALL, user.id())));
 			return acl;
@@ -155,7 +185,9 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * A read-only parent lets Roster create its children, until it is {@link #close}d.
+	 * Returns the ACL with which the given znode is created. A read-only parent gets an
+	 * additional entry that lets Roster create its children, until {@link #close} removes
+	 * that entry.
 	 */
 	private List<ACL> withRoomForChildren(StoredZnode znode) {
 		List<ACL> acl = acl(znode);
@@ -171,7 +203,11 @@ final class ZnodeRestore {
 		return wider;
 	}
 
-	/** Gives a parent its own ACL, also one that an interrupted restore has created. */
+	/**
+	 * Sets the final ACL of a parent that still has the temporary ACL for creating its
+	 * children. This also covers parents that an interrupted restore has created. Does
+	 * nothing in a dry run.
+	 */
 	void close(StoredZnode parent) throws KeeperException, InterruptedException {
 		List<ACL> wider = withRoomForChildren(parent);
 		if (this.writes.isDryRun || wider.equals(acl(parent))) {
@@ -185,11 +221,12 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * What became of a znode.
+	 * The result of restoring one znode.
 	 *
-	 * @param path its path
-	 * @param list where it is listed if the write was done; {@code null} without a write
-	 * @param reply the last reply about it
+	 * @param path the path of the znode
+	 * @param list the list to add the path to if the write succeeded, or {@code null} if
+	 * no write was needed
+	 * @param reply the last reply for the znode
 	 */
 	private record Ended(String path, @Nullable PathList list, Reply reply) {
 	}

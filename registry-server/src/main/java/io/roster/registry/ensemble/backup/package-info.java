@@ -1,23 +1,23 @@
 /**
- * Backs up the znodes of an ensemble into a snapshot as ZooKeeper's own, and restores
- * them.
+ * Backs up the znodes of an ensemble into a snapshot in ZooKeeper's own format, and
+ * restores them. A restore takes these steps:
  * <ol>
- * <li>{@code BackupController} receives the file. {@code MemberArchive} makes a snapshot
- * of a member's data.</li>
- * <li>{@code BackupSurvey} reads the whole file, so that a damaged one changes nothing.
- * {@code RestoreScope} then knows what to write.</li>
+ * <li>{@code BackupController} receives the file. {@code MemberArchive} converts an
+ * archive of a member's data into a snapshot.</li>
+ * <li>{@code BackupSurvey} reads the whole file first, so that a damaged file changes
+ * nothing. {@code RestoreScope} then decides which znodes to write.</li>
  * <li>{@code TokenRaise} raises the floor of the fencing tokens.</li>
- * <li>{@code Restore} passes each znode to {@code ZnodeRestore}. Then it continues the
- * counters, and creates the instances with checks.</li>
- * <li>{@code TeamRestore} takes these steps for teams.</li>
- * <li>{@code RestoreWrites} sends all writes, also those of a dry run.</li>
+ * <li>{@code Restore} passes each znode to {@code ZnodeRestore}. It then advances the
+ * sequence counters and creates the instances with health checks.</li>
+ * <li>{@code TeamRestore} performs these steps for teams.</li>
+ * <li>{@code RestoreWrites} sends all writes, including those of a dry run.</li>
  * </ol>
  * <p>
- * <b>Why not ZooKeeper's AdminServer?</b> It restores one member at a time, with the
- * members stopped for their clients, begins with the transaction numbers of the snapshot,
- * and exists only in ZooKeeper 3.9 and later. A restore by ordinary writes works on one
- * member and on many, of all versions, while instances stay registered and locks held,
- * and transaction numbers only grow.
+ * <b>Why not ZooKeeper's AdminServer?</b> The AdminServer restores one member at a time
+ * while the members are unavailable to clients, resets the transaction ids to those of
+ * the snapshot, and supports restoring only in ZooKeeper 3.9 and later. A restore that
+ * uses ordinary writes works with any number of members and any version. Instances stay
+ * registered, locks stay held, and transaction ids only increase.
  */
 @NullMarked
 package io.roster.registry.ensemble.backup;

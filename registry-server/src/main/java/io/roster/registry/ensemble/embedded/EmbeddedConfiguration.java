@@ -20,8 +20,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 
 /**
- * A member in this process, and the connection to it. It is closed after the client,
- * which depends on it.
+ * Configures the ZooKeeper member that is embedded in this process, and the connection to
+ * it. The ZooKeeper client depends on the member, so the member is closed after the
+ * client.
  */
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnNoConnectString.class)
@@ -44,6 +45,9 @@ class EmbeddedConfiguration {
 		return new EmbeddedMember(new MemberSetup(properties, access, ownIssuer).toConfig(), tls);
 	}
 
+	/**
+	 * Fails with a configuration error if the named SSL bundle has no key store.
+	 */
 	private static void requireKey(SslBundles bundles, String name) {
 		if (bundles.getBundle(name).getStores().getKeyStore() == null) {
 			throw new InvalidConfigurationPropertyValueException(BUNDLE, name,

@@ -13,14 +13,18 @@ import lombok.extern.slf4j.Slf4j;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * The members of the ensemble, and which of them this process is.
+ * Parses the configured list of ensemble members, and determines which of them runs in
+ * this process.
  *
- * @param properties the properties of the member
+ * @param properties the properties of the embedded member
  */
 @Slf4j
 record MemberList(EmbeddedProperties properties) {
 
-	/** The names by which members and clients reach this member; none without a list. */
+	/**
+	 * Returns the host names under which other members and clients reach this member, or
+	 * an empty list if no members are configured.
+	 */
 	List<String> ownHosts() {
 		List<ServerEntry> servers = servers();
 		if (servers.isEmpty()) {
@@ -33,6 +37,10 @@ record MemberList(EmbeddedProperties properties) {
 			.toList();
 	}
 
+	/**
+	 * Returns the configured members, numbered from 1. A plain host name gets the ports
+	 * 2888 and 3888 and the configured client port.
+	 */
 	List<ServerEntry> servers() {
 		List<ServerEntry> servers = new ArrayList<>();
 		for (String member : this.properties.members()) {
@@ -43,6 +51,12 @@ record MemberList(EmbeddedProperties properties) {
 		return servers;
 	}
 
+	/**
+	 * Returns the configured id of this member or, if there is none, the id of the entry
+	 * that names this host.
+	 * @throws InvalidConfigurationPropertyValueException if no id is configured and not
+	 * exactly one entry names this host
+	 */
 	int ownId(List<ServerEntry> servers) {
 		if (this.properties.memberId() != null) {
 			return this.properties.memberId();
@@ -56,11 +70,18 @@ record MemberList(EmbeddedProperties properties) {
 		return own.get(0).id();
 	}
 
+	/**
+	 * Creates the exception for an invalid value of {@code roster.embedded.members}.
+	 */
 	InvalidConfigurationPropertyValueException refused(String reason) {
 		return new InvalidConfigurationPropertyValueException("roster.embedded.members", this.properties.members(),
 				reason);
 	}
 
+	/**
+	 * Returns whether the given name resolves to a loopback address or to an address of
+	 * this machine. Returns {@code false} if the name cannot be resolved.
+	 */
 	private static boolean isThisHost(String host) {
 		try {
 			InetAddress address = InetAddress.getByName(host);

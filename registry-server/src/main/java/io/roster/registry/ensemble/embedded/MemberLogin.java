@@ -16,8 +16,8 @@ import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login of the members to each other (ZooKeeper's quorum authentication). A member
- * without the credentials cannot join the ensemble.
+ * The JAAS configuration with which the members authenticate to each other (ZooKeeper's
+ * quorum authentication). A member without the credentials cannot join the ensemble.
  */
 @RequiredArgsConstructor(access = AccessLevel.PACKAGE)
 final class MemberLogin extends Configuration {
@@ -25,18 +25,18 @@ final class MemberLogin extends Configuration {
 	private final List<DigestCredentials> users;
 
 	/**
-	 * Requires the login. ZooKeeper reads the credentials from the one JAAS configuration
-	 * of the JVM.
-	 * @param config a member of an ensemble
+	 * Enables mandatory quorum authentication. Replaces the JVM-wide JAAS configuration,
+	 * from which ZooKeeper reads the credentials.
+	 * @param config the configuration of an ensemble member
 	 * @param users the users that the member accepts. The member logs in as the first one
-	 * @return the configuration with the login
+	 * @return the configuration with authentication enabled
 	 */
 	static MemberConfig require(MemberConfig config, List<DigestCredentials> users) {
 		Configuration.setConfiguration(new MemberLogin(users));
 		return config.with("quorum.auth.enableSasl", "true")
 			.with("quorum.auth.learnerRequireSasl", "true")
 			.with("quorum.auth.serverRequireSasl", "true")
-			// The login is DIGEST-MD5, which ZooKeeper's FIPS mode switches off.
+			// The login uses DIGEST-MD5, which ZooKeeper's FIPS mode disables.
 			.with("fips-mode", "false");
 	}
 
@@ -49,6 +49,10 @@ final class MemberLogin extends Configuration {
 		};
 	}
 
+	/**
+	 * Returns the JAAS options with the passwords that this member accepts, under each
+	 * user's name and alias.
+	 */
 	private Map<String, String> acceptedLogins() {
 		Map<String, String> passwords = new HashMap<>();
 		for (DigestCredentials user : this.users) {
@@ -58,7 +62,10 @@ final class MemberLogin extends Configuration {
 		return passwords;
 	}
 
-	/** Uses the alias only when it is needed, because earlier releases do not know it. */
+	/**
+	 * Returns the JAAS options with which this member logs in. The alias is used only if
+	 * the user has several passwords, because earlier releases do not accept it.
+	 */
 	private Map<String, String> ownLogin() {
 		DigestCredentials own = this.users.get(0);
 		long namesakes = this.users.stream().filter((user) -> user.username().equals(own.username())).count();
@@ -66,9 +73,9 @@ final class MemberLogin extends Configuration {
 	}
 
 	/**
-	 * Returns a name that differs for each password. ZooKeeper accepts one password for a
-	 * name, but a user has two passwords while an operator replaces the password. The
-	 * alias has only 32 bits of a hash, and so shows less than the login itself.
+	 * Returns a user name that differs for each password. ZooKeeper accepts only one
+	 * password per name, but a user has two passwords during a password rotation. The
+	 * alias contains only 32 bits of a hash, so it reveals less than the login itself.
 	 */
 	private static String alias(DigestCredentials user) {
 		return user.username() + "-" + Integer.toHexString(user.id().getId().hashCode());

@@ -9,15 +9,21 @@ import io.roster.ensemble.MemberTls.Mode;
 import io.roster.ensemble.status.ServerEntry;
 
 /**
- * Makes the configuration of the embedded member from its properties.
+ * Builds the configuration of the embedded member from its properties.
  *
  * @param properties the properties of the member
  * @param access the ZooKeeper credentials of this process, which all members share
- * @param ownIssuer whether the certificates are from the shared secret, so that only
- * members have one
+ * @param ownIssuer whether the certificates are issued from the shared secret, so that
+ * only members have one
  */
 record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ownIssuer) {
 
+	/**
+	 * Returns the configuration of a standalone server if no members are listed, and of
+	 * an ensemble member otherwise. Members must authenticate to each other, either with
+	 * a password, for which this method installs {@link MemberLogin}, or with mandatory
+	 * TLS from the shared secret. Any other setup is rejected.
+	 */
 	MemberConfig toConfig() {
 		if (this.properties.members().isEmpty()) {
 			return MemberConfig.standalone(this.properties.dataDir(), this.properties.clientPort());
@@ -29,7 +35,7 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 		}
 		List<ServerEntry> servers = members.servers();
 		MemberConfig config = MemberConfig.member(members.ownId(servers), this.properties.dataDir(), servers)
-			// On its own host, the name of a host may stand for a loopback address.
+			// On the host itself, its name may resolve to a loopback address.
 			.with("quorumListenOnAllIPs", "true");
 		if (this.access.own().stream().noneMatch(DigestCredentials::isCertificate)) {
 			return MemberLogin.require(config, this.access.own());

@@ -7,7 +7,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Says in one sentence why the embedded member did not start, and what to do.
+ * A failure analyzer that explains why the embedded member failed to start and how to fix
+ * the problem.
  */
 class MemberStartFailureAnalyzer extends AbstractFailureAnalyzer<MemberStartException> {
 

@@ -7,8 +7,9 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
 /**
- * Matches where nobody has said which ensemble to use. Spring Cloud ZooKeeper's own
- * default, localhost:2181, is not asked: whatever runs there was not chosen.
+ * A condition that matches if no ZooKeeper connect string is configured. Spring Cloud
+ * ZooKeeper's default, {@code localhost:2181}, is ignored, because the user has not
+ * chosen the server that may be running there.
  */
 class OnNoConnectString implements Condition {
 
@@ -19,6 +20,10 @@ class OnNoConnectString implements Condition {
 		return isEmbedded(context.getEnvironment());
 	}
 
+	/**
+	 * Returns whether this process runs an embedded member, which is the case if the
+	 * connect string is missing or blank.
+	 */
 	static boolean isEmbedded(Environment environment) {
 		return !StringUtils.hasText(environment.getProperty(PROPERTY));
 	}

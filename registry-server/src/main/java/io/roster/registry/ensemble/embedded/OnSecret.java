@@ -8,8 +8,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if the shared secret is set. An empty one matches too, and is then refused: a
- * missing variable must not switch TLS off.
+ * A condition that matches if the shared TLS secret is set. An empty secret also matches
+ * and is rejected later, so that a missing variable cannot disable TLS.
  */
 class OnSecret implements Condition {
 

@@ -18,21 +18,28 @@ import lombok.extern.slf4j.Slf4j;
 import org.springframework.boot.ssl.SslManagerBundle;
 
 /**
- * Logs once that a server has a certificate from another secret. The JVM's trust manager
- * makes all decisions. Clients are not logged, because everybody can connect.
+ * A trust manager that logs a warning if a server presents a certificate issued from a
+ * different shared secret. All trust decisions are delegated to the JVM's trust manager.
+ * Client certificates are not logged, because anyone can connect.
  */
 @Slf4j
 final class OtherSecretWarning extends X509ExtendedTrustManager {
 
 	private final X509ExtendedTrustManager trust;
 
-	/** The last issuer of each host. */
+	/**
+	 * The issuer that was last logged for each host.
+	 */
 	private final Map<String, X500Principal> seen = new ConcurrentHashMap<>();
 
 	OtherSecretWarning(SslManagerBundle managers) {
 		this.trust = (X509ExtendedTrustManager) managers.getTrustManagers()[0];
 	}
 
+	/**
+	 * Logs a warning if the certificate comes from a Roster issuer that this member does
+	 * not trust. The warning is not repeated while the host keeps the same issuer.
+	 */
 	private void look(X509Certificate[] chain, SSLSession handshake) {
 		X500Principal issuer = chain[0].getIssuerX500Principal();
 		if (issuer.getName().matches(SecretIssuer.NAME + "\\p{XDigit}+")

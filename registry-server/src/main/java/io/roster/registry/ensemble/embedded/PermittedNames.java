@@ -14,11 +14,15 @@ import org.bouncycastle.util.IPAddress;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
- * The names for which the issuer may sign: RFC 5280, 4.2.1.10. They are configured,
- * because a copied {@code ca.crt} must also fit members that are added later. OpenSSL
- * enforces them. Java ignores the constraints of a certificate that it trusts directly.
+ * The names for which the issuer may sign certificates (name constraints, RFC 5280,
+ * 4.2.1.10).
+ * <p>
+ * The names are configured explicitly, because a distributed {@code ca.crt} must also be
+ * valid for members that are added later. OpenSSL enforces the constraints. Java ignores
+ * the constraints of a certificate that it trusts directly.
  *
- * @param domains domains and IP networks; none for all names
+ * @param domains the permitted domains and IP networks, or an empty list to permit all
+ * names
  */
 record PermittedNames(List<String> domains) {
 
@@ -32,12 +36,19 @@ record PermittedNames(List<String> domains) {
 		return !this.domains.isEmpty();
 	}
 
-	/** The same for each order of the domains. */
+	/**
+	 * Returns the X.509 name constraints. The result does not depend on the order of the
+	 * domains.
+	 */
 	NameConstraints constraints() {
 		return new NameConstraints(subtrees(), null);
 	}
 
-	/** Refuses a name of this member that clients would refuse. */
+	/**
+	 * Checks that the given name of this member is permitted, because clients would
+	 * otherwise reject its certificate.
+	 * @throws FailureAnalyzedException if the name violates the constraints
+	 */
 	void require(String host, GeneralName name) {
 		if (!isRestricted()) {
 			return;
@@ -55,6 +66,10 @@ record PermittedNames(List<String> domains) {
 		}
 	}
 
+	/**
+	 * Returns the configured domains and the loopback names as subtrees, normalized,
+	 * sorted and without duplicates.
+	 */
 	private GeneralSubtree[] subtrees() {
 		return Stream.concat(this.domains.stream(), LOOPBACK.stream())
 			.map((domain) -> domain.strip().toLowerCase(Locale.ROOT))
@@ -64,6 +79,10 @@ record PermittedNames(List<String> domains) {
 			.toArray(GeneralSubtree[]::new);
 	}
 
+	/**
+	 * Parses a domain, an IP network or a single IP address for use in a name constraint.
+	 * @throws FailureAnalyzedException if the text is none of these
+	 */
 	private static GeneralName subtree(String domain) {
 		if (IPAddress.isValid(domain)) {
 			return new GeneralName(GeneralName.iPAddress, domain + (IPAddress.isValidIPv4(domain) ? "/32" : "/128"));

@@ -29,8 +29,8 @@ import org.springframework.boot.ssl.pem.PemSslStore;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 
 /**
- * The SSL bundle that a member makes from the shared secrets. Its key is new at each
- * start, and is in no file.
+ * The SSL bundle that a member creates from the shared secrets. The member's private key
+ * is generated at each start and is never written to a file.
  */
 @Slf4j
 final class SecretBundle implements SslBundleRegistrar {
@@ -44,8 +44,9 @@ final class SecretBundle implements SslBundleRegistrar {
 	private final SslBundle bundle;
 
 	/**
-	 * Makes a key and its certificate.
-	 * @param secrets the first one signs, and all are trusted
+	 * Generates a key pair and issues its certificate.
+	 * @param secrets the shared secrets. The issuer of the first secret signs the
+	 * certificate, and the issuers of all secrets are trusted
 	 * @param hosts the host names and IP addresses of this member
 	 * @param permitted the names for which the issuers may sign
 	 */
@@ -59,7 +60,7 @@ final class SecretBundle implements SslBundleRegistrar {
 			all.add(new SecretIssuer(new SharedSecret(secret.strip()), permitted));
 		}
 		all.forEach((issuer) -> this.issuers.add(issuer.certificate()));
-		// The file does not depend on the order of the secrets.
+		// Sort the issuers, so that ca.crt does not depend on the order of the secrets.
 		this.issuers.sort(Comparator.comparing((issuer) -> issuer.getSubjectX500Principal().getName()));
 		KeyPair key = newKey();
 		X509Certificate own = all.get(0).issue(key.getPublic(), hosts);
@@ -75,6 +76,10 @@ final class SecretBundle implements SslBundleRegistrar {
 		return generator.generateKeyPair();
 	}
 
+	/**
+	 * Creates an SSL bundle from the given stores, with a trust manager that warns about
+	 * servers that use a different secret.
+	 */
 	private static SslBundle bundle(SslStoreBundle stores) {
 		SslManagerBundle plain = SslManagerBundle.from(stores, SslBundleKey.NONE);
 		SslManagerBundle managers = SslManagerBundle.of(plain.getKeyManagerFactory(),
@@ -88,9 +93,9 @@ final class SecretBundle implements SslBundleRegistrar {
 	}
 
 	/**
-	 * Writes the certificates that applications have to trust. A reader never sees half a
-	 * file.
-	 * @return the file
+	 * Writes the issuer certificates, which applications have to trust, to {@code ca.crt}
+	 * in the given directory. The file is replaced atomically.
+	 * @return the path of the file
 	 */
 	Path writeIssuers(Path directory) {
 		Path file = directory.resolve(FILE);

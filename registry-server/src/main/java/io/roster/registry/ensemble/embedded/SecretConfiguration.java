@@ -19,13 +19,18 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * TLS from a secret that all members share.
+ * Configures TLS with certificates that are derived from a secret shared by all members.
  */
 @Slf4j
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnSecret.class)
 class SecretConfiguration {
 
+	/**
+	 * Creates the SSL bundle, with a certificate for this member's host names, the server
+	 * address, the additionally configured names and the loopback addresses. Fails if
+	 * this process has no embedded member.
+	 */
 	@Bean
 	SecretBundle secretBundle(SecretProperties secret, EmbeddedProperties member, Environment environment)
 			throws IOException, GeneralSecurityException {
@@ -44,14 +49,20 @@ class SecretConfiguration {
 		return new SecretBundle(secret.tlsSecret(), hosts, new PermittedNames(secret.tlsDomains()));
 	}
 
-	/** After the start of the member, which has locked the directory. */
+	/**
+	 * Writes {@code ca.crt} to the data directory, after the member has started and
+	 * locked that directory.
+	 */
 	@Bean
 	InitializingBean issuersFile(SecretBundle bundle, EmbeddedMember member) {
 		return () -> log.info("Applications need the file {} to trust this ensemble",
 				bundle.writeIssuers(member.config().storage().dataDir()));
 	}
 
-	/** By the value, because the command line is a property, too. */
+	/**
+	 * Masks every value that contains a secret in the Actuator's output. Matches by value
+	 * rather than by key, because the command line is also exposed as a property.
+	 */
 	@Bean
 	SanitizingFunction secretSanitizingFunction(SecretProperties secret) {
 		return (data) -> secret.tlsSecret()

@@ -8,8 +8,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Lets ZooKeeper use the bundle from the shared secret, unless the operator names another
- * bundle.
+ * Makes the SSL bundle from the shared secret the default for ZooKeeper if a secret is
+ * set. An explicitly configured bundle takes precedence.
  */
 class SecretDefaults implements EnvironmentPostProcessor {
 

@@ -48,25 +48,34 @@ import org.bouncycastle.util.IPAddress;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
- * The issuer of the members' certificates. The same secret gives the same key and the
- * same certificate, byte for byte, on each machine and at each start. Its key and its
- * name depend on the secret alone, so each {@code ca.crt} of a secret fits all members
- * whose names it permits.
+ * The certificate authority that issues the members' certificates.
  * <p>
- * No certificate depends on a clock, and none expires. An expiry would protect nothing:
- * the key of a member exists only in a process that also has the secret.
+ * The same secret yields the same key and the same certificate, byte for byte, on every
+ * machine and at every start. The issuer's key and name depend only on the secret, so any
+ * {@code ca.crt} of a secret is valid for all members whose names it permits.
+ * <p>
+ * The certificates do not depend on a clock and never expire. An expiry would add no
+ * protection, because a member's key exists only in a process that also has the secret.
  */
 final class SecretIssuer {
 
-	/** The beginning of the name of each issuer. A part of its key's hash follows. */
+	/**
+	 * The prefix of every issuer's name. It is followed by part of the hash of the
+	 * issuer's key.
+	 */
 	static final String NAME = "CN=Roster issuer ";
 
 	private static final X500Name MEMBER = new X500Name("CN=roster");
 
-	/** Apple's systems limit the validity of certificates that begin after June 2019. */
+	/**
+	 * The start of the validity period. Apple's systems limit the validity of
+	 * certificates that begin after June 2019.
+	 */
 	private static final Instant BEGIN = Instant.parse("2000-01-01T00:00:00Z");
 
-	/** "No well-defined expiration date": RFC 5280, 4.1.2.5. */
+	/**
+	 * The date that means "no well-defined expiration date" (RFC 5280, 4.1.2.5).
+	 */
 	private static final Instant END = Instant.parse("9999-12-31T23:59:59Z");
 
 	private static final String HOST_NAME = "(\\*\\.)?[\\w-]+(\\.[\\w-]+)*";
@@ -90,6 +99,9 @@ final class SecretIssuer {
 
 	private final X509Certificate certificate;
 
+	/**
+	 * Derives the issuer's key from the secret and creates its self-signed certificate.
+	 */
 	SecretIssuer(SharedSecret secret, PermittedNames permitted) throws IOException, GeneralSecurityException {
 		this.permitted = permitted;
 		ECNamedDomainParameters curve = ECNamedDomainParameters.lookup(SECObjectIdentifiers.secp256r1);
@@ -111,8 +123,10 @@ final class SecretIssuer {
 	}
 
 	/**
-	 * Different certificates of one issuer need different numbers: RFC 5280, 4.1.2.2. A
-	 * {@code ca.crt} without purposes has the number 1.
+	 * Returns the serial number of the issuer's own certificate: 2 without name
+	 * constraints, and otherwise a hash of the constraints. Different certificates of one
+	 * issuer need different numbers (RFC 5280, 4.1.2.2). The number 1 belongs to a
+	 * {@code ca.crt} without an extended key usage.
 	 */
 	private static BigInteger ownSerial(PermittedNames permitted) throws IOException, GeneralSecurityException {
 		if (!permitted.isRestricted()) {
@@ -127,8 +141,10 @@ final class SecretIssuer {
 	}
 
 	/**
-	 * Makes the certificate of a member, which is a server and a client.
-	 * @param hosts host names and IP addresses
+	 * Issues a member's certificate, which is valid for both server and client
+	 * authentication.
+	 * @param hosts the host names and IP addresses of the member
+	 * @throws FailureAnalyzedException if a name is malformed or not permitted
 	 */
 	X509Certificate issue(PublicKey member, Collection<String> hosts) throws IOException, GeneralSecurityException {
 		GeneralNames names = new GeneralNames(hosts.stream().map(SecretIssuer::host).toArray(GeneralName[]::new));
@@ -143,6 +159,10 @@ final class SecretIssuer {
 					new AuthorityKeyIdentifier(this.keyId.getKeyIdentifier())));
 	}
 
+	/**
+	 * Converts a host name or an IP address into a subject alternative name, and rejects
+	 * anything else.
+	 */
 	private static GeneralName host(String host) {
 		if (IPAddress.isValid(host)) {
 			return new GeneralName(GeneralName.iPAddress, host);
@@ -155,7 +175,7 @@ final class SecretIssuer {
 	}
 
 	private X509v3CertificateBuilder begin(BigInteger serial, X500Name subject, SubjectPublicKeyInfo publicKey) {
-		// Some locales have other digits, or another calendar.
+		// Use the root locale, because some locales have different digits or calendars.
 		return new X509v3CertificateBuilder(this.name, serial, Date.from(BEGIN), Date.from(END), Locale.ROOT, subject,
 				publicKey);
 	}
@@ -170,7 +190,10 @@ final class SecretIssuer {
 		}
 	}
 
-	/** ECDSA as in RFC 6979: the same content gets the same signature. */
+	/**
+	 * A builder for deterministic ECDSA signers (RFC 6979), which always produce the same
+	 * signature for the same content.
+	 */
 	private static final class RepeatableSignatures extends BcContentSignerBuilder {
 
 		RepeatableSignatures() {

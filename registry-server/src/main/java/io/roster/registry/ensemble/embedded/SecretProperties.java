@@ -28,7 +28,9 @@ record SecretProperties(@DefaultValue List<String> tlsSecret, @DefaultValue List
 
 	static final String DOMAINS = "roster.embedded.tls-domains";
 
-	/** Without the secrets. */
+	/**
+	 * Returns a description that omits the secrets.
+	 */
 	@Override
 	public String toString() {
 		return "SecretProperties[tlsNames=" + this.tlsNames + ", tlsDomains=" + this.tlsDomains + "]";

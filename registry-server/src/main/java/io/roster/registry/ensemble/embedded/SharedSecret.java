@@ -12,9 +12,9 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
- * The secret of all members: 256 random bits. Everybody who has a certificate can test
- * guesses without asking a server, so a password is not accepted. No message has any part
- * of the secret.
+ * The secret that all members share, consisting of 256 random bits. A password is not
+ * accepted, because anyone who has a certificate can test guesses offline. Error messages
+ * never contain any part of the secret.
  */
 final class SharedSecret {
 
@@ -23,19 +23,31 @@ final class SharedSecret {
 	private static final int DIGITS = 64;
 
 	/**
-	 * The 31 steps from one random byte to the next have about 29 different sizes. Fewer
-	 * than 16 have a chance below 1 in 10^12.
+	 * The minimum number of distinct differences between adjacent bytes. The 31
+	 * differences in a random secret have about 29 distinct values. The probability of
+	 * fewer than 16 is below 1 in 10^12.
 	 */
 	private static final int FEWEST_STEPS = 16;
 
-	/** A change makes another issuer, which no installed ca.crt knows. */
+	/**
+	 * The context of the key derivation. Changing it yields a different issuer, which
+	 * does not match any installed {@code ca.crt}.
+	 */
 	private static final byte[] PURPOSE = "Roster TLS issuer, P-256, version 1".getBytes(StandardCharsets.US_ASCII);
 
-	/** 128 bits more than the key has, so that the remainder is uniform. */
+	/**
+	 * The number of bytes to derive. This is 128 bits more than the key size, so that the
+	 * result of the modular reduction is uniform.
+	 */
 	private static final int DERIVED_BYTES = 48;
 
 	private final byte[] bytes;
 
+	/**
+	 * Parses a secret of 64 hexadecimal digits.
+	 * @throws FailureAnalyzedException if the text is malformed or follows a guessable
+	 * pattern
+	 */
 	SharedSecret(String text) {
 		if (text.length() != DIGITS) {
 			throw refused("has %d characters, and %d hexadecimal digits are expected".formatted(text.length(), DIGITS));
@@ -49,17 +61,24 @@ final class SharedSecret {
 		}
 	}
 
+	/**
+	 * Returns the number of distinct differences between adjacent bytes.
+	 */
 	private static long differentSteps(byte[] bytes) {
 		return IntStream.range(1, bytes.length).map((i) -> (bytes[i] - bytes[i - 1]) & 0xff).distinct().count();
 	}
 
+	/**
+	 * Creates the exception for an invalid secret, with advice on how to generate a valid
+	 * one.
+	 */
 	static FailureAnalyzedException refused(String reason) {
 		return new FailureAnalyzedException(SecretProperties.SECRET + " " + reason + ".", ACTION);
 	}
 
 	/**
-	 * Derives the private key of the issuer: HKDF of RFC 5869, and then FIPS 186-5,
-	 * A.2.1.
+	 * Derives the private key of the issuer, using HKDF (RFC 5869) followed by the method
+	 * of FIPS 186-5, A.2.1.
 	 * @param order the order of the curve
 	 */
 	BigInteger privateKey(BigInteger order) {

@@ -4,13 +4,17 @@ import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.shared.ZnodeRoots;
 
 /**
- * The lasting znodes that a server has although nobody has used it: the empty roots, the
- * empty folders of Roster's records, and the floor of the fencing tokens.
+ * The persistent znodes that exist on a server that has been started but never used: the
+ * empty roots, the empty parents of Roster's records, and the floor of the fencing
+ * tokens.
  *
  * @param roots the configured roots
  */
 record ZnodesOfAStart(ZnodeRoots roots) {
 
+	/**
+	 * Returns whether the given znode is one that an unused server also has.
+	 */
 	boolean contains(String path, boolean hasData) {
 		if (ZnodeRoots.isBelow(path, this.roots.locks())) {
 			return FencingFloor.isStoredIn(path.substring(this.roots.locks().length() + 1));

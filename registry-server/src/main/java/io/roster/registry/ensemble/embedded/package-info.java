@@ -1,6 +1,7 @@
 /**
- * The ZooKeeper member that runs in this process where no ensemble is named: a standalone
- * one, or one of several on different machines. Begin with {@code EmbeddedConfiguration}.
+ * The embedded ZooKeeper member, which runs in this process if no connect string is
+ * configured. The member is either standalone or one of several on different machines.
+ * Begin with {@code EmbeddedConfiguration}.
  */
 @NullMarked
 package io.roster.registry.ensemble.embedded;

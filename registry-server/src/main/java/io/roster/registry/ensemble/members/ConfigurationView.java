@@ -9,7 +9,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of the ensemble as the API shows them.
+ * The API representation of the ensemble's settings.
  */
 @Schema(name = "EnsembleConfiguration", description = "The settings that the members go by, as they tell them.")
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -21,7 +21,7 @@ record ConfigurationView(
 		@Schema(description = "What is unsound, and what nobody tells") List<Warning> warnings) {
 
 	/**
-	 * A parameter.
+	 * A parameter of {@code zoo.cfg}, with its value on each member.
 	 */
 	@Schema(name = "EnsembleParameter", description = "A parameter of zoo.cfg and what each member goes by.")
 	@JsonInclude(JsonInclude.Include.ALWAYS)
@@ -35,7 +35,7 @@ record ConfigurationView(
 	}
 
 	/**
-	 * What one member goes by.
+	 * The value of a parameter on one member.
 	 */
 	@Schema(name = "EnsembleParameterValue", description = "What one member goes by.")
 	@JsonInclude(JsonInclude.Include.ALWAYS)
@@ -72,7 +72,7 @@ record ConfigurationView(
 	}
 
 	/**
-	 * Something unsound.
+	 * A warning about a setting that is unsafe or that no member reports.
 	 */
 	@Schema(name = "EnsembleWarning", description = "Something unsound, or something that nobody tells.")
 	record Warning(@Schema(description = "What it is; these names stay", allowableValues = {

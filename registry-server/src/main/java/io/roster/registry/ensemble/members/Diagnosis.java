@@ -15,18 +15,22 @@ import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what is wrong with the ensemble. The API, the commands and the console all show
- * its result.
+ * Diagnoses the problems of the ensemble. The API, the commands and the console all show
+ * the result of this diagnosis.
  *
- * @param status the members' answers to this server
- * @param listsAllVoters whether the status has all voting members
+ * @param status the members' responses to this server's status requests
+ * @param listsAllVoters whether the status includes all voting members
  * @param reports the reports of embedded members, by id
- * @param server what this server knows about itself
- * @param names gives the address under which a member is shown
+ * @param server the state of this server
+ * @param names a function that returns the display address of a member
  */
 record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, MemberReport> reports, Server server,
 		Function<MemberStatus, String> names) {
 
+	/**
+	 * Returns the state of the quorum and of each member, together with all findings,
+	 * most severe first.
+	 */
 	EnsembleView view() {
 		Boolean quorum = quorum();
 		List<MemberView> views = new ArrayList<>();
@@ -52,7 +56,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return new EnsembleView(quorum, views, findings);
 	}
 
-	/** Returns {@code null} if the members in an unknown state could be a quorum. */
+	/**
+	 * Returns whether the ensemble has a quorum, or {@code null} if that depends on
+	 * members whose state is unknown.
+	 */
 	private @Nullable Boolean quorum() {
 		// A member serves sessions only within a quorum, unless the member runs alone.
 		boolean sessionIsProof = this.server.sessionWorks() && countVoters(EnumSet.of(MemberState.ALONE)) == 0;
@@ -63,6 +70,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return (this.listsAllVoters && mayServe < majority()) ? Boolean.FALSE : null;
 	}
 
+	/**
+	 * Returns at most one finding that explains why this server cannot use ZooKeeper: no
+	 * quorum, refused access, an unknown quorum or no connection.
+	 */
 	private List<EnsembleFinding> serverFindings(@Nullable Boolean quorum) {
 		if (Boolean.FALSE.equals(quorum)) {
 			return List.of(Trouble.NO_QUORUM
@@ -78,6 +89,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return this.server.isConnected() ? List.of() : List.of(Trouble.NOT_CONNECTED.with(Map.of()));
 	}
 
+	/**
+	 * Returns the finding for the state of the given member, or an empty list if the
+	 * member is serving in the ensemble.
+	 */
 	private List<EnsembleFinding> memberFindings(MemberStatus member, String name, @Nullable Boolean quorum) {
 		Map<String, String> values = Map.of("member", name);
 		return switch (state(member)) {
@@ -91,7 +106,11 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		};
 	}
 
-	/** If enough members run for a quorum, a member that still looks is kept out. */
+	/**
+	 * Returns the likely reason why a member is still looking for a leader. If enough
+	 * members are running for a quorum, the member is unable to log in or to join.
+	 * Otherwise it is waiting for a majority.
+	 */
 	private Trouble whyLooking(@Nullable Boolean quorum) {
 		long running = countVoters(EnumSet.of(MemberState.SERVING, MemberState.LOOKING));
 		boolean majorityRuns = Boolean.TRUE.equals(quorum) || (this.listsAllVoters && running >= majority());
@@ -101,6 +120,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return this.server.membersLogIn() ? Trouble.MEMBER_CANNOT_LOG_IN : Trouble.MEMBER_CANNOT_JOIN;
 	}
 
+	/**
+	 * Returns the finding that explains why the state of a member is unknown.
+	 */
 	private static EnsembleFinding whyUnknown(String name, String problem) {
 		return switch (problem) {
 			case MemberStatus.CLOSING -> Trouble.MEMBER_CLOSING.with(Map.of("member", name));
@@ -110,6 +132,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		};
 	}
 
+	/**
+	 * Returns a finding if the given member has reported low disk space, and an empty
+	 * list otherwise.
+	 */
 	private List<EnsembleFinding> diskFindings(MemberStatus member, String name) {
 		MemberReport report = report(member);
 		LowDisk disk = (report != null) ? report.lowDisk() : null;
@@ -121,8 +147,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * Returns the status of an unreachable member from its report, or {@code null}. A
-	 * report from an earlier epoch may be that of a leader that has just failed.
+	 * Returns the status of an unreachable member according to its own report, or
+	 * {@code null} if the member is reachable or has no usable report. A report from an
+	 * earlier epoch is ignored, because it may come from a leader that has just failed.
 	 */
 	private @Nullable MemberStatus reported(MemberStatus member) {
 		MemberReport report = report(member);
@@ -138,7 +165,11 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 				null);
 	}
 
-	/** A member that closes connections, or hides its state, was reached. */
+	/**
+	 * Returns whether the member's state is unknown because this server could not reach
+	 * it. A member that closes connections, has an untrusted certificate or hides its
+	 * state counts as reached.
+	 */
 	private boolean isUnreachable(MemberStatus member) {
 		return state(member) == MemberState.UNKNOWN
 				&& !Set.of(MemberStatus.CLOSING, MemberStatus.UNTRUSTED, MemberStatus.HIDING)
@@ -146,8 +177,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * Returns whether an address does not serve, and all voters are known under other
-	 * addresses. Such an address must not count as one more member.
+	 * Returns whether the given status is for an address that does not serve, while all
+	 * voters are known under other addresses. Such an address must not be counted as an
+	 * additional member.
 	 */
 	private boolean isUnlisted(MemberStatus member) {
 		long identified = this.status.members().stream().filter((each) -> each.voter() && each.id() != null).count();
@@ -182,11 +214,12 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * What this server knows about itself.
+	 * The state of this server's own connection to ZooKeeper.
 	 *
 	 * @param isConnected whether the server has a connection to a member
-	 * @param sessionWorks whether that member has just answered a request
-	 * @param refusal why ZooKeeper refuses this server, such as a wrong password
+	 * @param sessionWorks whether that member has recently answered a request
+	 * @param refusal the reason why ZooKeeper refuses this server, such as a wrong
+	 * password, or {@code null}
 	 * @param membersLogIn whether the members log in to each other with Roster's password
 	 */
 	record Server(boolean isConnected, boolean sessionWorks, @Nullable String refusal, boolean membersLogIn) {

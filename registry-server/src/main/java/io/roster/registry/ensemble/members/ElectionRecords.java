@@ -20,9 +20,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The elections that were seen, kept in the ensemble, so that all replicas tell the same
- * and a restart forgets none: of the replicas that notice an election the first one
- * writes it down.
+ * The history of observed leader elections. It is stored in ZooKeeper, so that all
+ * replicas report the same elections and the history survives a restart. The first
+ * replica to notice an election writes its record.
  */
 @Slf4j
 final class ElectionRecords implements AutoCloseable {
@@ -35,19 +35,25 @@ final class ElectionRecords implements AutoCloseable {
 
 	private final Journal journal;
 
-	/** Those that this replica has seen and that are not written down yet, by epoch. */
+	/**
+	 * The elections that this replica has observed but not stored yet, by epoch.
+	 */
 	private final Map<Long, ElectionView> unwritten = new ConcurrentSkipListMap<>();
 
 	ElectionRecords(Coordination coordination, JsonMapper json, int most, Consumer<ElectionView> listener) {
 		this.json = json;
 		this.most = most;
 		this.journal = new Journal(coordination, ROOT);
-		// The others are not new: one of them says that they are known now.
+		// The elections that are already stored are not new events. Pass on only the
+		// latest, to signal that the history has been loaded.
 		this.journal.follow(() -> all().stream().findFirst().ifPresent(listener),
 				(node) -> parse(node).ifPresent(listener));
 	}
 
-	/** All that are known, the latest first. */
+	/**
+	 * Returns the stored and the pending elections, newest first, up to the configured
+	 * limit.
+	 */
 	List<ElectionView> all() {
 		Map<Long, ElectionView> all = new TreeMap<>(Comparator.<Long>reverseOrder());
 		all.putAll(this.unwritten);
@@ -55,11 +61,17 @@ final class ElectionRecords implements AutoCloseable {
 		return all.values().stream().limit(this.most).toList();
 	}
 
+	/**
+	 * Queues the given election to be stored by the next call to {@link #write()}.
+	 */
 	void add(ElectionView election) {
 		this.unwritten.put(election.epoch(), election);
 	}
 
-	/** Writes down what is not; to be called now and then. */
+	/**
+	 * Stores the pending elections asynchronously, and trims the history to its limit.
+	 * Must be called periodically, which also retries failed writes.
+	 */
 	void write() {
 		this.unwritten.forEach((epoch, election) -> {
 			CompletableFuture<Void> unused = this.journal
@@ -76,6 +88,10 @@ final class ElectionRecords implements AutoCloseable {
 		this.journal.trim(this.most);
 	}
 
+	/**
+	 * Parses the election in the given znode. Returns an empty result if the data is
+	 * missing or invalid.
+	 */
 	private Optional<ElectionView> parse(Node node) {
 		try {
 			return Optional.ofNullable(node.data())

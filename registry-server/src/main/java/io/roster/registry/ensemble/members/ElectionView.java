@@ -9,7 +9,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election as the API shows it, and as it is kept for all replicas.
+ * The API representation of an election, which is also the format in which it is stored
+ * for all replicas.
  */
 @Schema(name = "Election",
 		description = "An election that was seen: by looking at the members again and again, because "
@@ -33,14 +34,14 @@ public record ElectionView(@Schema(description = "The epoch that began with it: 
 	}
 
 	/**
-	 * Who led before.
+	 * The leader and the epoch before the election.
 	 */
 	@Schema(name = "LedBefore", description = "Who led before.")
 	public record Before(@Schema(example = "1") long epoch, @Schema(example = "3") int leader) {
 	}
 
 	/**
-	 * What a member stood with.
+	 * A candidate, with its last known epoch and zxid before the election.
 	 */
 	@Schema(name = "Stood", description = "What a member stood with, as far as it was known.")
 	@JsonInclude(JsonInclude.Include.ALWAYS)

@@ -5,10 +5,10 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * The elections as the API shows them.
+ * The API representation of the election history.
  *
- * @param elections the latest first
- * @param note what of it is known, and what is inferred
+ * @param elections the elections, newest first
+ * @param note an explanation of which details are certain and which are inferred
  */
 @Schema(name = "Elections", description = "The elections that were seen, the latest first.")
 public record ElectionsView(List<ElectionView> elections,
@@ -21,9 +21,9 @@ public record ElectionsView(List<ElectionView> elections,
 			+ "two surveys are not seen.";
 
 	/**
-	 * Shows elections.
-	 * @param elections the latest first
-	 * @return their view
+	 * Creates a view of the given elections with the standard note.
+	 * @param elections the elections, newest first
+	 * @return the view
 	 */
 	public static ElectionsView of(List<ElectionView> elections) {
 		return new ElectionsView(elections, NOTE);

@@ -26,9 +26,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.MultiValueMap;
 
 /**
- * Puts together what the members tell of their settings: by the four-letter word
- * {@code conf}, and by {@code /zookeeper/config}, the ensemble's own list of servers.
- * What nobody tells is {@code null}.
+ * Collects the settings of the members from the four-letter command {@code conf} and from
+ * {@code /zookeeper/config}, the ensemble's own list of servers. A setting that is not
+ * reported is {@code null}.
  */
 @Component
 @RequiredArgsConstructor
@@ -46,7 +46,10 @@ class EnsembleConfigurations {
 
 	private final ObjectProvider<EmbeddedMember> embedded;
 
-	/** Asks all members. Blocks for some seconds at most. */
+	/**
+	 * Queries all members and returns their settings, with warnings about unsafe ones.
+	 * Blocks for a few seconds at most.
+	 */
 	ConfigurationView read() {
 		EnsembleStatus status = this.monitor.status();
 		EnsembleSettings settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls());
@@ -60,20 +63,26 @@ class EnsembleConfigurations {
 				warnings.stream().map(ConfigurationView.Warning::of).toList());
 	}
 
-	/** Only a member in this process has a configuration that can be looked into. */
+	/**
+	 * Returns the purge interval of the embedded member in hours, or {@code null} if
+	 * there is no embedded member. The interval of other members cannot be queried.
+	 */
 	private @Nullable Integer purgeHours() {
 		EmbeddedMember member = this.embedded.getIfAvailable();
 		return (member != null) ? member.config().storage().purgeIntervalHours() : null;
 	}
 
 	/**
-	 * Nothing if there is a chroot, an ACL or an outage: the members themselves may tell.
+	 * Reads the entries of {@code /zookeeper/config}. Returns an empty map if a chroot,
+	 * an ACL or an outage prevents this, in which case the members may still report the
+	 * list of servers themselves.
 	 */
 	private Map<String, String> configNode() {
 		if (this.coordination.sessionId().isEmpty()) {
 			return Map.of();
 		}
-		// A member that hangs holds a connection for most of the session timeout.
+		// Limit the wait: an unresponsive member keeps its connection open for most of
+		// the session timeout.
 		String text = Znodes.of(this.coordination)
 			.read(CONFIG_NODE)
 			.thenApply((reply) -> reply.nodes().stream().findFirst().map(Node::data).orElse(new byte[0]))
@@ -86,6 +95,10 @@ class EnsembleConfigurations {
 			.collect(Collectors.toMap((entry) -> entry[0].strip(), (entry) -> entry[1].strip()));
 	}
 
+	/**
+	 * Returns each distinct {@code server.N} line from the config znode and from the
+	 * members, together with the sources that reported it.
+	 */
 	private static List<ConfigurationView.Server> servers(EnsembleSettings settings, Map<String, String> own) {
 		MultiValueMap<String, String> toldBy = MultiValueMap.fromMultiValue(new TreeMap<>());
 		own.forEach((name, value) -> {
@@ -100,6 +113,10 @@ class EnsembleConfigurations {
 		return toldBy.entrySet().stream().map((line) -> server(line.getKey(), line.getValue())).toList();
 	}
 
+	/**
+	 * Parses a {@code server.N} line into its view. If the format is not supported, the
+	 * view has no host, ports or role.
+	 */
 	private static ConfigurationView.Server server(String line, List<String> toldBy) {
 		int equals = line.indexOf('=');
 		int id = Integer.parseInt(line.substring("server.".length(), equals));
@@ -116,6 +133,9 @@ class EnsembleConfigurations {
 		}
 	}
 
+	/**
+	 * Returns a sentence that explains the role and the ports of the given server entry.
+	 */
 	private static String meaning(ServerEntry entry, @Nullable String client) {
 		return "Member %d %s at %s: followers connect to port %d while it leads, votes are exchanged on port %d, %s."
 			.formatted(entry.id(), entry.observer() ? "follows without a vote" : "votes", entry.host(),

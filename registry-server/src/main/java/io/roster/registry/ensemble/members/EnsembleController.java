@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * How the ensemble does.
+ * REST controller for the status, the elections and the settings of the ensemble.
  */
 @Tag(name = "Ensemble")
 @RestController

@@ -36,15 +36,18 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * What happens to the ensemble, for those in this process who pass it on: looks at all
- * members again and again, tells when something about them has changed, and tells of
+ * Monitors the ensemble for other components of this process. Periodically surveys all
+ * members, that is, requests their status, and notifies listeners of changes and
  * elections. Listeners are called one at a time and must not block.
  */
 @Slf4j
 @Component
 public class EnsembleMonitor {
 
-	/** The members are asked at most so often, however many ask for the answer. */
+	/**
+	 * The time for which a survey is cached. Limits the load on the members, regardless
+	 * of the number of callers.
+	 */
 	private static final Duration FRESH = Duration.ofMillis(500);
 
 	private final Coordination coordination;
@@ -53,7 +56,9 @@ public class EnsembleMonitor {
 
 	private final MemberSurvey members;
 
-	/** The znodes of the reports, and of the changes of members. */
+	/**
+	 * The mirror of the znodes that store the members' reports and availability changes.
+	 */
 	private final Mirror mirror;
 
 	private final MemberReports reports;
@@ -68,13 +73,18 @@ public class EnsembleMonitor {
 
 	private final List<Consumer<ElectionView>> electionListeners = new CopyOnWriteArrayList<>();
 
-	/** Asking members that do not answer takes seconds. */
+	/**
+	 * A dedicated thread, because a survey of unresponsive members takes seconds.
+	 */
 	private final TaskThread thread = new TaskThread("ensemble-survey");
 
 	private final Lock lock = new ReentrantLock();
 
 	private volatile @Nullable Survey last;
 
+	/**
+	 * The significant parts of the view that the listeners last received.
+	 */
 	private @Nullable List<Object> told;
 
 	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties,
@@ -91,36 +101,38 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * The ensemble as it was at the last survey. Asks nobody.
-	 * @return its view, empty before the first survey
+	 * Returns the state of the ensemble at the last survey, without sending any requests.
+	 * @return the view, or empty before the first survey
 	 */
 	public Optional<EnsembleView> ensemble() {
 		return Optional.ofNullable(this.last).map(Survey::view);
 	}
 
 	/**
-	 * The elections that are known, all replicas' alike. Asks nobody.
-	 * @return the latest first, a bounded number
+	 * Returns the recent elections that any replica has observed, without sending any
+	 * requests.
+	 * @return a limited number of elections, newest first
 	 */
 	public List<ElectionView> recentElections() {
 		return this.records.all();
 	}
 
 	/**
-	 * When members stopped answering and answered again, all replicas' alike. Asks
-	 * nobody.
-	 * @return the oldest first, a bounded number
+	 * Returns when members stopped or resumed responding, as observed by any replica.
+	 * Does not send any requests.
+	 * @return a limited number of changes, oldest first
 	 */
 	public List<MemberChange> memberChanges() {
 		return this.memberChanges.all();
 	}
 
 	/**
-	 * Follows the ensemble: the quorum, the findings, and each member's role, epoch,
-	 * address and version. Its zxid, connections and latency change all the time; they
-	 * are as new as the last survey, and alone are no reason to tell.
-	 * @param listener told after a change, on a thread that it must not block
-	 * @return ends it
+	 * Registers a listener for changes of the quorum, the findings, or a member's role,
+	 * epoch, address or version. A member's zxid, connections and latency change
+	 * constantly. They reflect the last survey, but do not trigger a notification on
+	 * their own.
+	 * @param listener the listener to notify after a change, which must not block
+	 * @return a subscription that removes the listener when closed
 	 */
 	public Subscription onChange(Consumer<EnsembleView> listener) {
 		this.viewListeners.add(listener);
@@ -128,32 +140,43 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Follows elections, whichever replica has noticed them.
-	 * @param listener told of elections from now on, and of the latest one when the
-	 * earlier ones have been read, on a thread that it must not block
-	 * @return ends it
+	 * Registers a listener for elections, regardless of which replica observes them. The
+	 * listener receives each new election, and the latest stored election when the
+	 * history finishes loading.
+	 * @param listener the listener to notify, which must not block
+	 * @return a subscription that removes the listener when closed
 	 */
 	public Subscription onElection(Consumer<ElectionView> listener) {
 		this.electionListeners.add(listener);
 		return () -> this.electionListeners.remove(listener);
 	}
 
-	/** Returns the members' current answers. Blocks for some seconds at most. */
+	/**
+	 * Returns the current status of the members. Blocks for a few seconds at most.
+	 */
 	EnsembleStatus status() {
 		return current().status();
 	}
 
-	/** Returns the current diagnosis. Blocks for some seconds at most. */
+	/**
+	 * Returns the current diagnosis. Blocks for a few seconds at most.
+	 */
 	EnsembleView view() {
 		return current().view();
 	}
 
-	/** Members that accept TLS are asked by TLS. */
+	/**
+	 * Returns the TLS context for querying members that accept TLS, or {@code null} if
+	 * TLS is not configured.
+	 */
 	@Nullable Supplier<SSLContext> tls() {
 		return this.members.tls();
 	}
 
-	/** Asks the members, unless somebody has just asked them. */
+	/**
+	 * Returns the cached survey if it is still fresh. Otherwise queries the members,
+	 * caches the result and publishes any changes.
+	 */
 	private Survey current() {
 		this.lock.lock();
 		try {
@@ -172,11 +195,19 @@ public class EnsembleMonitor {
 		}
 	}
 
+	/**
+	 * Returns whether the given survey is recent enough to reuse, and this server's
+	 * connection state is still the same.
+	 */
 	private boolean isFresh(Survey survey) {
 		return System.nanoTime() - survey.endedAt() <= FRESH.toNanos()
 				&& survey.wasConnected() == this.coordination.sessionId().isPresent();
 	}
 
+	/**
+	 * Diagnoses the ensemble from the given status and the reports of the embedded
+	 * members.
+	 */
 	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.Server server) {
 		Map<Integer, MemberReport> known = new HashMap<>();
 		for (MemberStatus member : status.members()) {
@@ -191,6 +222,9 @@ public class EnsembleMonitor {
 		return new Diagnosis(status, this.members.listsAllVoters(status), known, server, this.members::name).view();
 	}
 
+	/**
+	 * Returns the state of this server's own connection to ZooKeeper.
+	 */
 	private Diagnosis.Server server() {
 		boolean isConnected = this.coordination.sessionId().isPresent();
 		// An embedded member gives its own reason for refusing connections.
@@ -200,15 +234,24 @@ public class EnsembleMonitor {
 		return new Diagnosis.Server(isConnected, !this.mirror.stale(), refusal, membersLogIn);
 	}
 
+	/**
+	 * Creates the report on this process's embedded member: its role, its epoch and any
+	 * shortage of disk space.
+	 */
 	private static MemberReport ownReport(MemberConfig config, EnsembleStatus status) {
 		Optional<MemberStatus> member = status.member(config.id());
 		return new MemberReport(member.map(MemberStatus::role).orElse(null),
 				member.map(MemberStatus::epoch).orElse(null), LowDisk.of(config.storage().dataLogDir()));
 	}
 
+	/**
+	 * Records any new election or change of availability, and notifies the listeners if
+	 * the view has changed significantly.
+	 */
 	private void compare(EnsembleStatus status, EnsembleView view) {
 		this.elections.observe(status, Instant.now()).map(ElectionView::of).ifPresent(this.records::add);
-		// At maxClientCnxns, members refuse the survey and still serve the session.
+		// Ignore an apparent loss of quorum while this server is connected: members that
+		// have reached maxClientCnxns refuse the survey but still serve the session.
 		if (status.quorum() || this.coordination.sessionId().isEmpty()) {
 			this.memberChanges.note(status);
 		}
@@ -224,6 +267,10 @@ public class EnsembleMonitor {
 		}
 	}
 
+	/**
+	 * Passes the event to each listener. A failure is logged and does not affect the
+	 * other listeners.
+	 */
 	private static <T> void tell(List<Consumer<T>> listeners, T event) {
 		for (Consumer<T> listener : listeners) {
 			try {
@@ -235,6 +282,10 @@ public class EnsembleMonitor {
 		}
 	}
 
+	/**
+	 * Runs the periodic survey. Then stores the embedded member's report, unless it is
+	 * the only member, and the pending elections and availability changes.
+	 */
 	private void survey() {
 		EnsembleStatus status = status();
 		if (this.embedded != null && this.embedded.config().servers().size() > 1) {
@@ -251,7 +302,10 @@ public class EnsembleMonitor {
 		this.mirror.close();
 	}
 
-	/** The result of asking the members once. The time is {@link System#nanoTime()}. */
+	/**
+	 * The result of querying all members once. The end time is a
+	 * {@link System#nanoTime()} value.
+	 */
 	private record Survey(EnsembleStatus status, EnsembleView view, boolean wasConnected, long endedAt) {
 	}
 

@@ -22,7 +22,10 @@ import org.springframework.util.Assert;
 record EnsembleProperties(@DefaultValue("2s") Duration surveyInterval, @DefaultValue("100") int elections,
 		@DefaultValue List<String> observers) {
 
-	/** The message of a malformed address names it. */
+	/**
+	 * Validates the properties. The error for a malformed observer address includes that
+	 * address.
+	 */
 	EnsembleProperties {
 		Assert.isTrue(surveyInterval.toMillis() >= 100,
 				"roster.ensemble.survey-interval must be at least 100ms, but is " + surveyInterval.toMillis() + "ms");

@@ -6,11 +6,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ensemble as the API shows it.
+ * The API representation of the ensemble.
  *
- * @param quorum whether the ensemble has a quorum; {@code null} if this is unknown
+ * @param quorum whether the ensemble has a quorum, or {@code null} if this is unknown
  * @param members the state of each member
- * @param findings what is wrong, the worst first
+ * @param findings the detected problems, most severe first
  */
 @Schema(example = """
 		{"quorum":true,"members":[{"id":1,"address":"127.0.0.1:2181","role":"leader","voter":true,"epoch":1,"zxid":"4294967311",

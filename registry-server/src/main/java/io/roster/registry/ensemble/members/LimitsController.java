@@ -28,7 +28,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Finds the limits of ZooKeeper that are near. Nothing gets slow before they are reached.
+ * REST controller that reports which ZooKeeper limits are almost reached. There is no
+ * other warning sign, because nothing slows down before these limits are hit.
  */
 @Tag(name = "Ensemble")
 @RestController
@@ -61,6 +62,11 @@ class LimitsController {
 		return limits;
 	}
 
+	/**
+	 * Adds a warning for the mirror's root and for each direct child whose list of
+	 * children fills at least 80% of {@code jute.maxbuffer}. Reports the limit as unknown
+	 * if the mirror has no session.
+	 */
 	private static void checkLists(Mirror mirror, LimitsView limits) {
 		Integer most = Znodes.largestAnswer(mirror);
 		if (most == null) {
@@ -77,11 +83,20 @@ class LimitsController {
 			});
 	}
 
+	/**
+	 * Returns the number of bytes that the znode's name takes in a serialized list of
+	 * children.
+	 */
 	private static long listedBytes(Node node) {
 		return Integer.BYTES + (long) node.name().getBytes(StandardCharsets.UTF_8).length;
 	}
 
-	/** A member with few connections in all need not list them. */
+	/**
+	 * Adds a warning if one client address uses at least 80% of the member's
+	 * {@code maxClientCnxns}, or reports the limit as unknown if the member does not
+	 * provide the figures. The individual connections are requested only if their total
+	 * is that high.
+	 */
 	private void checkConnections(MemberStatus member, @Nullable String setting, LimitsView limits) {
 		String unknown = "connections from one address (a member does not answer '%s')";
 		Integer all = member.connections();

@@ -27,9 +27,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * When members stopped answering and answered again, in one znode for all replicas. A
- * replica writes only the changes that it has seen itself, so that two replicas that see
- * different members do not contradict each other again and again.
+ * The history of when members stopped and resumed responding, stored in one znode that
+ * all replicas share. A replica writes only the transitions that it has observed itself,
+ * so that two replicas that can reach different members do not keep contradicting each
+ * other.
  */
 @Slf4j
 final class MemberChanges {
@@ -44,17 +45,24 @@ final class MemberChanges {
 
 	private final Mirror mirror;
 
-	/** Whether each member answered at the last survey. */
+	/**
+	 * Whether each member responded in the last survey, by id.
+	 */
 	private Map<Integer, Boolean> seen = Map.of();
 
-	/** The same at the last survey that found a quorum, and the epoch then. */
+	/**
+	 * Whether each member responded in the last survey that found a quorum, by id.
+	 */
 	private Map<Integer, Boolean> sure = Map.of();
 
+	/**
+	 * The epoch in the last survey that found a quorum.
+	 */
 	private long epoch;
 
 	/**
-	 * What was seen since there is no quorum. If that was the network of this process
-	 * alone, nothing has happened.
+	 * The changes observed since the quorum appeared to be lost. They are discarded if it
+	 * turns out that only this process was cut off from the network.
 	 */
 	private final List<MemberChange> doubted = new ArrayList<>();
 
@@ -65,7 +73,11 @@ final class MemberChanges {
 		this.mirror = mirror;
 	}
 
-	/** Compares a survey with the one before. */
+	/**
+	 * Records the differences between the given survey and the previous one. Changes are
+	 * queued for writing only once there is a quorum. Those observed without a quorum are
+	 * discarded if an ensemble of several voters turns out to be still in the same epoch.
+	 */
 	synchronized void note(EnsembleStatus status) {
 		long now = status.members()
 			.stream()
@@ -73,7 +85,8 @@ final class MemberChanges {
 			.max()
 			.orElse(0);
 		if (status.quorum() && now == this.epoch && status.voters() > 1) {
-			// An epoch ends when its leader loses the quorum.
+			// An epoch ends when its leader loses the quorum, so the quorum was never
+			// lost.
 			this.doubted.clear();
 			this.seen = this.sure;
 		}
@@ -86,6 +99,10 @@ final class MemberChanges {
 		}
 	}
 
+	/**
+	 * Adds an unconfirmed change for each member, and for the quorum, whose availability
+	 * differs from the last survey. Then remembers the new state.
+	 */
 	private void compare(EnsembleStatus status, Instant now) {
 		Map<Integer, Boolean> answers = new TreeMap<>(this.seen);
 		answers.put(MemberChange.MAJORITY, status.quorum());
@@ -105,12 +122,18 @@ final class MemberChanges {
 		this.seen = answers;
 	}
 
-	/** All that are known, the oldest first. */
+	/**
+	 * Returns the stored changes merged with the pending and unconfirmed ones, oldest
+	 * first.
+	 */
 	synchronized List<MemberChange> all() {
 		return merge(parse(written()), Stream.concat(this.unwritten.stream(), this.doubted.stream()).toList());
 	}
 
-	/** Writes what is new, if there is a connection. */
+	/**
+	 * Merges the pending changes into the shared znode asynchronously. Does nothing until
+	 * the mirror has been loaded.
+	 */
 	synchronized void write() {
 		Node node = written();
 		List<MemberChange> noted = List.copyOf(this.unwritten);
@@ -131,7 +154,11 @@ final class MemberChanges {
 			.thenAccept((reply) -> written(noted, reply));
 	}
 
-	/** Another replica may be first. Then this one tries again after the next survey. */
+	/**
+	 * Removes the given changes from the pending ones if the write succeeded. If it
+	 * failed, for example because another replica wrote first, they are retried after the
+	 * next survey.
+	 */
 	private synchronized void written(List<MemberChange> noted, Reply reply) {
 		if (reply.isDone()) {
 			this.unwritten.removeAll(noted);
@@ -141,6 +168,10 @@ final class MemberChanges {
 		}
 	}
 
+	/**
+	 * Returns the stored history followed by those observed changes that are new
+	 * transitions, limited to the latest 200 entries.
+	 */
 	private static List<MemberChange> merge(List<MemberChange> known, List<MemberChange> noted) {
 		List<MemberChange> changes = new ArrayList<>(known);
 		Map<Integer, MemberChange> last = new HashMap<>();
@@ -157,10 +188,18 @@ final class MemberChanges {
 		return List.copyOf(changes.subList(Math.max(0, changes.size() - MOST), changes.size()));
 	}
 
+	/**
+	 * Returns the mirrored znode that stores the history, or {@code null} if there is
+	 * none.
+	 */
 	private @Nullable Node written() {
 		return this.mirror.snapshot().node(CHANGES).orElse(null);
 	}
 
+	/**
+	 * Parses the changes in the given znode. Returns an empty list if the znode is
+	 * missing or its data is invalid.
+	 */
 	private List<MemberChange> parse(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
 		try {

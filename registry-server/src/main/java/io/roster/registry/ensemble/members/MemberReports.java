@@ -20,9 +20,9 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Shares the {@link MemberReport reports} of embedded members, in one ephemeral znode for
- * each member. A server connects only to its own member. So its znode also shows that
- * this member has served within the session timeout.
+ * Shares the {@link MemberReport reports} of embedded members through one ephemeral znode
+ * per member. A server connects only to its own member, so the znode also proves that the
+ * member has been serving within the session timeout.
  */
 @Slf4j
 @RequiredArgsConstructor
@@ -32,7 +32,10 @@ final class MemberReports {
 
 	private final JsonMapper json;
 
-	/** Returns the report of a member, unless this server's copy may be outdated. */
+	/**
+	 * Returns the report of the given member. The result is empty if there is no valid
+	 * report or if this server's mirror is stale.
+	 */
 	Optional<MemberReport> read(int member) {
 		if (this.mirror.stale()) {
 			return Optional.empty();
@@ -51,7 +54,10 @@ final class MemberReports {
 		}
 	}
 
-	/** Writes a report if it has changed. Does not block, and does not retry. */
+	/**
+	 * Replaces the member's report if it has changed or its znode belongs to another
+	 * session. Does nothing while the mirror is stale. Neither blocks nor retries.
+	 */
 	void write(int member, MemberReport report) {
 		if (this.mirror.stale()) {
 			return;

@@ -6,7 +6,7 @@ import io.roster.ensemble.status.MemberStatus;
 import io.roster.ensemble.status.MemberStatus.Role;
 
 /**
- * What this server knows about a member.
+ * The state of a member, as observed by this server.
  */
 enum MemberState {
 
@@ -16,18 +16,28 @@ enum MemberState {
 	/** The member serves as a standalone server, although the ensemble has others. */
 	ALONE,
 
-	/** The member runs, and has not joined a leader. */
+	/**
+	 * The member is running but has not joined a leader.
+	 */
 	LOOKING,
 
-	/** The member does not serve, and gives a reason. */
+	/**
+	 * The member is not serving, and reports the reason.
+	 */
 	WAITING,
 
 	/** The member's machine refuses connections to the client port. */
 	DOWN,
 
-	/** The member may serve. This server cannot find out. */
+	/**
+	 * This server cannot determine whether the member is serving.
+	 */
 	UNKNOWN;
 
+	/**
+	 * Derives the state of a member from its status.
+	 * @param members the number of members in the ensemble
+	 */
 	static MemberState of(MemberStatus member, int members) {
 		if (member.isServing()) {
 			return (member.role() == Role.STANDALONE && members > 1) ? ALONE : SERVING;

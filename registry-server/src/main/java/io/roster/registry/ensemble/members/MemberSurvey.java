@@ -22,13 +22,15 @@ import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all members for their status. A member without a leader names no other members, so
- * this class takes them from the configuration, and from earlier answers. Not safe for
- * use by several threads.
+ * Queries the status of all members. A member without a leader does not report the other
+ * members, so their addresses are taken from the configuration and from earlier
+ * responses. Not thread-safe.
  */
 final class MemberSurvey {
 
-	/** The longest wait for the members' answers. */
+	/**
+	 * The maximum time to wait for the members' responses.
+	 */
 	static final Duration BOUND = Duration.ofSeconds(2);
 
 	private final Coordination coordination;
@@ -37,7 +39,10 @@ final class MemberSurvey {
 
 	private final List<MemberAddress> observers;
 
-	/** The embedded member is asked on loopback, and shown under its configured name. */
+	/**
+	 * The display address for each queried address. The embedded member is queried over
+	 * loopback but shown under its configured name.
+	 */
 	private final Map<MemberAddress, MemberAddress> names = new HashMap<>();
 
 	private final Map<MemberAddress, Integer> ids = new HashMap<>();
@@ -56,6 +61,10 @@ final class MemberSurvey {
 		}
 	}
 
+	/**
+	 * Registers a configured server as a voter or an observer, with its id and display
+	 * address.
+	 */
 	private void addConfigured(ServerEntry server, EmbeddedMember embedded) {
 		MemberAddress name = server.reachableClient(embedded.config().client().port());
 		MemberAddress address = (server.id() == embedded.config().id()) ? embedded.reachableClient() : name;
@@ -64,7 +73,11 @@ final class MemberSurvey {
 		(server.observer() ? this.observers : this.configuredVoters).add(address);
 	}
 
-	/** Asks the members. Blocks for some seconds at most. */
+	/**
+	 * Queries the configured members, or those in the connect string. If this finds fewer
+	 * voters than the last survey with a quorum, queries the voters of that survey
+	 * instead. Blocks for a few seconds at most.
+	 */
 	EnsembleStatus ask() {
 		EnsembleStatus status = ask(this.configuredVoters.isEmpty() ? connectString() : this.configuredVoters);
 		List<MemberAddress> voters = status.members()
@@ -80,6 +93,9 @@ final class MemberSurvey {
 		return (voters.size() < this.lastVoters.size()) ? ask(this.lastVoters) : status;
 	}
 
+	/**
+	 * Queries the given voters and all observers, and remembers the id of each address.
+	 */
 	private EnsembleStatus ask(List<MemberAddress> voters) {
 		EnsembleStatus status = EnsembleStatus.of(voters, this.observers, this.ids, BOUND, tls());
 		for (MemberStatus member : status.members()) {
@@ -95,14 +111,17 @@ final class MemberSurvey {
 	}
 
 	/**
-	 * Returns whether a status lists all voters. A single address may also be one of
-	 * several members, or a load balancer.
+	 * Returns whether the given status is known to list all voters. A single address is
+	 * not enough unless the server is known to be standalone, because it may belong to
+	 * one of several members or to a load balancer.
 	 */
 	boolean listsAllVoters(EnsembleStatus status) {
 		return this.isStandalone || status.voters() > 1;
 	}
 
-	/** Returns the address under which people know a member. */
+	/**
+	 * Returns the address under which the given member is displayed.
+	 */
 	String name(MemberStatus member) {
 		return this.names.getOrDefault(member.address(), member.address()).toString();
 	}

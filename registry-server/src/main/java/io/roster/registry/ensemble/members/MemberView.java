@@ -5,19 +5,21 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member as the API shows it. What an unreachable one would say is {@code null}.
+ * The API representation of a member. The values that the member itself reports are
+ * {@code null} if it is unreachable.
  *
- * @param id its id
- * @param address its client address
+ * @param id the id of the member
+ * @param address the client address
  * @param role leader, follower, observer, standalone or unreachable
- * @param voter whether it has a vote in elections and for writes; false for an observer
- * @param epoch the epoch of its last transaction
- * @param zxid its last transaction, as a decimal number
- * @param version ZooKeeper's version
- * @param connections its open client connections
- * @param latencyMs the average time in milliseconds that its requests took
- * @param answers whether its process answers. An unreachable member that answers has
- * found no leader, or does not tell its role
+ * @param voter whether the member votes in elections and on writes, which an observer
+ * does not
+ * @param epoch the epoch of the last transaction
+ * @param zxid the id of the last transaction, as a decimal number
+ * @param version the ZooKeeper version
+ * @param connections the number of open client connections
+ * @param latencyMs the average request latency in milliseconds
+ * @param answers whether the member's process responds. A member that responds but has
+ * the role unreachable has found no leader, or does not report its role
  * @param state the {@link MemberState}
  */
 public record MemberView(@Nullable Integer id, String address, String role, boolean voter, @Nullable Long epoch,

@@ -10,46 +10,36 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that are shown, and what they mean.
+ * The {@code zoo.cfg} parameters that the API shows, each with its unit and description.
  */
 @RequiredArgsConstructor
 enum Parameter {
 
-	/** The unit of the others. */
 	TICK_TIME("tickTime", true, "ms",
 			"The length of a tick, the unit of the other times: servers and clients send heartbeats by it."),
 
-	/** For joining. */
 	INIT_LIMIT("initLimit", true, "ticks", "Ticks that a follower has for connecting to the leader and catching up."),
 
-	/** For staying. */
 	SYNC_LIMIT("syncLimit", true, "ticks",
 			"Ticks that a follower may lag behind the leader before it is dropped; also how long a cut-off leader believes that it leads."),
 
-	/** Where the data is. */
 	DATA_DIR("dataDir", true, "path",
 			"Where the snapshots and the file myid are, and the transaction logs too unless dataLogDir names another folder."),
 
-	/** For clients. */
 	CLIENT_PORT("clientPort", true, "port", "Where clients connect."),
 
-	/** Where the logs are. */
 	DATA_LOG_DIR("dataLogDir", false, "path",
 			"Where the transaction logs are; a disk of their own makes writes faster."),
 
-	/** Lower bound of sessions. */
 	MIN_SESSION_TIMEOUT("minSessionTimeout", false, "ms",
 			"The shortest session timeout that a client gets, two ticks by default."),
 
-	/** Upper bound of sessions. */
 	MAX_SESSION_TIMEOUT("maxSessionTimeout", false, "ms",
 			"The longest session timeout that a client gets, twenty ticks by default."),
 
-	/** Connections of one address. */
 	MAX_CLIENT_CNXNS("maxClientCnxns", false, "count",
 			"How many connections one client address may have; 0 is no limit."),
 
-	/** Purges. */
 	PURGE_INTERVAL("autopurge.purgeInterval", false, "hours",
 			"Hours from one purge of old snapshots and logs to the next; 0 is never. No member tells it over its client port.");
 
@@ -61,17 +51,29 @@ enum Parameter {
 
 	private final String meaning;
 
+	/**
+	 * Returns the view of this parameter, with its value on each of the given members.
+	 */
 	ConfigurationView.Parameter view(List<MemberSettings> members, @Nullable Integer purgeHours) {
 		List<ConfigurationView.Value> values = members.stream().map((member) -> valueOf(member, purgeHours)).toList();
 		return new ConfigurationView.Parameter(this.text, this.main, this.unit, this.meaning, values);
 	}
 
+	/**
+	 * Returns the value of this parameter on the given member. Members do not report the
+	 * purge interval, so it is taken from {@code purgeHours}.
+	 */
 	private ConfigurationView.Value valueOf(MemberSettings member, @Nullable Integer purgeHours) {
 		String value = (this == PURGE_INTERVAL) ? Objects.toString(purgeHours, null) : member.value(this.text);
 		return new ConfigurationView.Value(member.id(), member.address().toString(), value,
 				effective(value, member.value(TICK_TIME.text)));
 	}
 
+	/**
+	 * Formats the given value as a duration, converting ticks with the given tick time.
+	 * Returns {@code null} if this parameter is not a time, a required number is missing,
+	 * or the value is zero hours.
+	 */
 	private @Nullable String effective(@Nullable String value, @Nullable String tickTime) {
 		if (value == null || !value.matches("\\d{1,9}")) {
 			return null;

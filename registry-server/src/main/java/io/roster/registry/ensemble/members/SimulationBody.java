@@ -10,7 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election to be thought through.
+ * The request body that describes an election to simulate.
  */
 @Schema(name = "Simulation", description = "The election to simulate.")
 record SimulationBody(
@@ -19,6 +19,10 @@ record SimulationBody(
 
 	private static final int MOST = 255;
 
+	/**
+	 * Validates this request and returns the result of the simulated election.
+	 * @throws InvalidRequestException if a field is missing or invalid
+	 */
 	ElectionRules.Result decide() {
 		int voters = InvalidRequestException.checked("members", this.members, MOST);
 		if (this.candidates == null) {
@@ -31,6 +35,10 @@ record SimulationBody(
 		return InvalidRequestException.checked("candidates", () -> ElectionRules.decide(voters, checked));
 	}
 
+	/**
+	 * Validates and converts one candidate of the request. Errors refer to the given
+	 * field.
+	 */
 	private static Candidate candidate(String field, @Nullable Stand stand) {
 		if (stand == null || stand.id() == null || stand.epoch() == null || stand.zxid() == null) {
 			throw new InvalidRequestException(field, field + " needs an id, an epoch and a zxid.");
@@ -41,7 +49,10 @@ record SimulationBody(
 		return new Candidate(stand.id(), stand.epoch(), zxid(field + ".zxid", stand.zxid()));
 	}
 
-	/** Decimal, or hexadecimal with 0x as ZooKeeper's own tools write it. */
+	/**
+	 * Parses an unsigned zxid, either decimal or hexadecimal with the prefix {@code 0x},
+	 * as ZooKeeper's own tools print it.
+	 */
 	private static long zxid(String field, String text) {
 		try {
 			return text.startsWith("0x") ? Long.parseUnsignedLong(text.substring(2), 16) : Long.parseUnsignedLong(text);
@@ -53,7 +64,7 @@ record SimulationBody(
 	}
 
 	/**
-	 * What a member stands with.
+	 * A candidate in the simulated election.
 	 */
 	@Schema(name = "Candidate", description = "A candidate.")
 	record Stand(@Schema(description = "The id of the member, as in server.N.", example = "1") @Nullable Integer id,

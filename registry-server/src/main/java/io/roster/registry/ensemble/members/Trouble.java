@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The problems of an ensemble, each with its cause and its remedy. The commands and the
- * console show these texts. The console has their translations, by the same codes and
- * with the same placeholders.
+ * The types of problems that an ensemble can have, each with its cause and its remedy.
+ * The commands and the console show these texts. The console's translations use the same
+ * codes and placeholders.
  */
 enum Trouble {
 
@@ -33,7 +33,9 @@ enum Trouble {
 	MEMBER_DOWN(Severity.WARNING, "ZooKeeper member {member} is down: it refuses connections.",
 			"Read its log, and start it. If it runs, check that no firewall rejects its port."),
 
-	/** The reason has the member's own remedy. */
+	/**
+	 * The remedy is part of the reason that the member itself reports.
+	 */
 	MEMBER_WAITING(Severity.WARNING, "ZooKeeper member {member} does not serve.", "{reason}"),
 
 	MEMBER_WITHOUT_MAJORITY(Severity.WARNING, "ZooKeeper member {member} runs, and waits for a majority.",
@@ -87,6 +89,9 @@ enum Trouble {
 		this.action = action;
 	}
 
+	/**
+	 * Returns the code of this type in the API, such as {@code member-down}.
+	 */
 	String code() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
@@ -97,12 +102,18 @@ enum Trouble {
 				new TreeMap<>(values));
 	}
 
+	/**
+	 * Replaces each placeholder in the text with its value. Placeholders without a value
+	 * are left unchanged.
+	 */
 	private static String fill(String text, Map<String, String> values) {
 		return PLACEHOLDER.matcher(text)
 			.replaceAll((found) -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));
 	}
 
-	/** How urgent a problem is, the worst first. */
+	/**
+	 * The severity of a problem, in descending order.
+	 */
 	enum Severity {
 
 		/** This server does not work. */

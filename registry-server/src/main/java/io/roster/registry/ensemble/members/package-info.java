@@ -1,6 +1,6 @@
 /**
- * The ensemble over HTTP: its members, elections and settings. Begin with
- * {@code EnsembleController}. {@code Diagnosis} decides what is wrong with the members.
+ * The HTTP API for the members, elections and settings of the ensemble. Begin with
+ * {@code EnsembleController}. {@code Diagnosis} determines the problems of the members.
  */
 @NullMarked
 package io.roster.registry.ensemble.members;

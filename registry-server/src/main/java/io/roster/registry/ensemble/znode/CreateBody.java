@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ObjectUtils;
 
 /**
- * A znode to be made.
+ * The request body for creating a znode.
  */
 @Schema(name = "Create", description = "The znode to create.")
 record CreateBody(
@@ -26,6 +26,10 @@ record CreateBody(
 				example = "PERSISTENT") @Nullable String mode,
 		@Schema(description = "Why. The change log keeps it.", example = "new disk") @Nullable String reason){
 
+	/**
+	 * Returns the requested mode, which is {@code PERSISTENT} by default.
+	 * @throws InvalidRequestException if the mode is unknown or not supported over HTTP
+	 */
 	CreateMode createMode() {
 		String name = (this.mode != null) ? this.mode : "PERSISTENT";
 		if (List.of("PERSISTENT", "PERSISTENT_SEQUENTIAL", "CONTAINER").contains(name)) {

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Data to be written into a znode.
+ * The request body for writing the data of a znode.
  */
 @Schema(name = "Data", description = "The data to write.")
 record DataBody(@Schema(description = "The data. None by default.", example = "hello") @Nullable String data,

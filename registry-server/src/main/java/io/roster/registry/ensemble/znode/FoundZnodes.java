@@ -5,7 +5,7 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * What a search has found.
+ * The result of a znode search.
  */
 @Schema(name = "FoundZnodes", description = "The result of a search.")
 record FoundZnodes(

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What nobody changes by accident: the znodes of Roster and of the applications that rely
- * on it are changed only by a request that says {@code force=true}; those of ZooKeeper
- * itself not at all.
+ * Protects znodes from accidental changes, and hides sensitive znodes from callers who
+ * are not operators. Changing the znodes of Roster, or of the applications that rely on
+ * it, requires {@code force=true}. ZooKeeper's own znodes cannot be changed at all.
  */
 @Component
 class ProtectedPaths {
@@ -26,7 +26,10 @@ class ProtectedPaths {
 
 	private final List<String> roots;
 
-	/** Here stand lease ids, with which a lock can be taken away, and the audit trail. */
+	/**
+	 * The roots that only operators may read. They contain the audit trail, and lease ids
+	 * with which a lock could be taken from its holder.
+	 */
 	private final List<String> hidden;
 
 	ProtectedPaths(ZnodeRoots roots) {
@@ -35,10 +38,11 @@ class ProtectedPaths {
 	}
 
 	/**
-	 * Checks a path.
-	 * @param path a path as it was sent, {@code null} if it is missing
-	 * @param sequential whether ZooKeeper is to add a number
-	 * @return the same
+	 * Checks that the given path is a valid znode path.
+	 * @param path the path from the request, or {@code null} if it is missing
+	 * @param sequential whether ZooKeeper will append a sequence number
+	 * @return the unchanged path
+	 * @throws InvalidRequestException if the path is missing or invalid
 	 */
 	static String valid(@Nullable String path, boolean sequential) {
 		if (path == null) {
@@ -54,12 +58,13 @@ class ProtectedPaths {
 	}
 
 	/**
-	 * Checks a path that somebody wants to read. An operator sees everything. Others do
-	 * not see the hidden roots, because the names below them count too.
-	 * @param path a path as it was sent
-	 * @param request the reader's request
-	 * @return which paths the reader sees
-	 * @throws ProblemException if the reader does not see this path
+	 * Checks that the given path is valid and that the caller may read it. An operator
+	 * may read everything. Other callers may not even read the hidden roots themselves,
+	 * because the names of their children are also sensitive.
+	 * @param path the path from the request
+	 * @param request the caller's request
+	 * @return a predicate that matches the paths that the caller may read
+	 * @throws ProblemException if the caller may not read the path
 	 */
 	Predicate<String> requireVisible(String path, HttpServletRequest request) {
 		boolean operator = request.isUserInRole(Role.OPERATOR.text());
@@ -72,20 +77,22 @@ class ProtectedPaths {
 	}
 
 	/**
-	 * Checks a path at which something is to be made or written.
+	 * Checks that a znode may be created or written at the given path.
 	 * @param path a valid path
-	 * @param force whether the request says that it is meant
-	 * @throws ProblemException if it is not to be changed, or not so
+	 * @param force whether the request has {@code force=true}
+	 * @throws ProblemException if the path belongs to ZooKeeper, or is protected and the
+	 * change is not forced
 	 */
 	void requireMutable(String path, boolean force) {
 		requireUntouched(path, force, (root) -> ZnodeRoots.isIn(path, root));
 	}
 
 	/**
-	 * Checks a path that is to be deleted, with all below it.
+	 * Checks that the given znode may be deleted together with its descendants.
 	 * @param path a valid path
-	 * @param force whether the request says that it is meant
-	 * @throws ProblemException if it is not to be deleted, or not so
+	 * @param force whether the request has {@code force=true}
+	 * @throws ProblemException if the deletion affects ZooKeeper's own znodes, or affects
+	 * protected znodes and is not forced
 	 */
 	void requireDeletable(String path, boolean force) {
 		requireMutable(path, force);
@@ -93,6 +100,11 @@ class ProtectedPaths {
 				(root) -> ZnodeRoots.isIn(/* path= */ root, /* root= */ path));
 	}
 
+	/**
+	 * Rejects a change that affects {@code /zookeeper}, or that affects a protected root
+	 * without being forced.
+	 * @param touches tests whether the change affects a given root
+	 */
 	private void requireUntouched(String path, boolean force, Predicate<String> touches) {
 		if (touches.test(ZOOKEEPER)) {
 			throw Problem.PROTECTED_ZNODE

@@ -6,7 +6,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * What ZooKeeper keeps about a znode.
+ * The API representation of the metadata of a znode.
  */
 @Schema(name = "Stat", description = "What ZooKeeper keeps about a znode. 64-bit numbers are decimal strings.")
 record StatView(@Schema(description = "The transaction that created it", example = "4294967311") String czxid,
@@ -29,7 +29,9 @@ record StatView(@Schema(description = "The transaction that created it", example
 				Long.toString(stat.getEphemeralOwner()), stat.getDataLength(), stat.getNumChildren());
 	}
 
-	/** The version of the data, as a header has it. */
+	/**
+	 * Returns the data version as a quoted value for the {@code ETag} header.
+	 */
 	String etag() {
 		return "\"" + this.version + "\"";
 	}

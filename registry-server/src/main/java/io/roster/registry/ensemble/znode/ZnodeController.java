@@ -37,7 +37,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The znodes.
+ * REST controller for reading, searching, changing and watching znodes.
  */
 @Tag(name = "Znodes", description = "Read and change znodes.")
 @RestController
@@ -157,12 +157,20 @@ class ZnodeController {
 		return this.streams.open(new ZnodeStream(this.mirrors, path, wanted.and(visible)));
 	}
 
-	/** The znode itself, or one of its children. */
+	/**
+	 * Returns whether a path within the given subtree is the subtree's root or one of its
+	 * direct children.
+	 */
 	private static boolean isNear(String top, String path) {
 		return path.equals(top) || path.lastIndexOf('/') <= (top.equals("/") ? 0 : top.length());
 	}
 
-	/** RFC 9110, section 13.1.1, with the version as the tag; quotes may be left out. */
+	/**
+	 * Parses the expected znode version from an {@code If-Match} header (RFC 9110,
+	 * section 13.1.1). The quotes are optional.
+	 * @return the version, or {@link Znodes#ANY} if the header is missing or {@code *}
+	 * @throws InvalidRequestException if the header is not a version
+	 */
 	private static int version(@Nullable String ifMatch) {
 		String tag = Optional.ofNullable(ifMatch).orElse(ANY).strip();
 		if (tag.equals(ANY)) {

@@ -10,10 +10,10 @@ import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of a znode as text: bytes that are no UTF-8 are written in Base64 (RFC 4648,
- * section 4), so that any data survives JSON.
+ * The data of a znode as text. Bytes that are not valid UTF-8 are encoded in Base64 (RFC
+ * 4648, section 4), so that JSON can carry any data.
  *
- * @param data the text, {@code null} for a znode without data
+ * @param data the text, or {@code null} for a znode without data
  * @param encoding {@code utf-8} or {@code base64}
  */
 record ZnodeData(@Nullable String data, String encoding) {
@@ -22,6 +22,10 @@ record ZnodeData(@Nullable String data, String encoding) {
 
 	static final String BASE64 = "base64";
 
+	/**
+	 * Converts the given bytes to text, as UTF-8 if they are valid and as Base64
+	 * otherwise.
+	 */
 	static ZnodeData of(byte @Nullable [] bytes) {
 		if (bytes == null) {
 			return new ZnodeData(null, UTF_8);
@@ -39,11 +43,12 @@ record ZnodeData(@Nullable String data, String encoding) {
 	}
 
 	/**
-	 * Reads what a client sent.
-	 * @param data the text; absent means none
-	 * @param encoding how it is written; absent means as UTF-8
+	 * Converts the data in a request to bytes.
+	 * @param data the text, or {@code null} for empty data
+	 * @param encoding the encoding of the text, or {@code null} for UTF-8
 	 * @return the bytes
-	 * @throws InvalidRequestException if it is not written so
+	 * @throws InvalidRequestException if the encoding is unknown or the text is not valid
+	 * in it
 	 */
 	static byte[] parse(@Nullable String data, @Nullable String encoding) {
 		String text = (data != null) ? data : "";
@@ -55,6 +60,9 @@ record ZnodeData(@Nullable String data, String encoding) {
 		};
 	}
 
+	/**
+	 * Encodes the given text as UTF-8, rejecting unpaired surrogates.
+	 */
 	private static byte[] utf8(String text) {
 		if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
 			throw new InvalidRequestException("data", "data has half of a character; send bytes as base64.");

@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The mirrors of the znodes that somebody looks at: one for each path, however many look.
- * It is closed with its last reader. They have a session of their own, because a member
- * keeps a watch that is taken away while others of the same session may need it.
+ * Manages reference-counted mirrors of the znodes that clients are watching. All readers
+ * of a path share one mirror, which is closed when the last reader releases it.
+ * <p>
+ * The mirrors use a separate session, because a member keeps a removed watch as long as
+ * other users of the same session may need it.
  */
 @Component
 @RequiredArgsConstructor
@@ -32,7 +34,8 @@ class ZnodeMirrors {
 	private @Nullable Coordination session;
 
 	/**
-	 * A mirror of a path, without data. Give it back with {@link #close(Mirror)}.
+	 * Returns the shared mirror of the given path, creating it if necessary. The mirror
+	 * holds names but no data. Release it with {@link #close(Mirror)}.
 	 */
 	synchronized Mirror open(String path) {
 		Shared shared = this.mirrors.computeIfAbsent(path,
@@ -41,6 +44,9 @@ class ZnodeMirrors {
 		return shared.mirror();
 	}
 
+	/**
+	 * Releases the given mirror, and closes it if it has no other readers.
+	 */
 	synchronized void close(Mirror mirror) {
 		this.mirrors.computeIfPresent(mirror.root(), (path, shared) -> {
 			if (shared.readers() > 1) {
@@ -51,6 +57,9 @@ class ZnodeMirrors {
 		});
 	}
 
+	/**
+	 * Returns the separate session of the mirrors, connecting on first use.
+	 */
 	private Coordination session() {
 		if (this.session == null) {
 			this.session = Coordination.connect(

@@ -10,19 +10,26 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
 
 /**
- * Answers as many reads of znodes at once as the memory holds; the others wait for their
- * turn. A znode has up to 1 MB, and its reader may take any time. Thread-safe.
+ * Limits the number of concurrent znode reads to what fits into memory, and queues the
+ * rest. A znode holds up to 1 MB, and a client may take arbitrarily long to receive it.
+ * Thread-safe.
  */
 @Component
 class ZnodeReads {
 
-	/** The packet, the data and the text of a full znode. */
+	/**
+	 * The memory needed to serve a znode of maximum size: its packet, its data and its
+	 * text.
+	 */
 	private static final int BYTES = 4 * 1024 * 1024;
 
 	private final Queue<Runnable> waiting = new ArrayDeque<>();
 
 	private long free;
 
+	/**
+	 * Creates an instance that lets reads use up to half of the heap.
+	 */
 	ZnodeReads() {
 		this(Math.max(1, Runtime.getRuntime().maxMemory() / 2 / BYTES));
 	}
@@ -32,10 +39,10 @@ class ZnodeReads {
 	}
 
 	/**
-	 * Answers a request when it is its turn. The turn ends when the answer has been
-	 * written.
-	 * @param read begins to read
-	 * @return for Spring MVC to write
+	 * Runs the given read as soon as a permit is available, and responds with the znode
+	 * and its ETag. The permit is held until the response has been written.
+	 * @param read a supplier that starts the read
+	 * @return the deferred response for Spring MVC to write
 	 */
 	DeferredResult<ResponseEntity<ZnodeView>> answer(Supplier<CompletableFuture<ZnodeView>> read) {
 		DeferredResult<ResponseEntity<ZnodeView>> answer = new DeferredResult<>();
@@ -49,6 +56,9 @@ class ZnodeReads {
 		return answer;
 	}
 
+	/**
+	 * Queues the given task, and starts the oldest queued task if a permit is available.
+	 */
 	void begin(Runnable turn) {
 		synchronized (this.waiting) {
 			this.waiting.add(turn);
@@ -56,7 +66,10 @@ class ZnodeReads {
 		runNext();
 	}
 
-	/** Also that of a client that has left before its turn. */
+	/**
+	 * Releases the permit of the given task, or removes the task from the queue if its
+	 * client disconnected before it started. Then starts the next task if possible.
+	 */
 	void end(Runnable turn) {
 		synchronized (this.waiting) {
 			if (!this.waiting.remove(turn)) {
@@ -66,6 +79,10 @@ class ZnodeReads {
 		runNext();
 	}
 
+	/**
+	 * Takes a permit and runs the oldest queued task on the calling thread. Does nothing
+	 * if there is no permit or no task.
+	 */
 	private void runNext() {
 		Runnable next;
 		synchronized (this.waiting) {

@@ -31,21 +31,30 @@ import org.apache.zookeeper.Op;
 import org.springframework.stereotype.Component;
 
 /**
- * The requests to the ensemble, over the session of this server. None of them blocks.
- * Each future fails with the {@link KeeperException} of the ensemble's refusal, and
- * within ten seconds with a {@code TimeoutException} where there is no answer.
+ * Non-blocking znode operations that use this server's ZooKeeper session. Each change is
+ * recorded in the change log. A returned future fails with a {@link KeeperException} if
+ * ZooKeeper rejects the request, or with a {@code TimeoutException} if there is no reply
+ * within ten seconds.
  */
 @Component
 @RequiredArgsConstructor
 class ZnodeRequests {
 
-	/** How often a subtree is listed anew because it has changed while it was deleted. */
+	/**
+	 * The maximum number of attempts to delete a subtree that is being modified
+	 * concurrently.
+	 */
 	private static final int TRIES = 5;
 
-	/** ZooKeeper's default for jute.maxbuffer, less what a request has besides. */
+	/**
+	 * The maximum payload of a request in bytes: ZooKeeper's default for
+	 * {@code jute.maxbuffer} minus the overhead of the request.
+	 */
 	private static final int MAX_REQUEST = 0xfffff - 1024;
 
-	/** What an operation takes in a transaction besides its path. */
+	/**
+	 * The size of one operation in a transaction in bytes, excluding its path.
+	 */
 	private static final int OPERATION = 32;
 
 	private final Coordination coordination;
@@ -55,13 +64,15 @@ class ZnodeRequests {
 	private final ChangeLog changes;
 
 	/**
-	 * Reads a znode after its member of the ensemble has caught up, so that whoever has
-	 * seen an answer to a change sees the change, at any replica of this server.
+	 * Reads the data, stat and children of a znode after the connected member has caught
+	 * up with the leader. A client whose change has been acknowledged therefore sees that
+	 * change on any replica of this server.
+	 * @param base64 whether to use Base64 even if the data is valid UTF-8
 	 */
 	CompletableFuture<ZnodeView> read(String path, boolean base64) {
 		Znodes znodes = Znodes.of(this.coordination);
 		CompletableFuture<Reply> caughtUp = znodes.sync();
-		// At once, so that only one of the two forms takes memory.
+		// Convert the bytes to text immediately, so that only one form stays in memory.
 		CompletableFuture<ZnodeView> read = znodes.read(path).thenApply((reply) -> {
 			byte[] bytes = reply.node().data();
 			ZnodeData data = (base64 && bytes != null) ? ZnodeData.inBase64(bytes) : ZnodeData.of(bytes);
@@ -74,7 +85,10 @@ class ZnodeRequests {
 		}));
 	}
 
-	/** Makes a znode; the future has its path. */
+	/**
+	 * Creates a znode that applications may write. The future completes with the actual
+	 * path, including any sequence number.
+	 */
 	CompletableFuture<String> create(String path, byte[] data, CreateMode mode, Author author) {
 		requireRoom(path, data, author);
 		return commit(Op.create(path, data, this.coordination.access().acl(ZnodeGrant.SHARED), mode),
@@ -92,18 +106,27 @@ class ZnodeRequests {
 		return commit(Op.delete(path, version), Change.ofZnode(Action.DELETED, path, author));
 	}
 
-	/** Does something and records it, or does nothing. */
+	/**
+	 * Commits the given operation and its change log record in one transaction.
+	 */
 	private CompletableFuture<Node> commit(Op deed, Change change) {
 		return Tasks.bounded(Znodes.of(this.coordination)
 			.commit(List.of(deed, this.changes.toOperation(change)))
 			.thenApply(Reply::node));
 	}
 
-	/** Deletes a znode with all below it in one transaction: all of it, or nothing. */
+	/**
+	 * Deletes a znode and all its descendants atomically, in one transaction.
+	 */
 	CompletableFuture<Node> deleteAll(String path, int version, Author author) {
 		return Tasks.bounded(deleteAll(Znodes.of(this.coordination), path, version, author, TRIES));
 	}
 
+	/**
+	 * Lists the subtree and deletes it in one transaction. Starts over if the subtree has
+	 * changed in the meantime and attempts remain. Fails if the subtree is too large for
+	 * one transaction.
+	 */
 	private CompletableFuture<Node> deleteAll(Znodes znodes, String path, int version, Author author, int tries) {
 		List<String> tree = new ArrayList<>(List.of(path));
 		AtomicInteger size = new AtomicInteger(path.length() + OPERATION);
@@ -122,15 +145,19 @@ class ZnodeRequests {
 			operations.add(this.changes.toOperation(Change.ofZnode(Action.DELETED, path, author)));
 			return znodes.commit(operations);
 		}).thenCompose((reply) -> {
-			// Somebody has made or deleted a znode below it in between.
+			// Another client has created or deleted a descendant since the listing.
 			boolean changed = reply.outcome() == Outcome.NOT_EMPTY || reply.outcome() == Outcome.NO_NODE;
 			return (changed && tries > 1) ? deleteAll(znodes, path, version, author, tries - 1)
 					: CompletableFuture.completedFuture(reply.node());
 		});
 	}
 
+	/**
+	 * Rejects data that does not fit into one ZooKeeper request together with its change
+	 * log record.
+	 */
 	private static void requireRoom(String path, byte[] data, Author author) {
-		// The record of the change has the path and the author once more.
+		// The change log record repeats the path and adds the author.
 		String texts = path + path + author.by() + author.reason();
 		int room = MAX_REQUEST - texts.getBytes(StandardCharsets.UTF_8).length;
 		if (data.length > room) {

@@ -20,8 +20,8 @@ import lombok.RequiredArgsConstructor;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds znodes by a part of their path, those near the top first. A search ends after two
- * seconds, and has a bounded answer.
+ * Searches for znodes by part of their path, starting with those closest to the root. A
+ * search stops after two seconds, and the size of its result is limited.
  */
 @Component
 @RequiredArgsConstructor
@@ -29,10 +29,15 @@ class ZnodeSearch {
 
 	private static final Duration BOUND = Duration.ofSeconds(2);
 
-	/** Paths may be long. */
+	/**
+	 * The limit on the total length of the paths in a result, since paths may be long.
+	 */
 	private static final int MAX_ANSWER_CHARS = 200_000;
 
-	/** All others wait: the ensemble also answers registrations and heartbeats. */
+	/**
+	 * The maximum number of concurrent searches. Further searches wait, because the
+	 * ensemble also has to serve registrations and heartbeats.
+	 */
 	private static final int SEARCHES_AT_ONCE = 2;
 
 	private final Semaphore searches = new Semaphore(SEARCHES_AT_ONCE, true);
@@ -42,11 +47,12 @@ class ZnodeSearch {
 	private final WriterThreads threads;
 
 	/**
-	 * Looks at all znodes below one.
-	 * @param top the znode, which must exist
-	 * @param text what their paths contain, in upper or lower case
-	 * @param limit how many paths are returned
-	 * @param visible which znodes the caller may see
+	 * Searches the descendants of the given znode. The result is empty and marked as
+	 * incomplete if other searches keep this one from starting within two seconds.
+	 * @param top the znode to search below, which must exist
+	 * @param text the text to find in the paths, ignoring case
+	 * @param limit the maximum number of paths to return
+	 * @param visible a predicate that matches the paths that the caller may see
 	 */
 	CompletableFuture<FoundZnodes> find(String top, String text, int limit, Predicate<String> visible) {
 		CompletableFuture<Boolean> turn = CompletableFuture.supplyAsync(this::awaitTurn, this.threads::execute);
@@ -60,6 +66,10 @@ class ZnodeSearch {
 		}));
 	}
 
+	/**
+	 * Waits up to two seconds for a permit to search.
+	 * @return whether the permit was acquired
+	 */
 	private boolean awaitTurn() {
 		try {
 			return this.searches.tryAcquire(BOUND.toNanos(), TimeUnit.NANOSECONDS);
@@ -70,7 +80,9 @@ class ZnodeSearch {
 		}
 	}
 
-	/** One search. */
+	/**
+	 * The state of a single search.
+	 */
 	@RequiredArgsConstructor
 	private static final class Search {
 
@@ -88,16 +100,29 @@ class ZnodeSearch {
 
 		private int chars;
 
+		/**
+		 * Traverses the subtree below the given znode and completes with the matching
+		 * paths.
+		 */
 		CompletableFuture<FoundZnodes> below(Znodes znodes, String top, Executor executor) {
 			return SubtreeWalk.below(znodes, top, executor, this::take, this::isEnough)
 				.thenApply((complete) -> new FoundZnodes(this.found.stream().limit(this.limit).toList(), this.searched,
 						complete && this.found.size() <= this.limit));
 		}
 
+		/**
+		 * Returns whether the search has reached its limit of results, characters or
+		 * time.
+		 */
 		private boolean isEnough() {
 			return this.found.size() >= this.limit || this.chars > MAX_ANSWER_CHARS || System.nanoTime() - this.end > 0;
 		}
 
+		/**
+		 * Counts a visible znode as searched, and adds it to the results if it matches.
+		 * @return whether the znode is visible, in which case its children are also
+		 * searched
+		 */
 		private boolean take(String path) {
 			if (!this.visible.test(path)) {
 				return false;
@@ -110,7 +135,11 @@ class ZnodeSearch {
 			return true;
 		}
 
-		/** Its own name is a part of the match: what is below a match is not one. */
+		/**
+		 * Returns whether the path contains the search text in a position that reaches
+		 * into its last segment. The descendants of a match therefore do not match
+		 * automatically.
+		 */
 		private boolean matches(String path) {
 			int at = path.toLowerCase(Locale.ROOT).lastIndexOf(this.text);
 			return at >= 0 && at + this.text.length() > path.lastIndexOf('/');

@@ -14,18 +14,23 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what happens below a path. What is missed while the ensemble is away is told when
- * it is back, as the difference.
+ * An event stream of the changes at and below a path. Changes that are missed while
+ * ZooKeeper is unreachable are sent after reconnecting, as the difference between the old
+ * and the new state.
  */
 @RequiredArgsConstructor
 final class ZnodeStream implements StreamSource {
 
 	private final ZnodeMirrors mirrors;
 
-	/** The znode. */
+	/**
+	 * The path of the watched znode.
+	 */
 	private final String path;
 
-	/** The paths whose changes the reader receives. */
+	/**
+	 * A filter for the paths whose changes the client receives.
+	 */
 	private final Predicate<String> told;
 
 	private volatile @Nullable Mirror mirror;
@@ -43,10 +48,14 @@ final class ZnodeStream implements StreamSource {
 		};
 	}
 
+	/**
+	 * Emits a stream event for each change that passes the filter. For the initial load
+	 * of the mirror, emits only a heartbeat.
+	 */
 	private void take(MirrorEvent event, Consumer<StreamEvent> events) {
 		if (event instanceof MirrorEvent.Synced && this.first) {
 			this.first = false;
-			// What was there before is no event.
+			// Znodes that existed before the subscription are not reported as changes.
 			events.accept(heartbeat());
 			return;
 		}
@@ -64,6 +73,9 @@ final class ZnodeStream implements StreamSource {
 				: (change instanceof NodeChange.Deleted) ? "deleted" : "changed";
 	}
 
+	/**
+	 * Returns a heartbeat event with the age of the mirror and whether it is stale.
+	 */
 	@Override
 	public StreamEvent heartbeat() {
 		Mirror opened = this.mirror;

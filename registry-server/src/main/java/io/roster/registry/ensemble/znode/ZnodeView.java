@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A znode.
+ * The API representation of a znode.
  */
 @Schema(name = "Znode", description = "A znode with its data and its stat.")
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -18,6 +18,9 @@ record ZnodeView(@Schema(example = "/teams/billing") String path,
 		StatView stat,
 		@Schema(description = "The names of its children, in order", example = "[\"a\",\"b\"]") List<String> children){
 
+	/**
+	 * Returns a copy with the given names of children, sorted.
+	 */
 	ZnodeView withChildren(List<String> names) {
 		return new ZnodeView(this.path, this.data, this.encoding, this.stat, names.stream().sorted().toList());
 	}

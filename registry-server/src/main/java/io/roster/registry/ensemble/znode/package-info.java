@@ -1,8 +1,8 @@
 /**
- * The znodes themselves, for people and for programs without a ZooKeeper client: every
- * operation of a client, but for what needs a session of the caller's own. What belongs
- * to Roster is protected from accidents. Nothing in here knows what a znode means. Begin
- * with {@code ZnodeController}.
+ * HTTP access to raw znodes, for people and programs without a ZooKeeper client. Supports
+ * every client operation except those that need the caller's own session. Roster's znodes
+ * are protected from accidental changes. This package does not interpret the content of
+ * znodes. Begin with {@code ZnodeController}.
  */
 @NullMarked
 package io.roster.registry.ensemble.znode;

@@ -6,21 +6,22 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who changes something, and why.
+ * The author of a change, and the reason given for it.
  *
- * @param by the principal of the call, {@link Caller#ANONYMOUS} without credentials
- * @param reason why, {@code null} if the caller gives no reason
+ * @param by the name of the caller's principal, or {@link Caller#ANONYMOUS} without
+ * credentials
+ * @param reason the reason, or {@code null} if the caller gave none
  */
 public record Author(String by, @Nullable String reason) {
 
 	private static final int MAX_REASON_CHARS = 200;
 
 	/**
-	 * Reads who makes a request.
+	 * Creates the author from the caller of the given request.
 	 * @param request the request
-	 * @param reason what the request gives as the reason
+	 * @param reason the reason given in the request. A blank reason counts as none
 	 * @return the author
-	 * @throws InvalidRequestException if the reason is too long, or has control
+	 * @throws InvalidRequestException if the reason is too long or contains control
 	 * characters
 	 */
 	public static Author of(HttpServletRequest request, @Nullable String reason) {

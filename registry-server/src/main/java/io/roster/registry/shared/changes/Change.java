@@ -5,38 +5,40 @@ import io.roster.discovery.lane.Shares;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change as it is recorded.
+ * An entry of the change log, in its stored form.
  *
- * @param area what kind of thing is changed
- * @param action what is done to it
- * @param path its znode
- * @param name the service, the application or the lane; {@code null} for a znode
+ * @param area the kind of object that was changed
+ * @param action the kind of change
+ * @param path the path of the changed znode
+ * @param name the name of the service, application or lane, or {@code null} for a plain
+ * znode
  * @param detail the new status of an instance, or the name of a property
- * @param endpoint the address and port of an instance, if they are known
+ * @param endpoint the address and port of an instance, if known
  * @param registration the registration of an instance
- * @param before the value of a property before, if there was one; the first 100
- * characters
- * @param value the new value of a property, likewise
- * @param by the principal of the call
- * @param reason why, {@code null} if the caller gives no reason
+ * @param before the first 100 characters of a property's previous value, if any
+ * @param value the first 100 characters of a property's new value, if any
+ * @param by the name of the caller's principal
+ * @param reason the reason, or {@code null} if the caller gave none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Change(Area area, Action action, String path, @Nullable String name, @Nullable String detail,
 		@Nullable String endpoint, @Nullable String registration, @Nullable String before, @Nullable String value,
 		String by, @Nullable String reason) {
 
-	/** In characters: a value may be a whole file. */
+	/**
+	 * The maximum number of characters recorded for a value, which may be a whole file.
+	 */
 	private static final int LONGEST_VALUE = 100;
 
 	/**
-	 * A change of an instance.
-	 * @param path its znode
-	 * @param service its service
-	 * @param status its new status, if that changes
-	 * @param endpoint its address and port, if they are known
-	 * @param registration its registration
-	 * @param author who does it, and why
-	 * @return the change
+	 * Creates the entry for a change of an instance.
+	 * @param path the path of the instance's znode
+	 * @param service the name of the service
+	 * @param status the new status, or {@code null} if it does not change
+	 * @param endpoint the address and port of the instance, if known
+	 * @param registration the registration of the instance
+	 * @param author the author of the change
+	 * @return the entry
 	 */
 	public static Change ofInstance(String path, String service, @Nullable String status, @Nullable String endpoint,
 			String registration, Author author) {
@@ -45,14 +47,15 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 	}
 
 	/**
-	 * A change of the configuration.
-	 * @param path the znode of the property
-	 * @param application the application
+	 * Creates the entry for the creation, update or deletion of a configuration property.
+	 * Long values are truncated.
+	 * @param path the path of the property's znode
+	 * @param application the name of the application
 	 * @param key the name of the property
-	 * @param before its value before, if there was one
-	 * @param value its new value; {@code null} if it is deleted
-	 * @param author who does it, and why
-	 * @return the change
+	 * @param before the previous value, or {@code null} if the property is created
+	 * @param value the new value, or {@code null} if the property is deleted
+	 * @param author the author of the change
+	 * @return the entry
 	 */
 	public static Change ofProperty(String path, String application, String key, @Nullable String before,
 			@Nullable String value, Author author) {
@@ -62,12 +65,12 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 	}
 
 	/**
-	 * A change of the share of a lane.
-	 * @param lane its name
-	 * @param before all shares before
-	 * @param after all new shares
-	 * @param author who does it, and why
-	 * @return the change
+	 * Creates the entry for a change of a lane's share of the traffic.
+	 * @param lane the name of the lane
+	 * @param before the shares of all lanes before the change
+	 * @param after the shares of all lanes after the change
+	 * @param author the author of the change
+	 * @return the entry
 	 */
 	public static Change ofShare(String lane, Shares before, Shares after, Author author) {
 		return new Change(Area.LANE, Action.CHANGED, Shares.PATH, lane, "share", null, null, before.percent(lane) + "%",
@@ -75,31 +78,34 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 	}
 
 	/**
-	 * A change of a znode.
-	 * @param action what is done to it
-	 * @param path its path
-	 * @param author who does it, and why
-	 * @return the change
+	 * Creates the entry for a direct change of a znode.
+	 * @param action the kind of change
+	 * @param path the path of the znode
+	 * @param author the author of the change
+	 * @return the entry
 	 */
 	public static Change ofZnode(Action action, String path, Author author) {
 		return new Change(Area.ZNODE, action, path, null, null, null, null, null, null, author.by(), author.reason());
 	}
 
 	/**
-	 * The beginning of a value.
-	 * @param value a value, or none
-	 * @return its first 100 characters
+	 * Truncates a value that is longer than 100 characters, and appends an ellipsis.
+	 * @param value the value, or {@code null}
+	 * @return the truncated value, or the given value if it is short enough or
+	 * {@code null}
 	 */
 	public static @Nullable String shortened(@Nullable String value) {
 		if (value == null || value.length() <= LONGEST_VALUE) {
 			return value;
 		}
-		// Not in the middle of a character that takes two chars.
+		// Do not split a surrogate pair.
 		boolean isWhole = !Character.isHighSurrogate(value.charAt(LONGEST_VALUE - 1));
 		return value.substring(0, isWhole ? LONGEST_VALUE : LONGEST_VALUE - 1) + "…";
 	}
 
-	/** What kind of thing is changed. */
+	/**
+	 * The kind of object that was changed.
+	 */
 	public enum Area {
 
 		/** An instance of a service. */
@@ -116,16 +122,24 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 
 	}
 
-	/** What is done. */
+	/**
+	 * The kind of change.
+	 */
 	public enum Action {
 
-		/** It was not there before. */
+		/**
+		 * The object was created.
+		 */
 		CREATED,
 
-		/** It is different now. */
+		/**
+		 * The object was modified.
+		 */
 		CHANGED,
 
-		/** It is gone. */
+		/**
+		 * The object was deleted.
+		 */
 		DELETED
 
 	}

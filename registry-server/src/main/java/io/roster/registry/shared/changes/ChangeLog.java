@@ -22,9 +22,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * The latest changes of operators. A record is a znode, which the transaction of the
- * change creates: there is no change without its record. All replicas have the same
- * records.
+ * The log of recent changes made by operators. Each record is a znode that is created in
+ * the same transaction as the change, so no change goes unrecorded. All replicas share
+ * the same records.
  */
 @Slf4j
 @Component
@@ -44,37 +44,47 @@ public class ChangeLog {
 	}
 
 	/**
-	 * Makes the operation that records a change. Add it to the transaction of the change.
-	 * @param change the change
+	 * Returns the operation that records the given change. The caller must add it to the
+	 * transaction that makes the change.
+	 * @param change the change to record
 	 * @return the operation
 	 */
 	public Op toOperation(Change change) {
 		return this.journal.append("change-", this.json.writeValueAsBytes(change));
 	}
 
+	/**
+	 * Fails with {@link Problem#NOT_READ_YET} if the log has not been loaded from
+	 * ZooKeeper yet.
+	 */
 	void requireLoaded() {
 		Problem.requireLoaded(this.journal.mirror().snapshot().loaded(), this.journal.mirror()::refusal);
 	}
 
 	/**
-	 * The changes that this replica knows.
-	 * @return the changes, the latest first; none before they have been read
+	 * Returns the changes in this replica's copy of the log.
+	 * @return the changes, newest first, or an empty stream if the log has not been
+	 * loaded yet
 	 */
 	public Stream<ChangeView> latest() {
 		return this.journal.latest().stream().flatMap((node) -> read(node).stream());
 	}
 
 	/**
-	 * Follows the changes. Both listeners run on ZooKeeper's event thread, which they
-	 * must not block.
-	 * @param read called when all changes have been read; at once if that was before
-	 * @param listener told each change after that
-	 * @return ends it
+	 * Subscribes to new changes. Both callbacks run on ZooKeeper's event thread and must
+	 * not block.
+	 * @param read called once the log has been loaded, or immediately if it already is
+	 * @param listener called for each subsequent change
+	 * @return a subscription that stops the notifications when closed
 	 */
 	public Subscription follow(Runnable read, Consumer<ChangeView> listener) {
 		return this.journal.follow(read, (node) -> read(node).ifPresent(listener));
 	}
 
+	/**
+	 * Parses the record in the given znode. Returns an empty result if the data is
+	 * missing or invalid.
+	 */
 	private Optional<ChangeView> read(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();
@@ -91,6 +101,9 @@ public class ChangeLog {
 		}
 	}
 
+	/**
+	 * Deletes all but the latest 1,000 records.
+	 */
 	@Scheduled(fixedDelay = 60_000)
 	void deleteOldest() {
 		this.journal.trim(KEPT);

@@ -8,7 +8,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change as the API shows it.
+ * The API representation of a change log entry.
  */
 @Schema(name = "Change", description = "What an operator has changed.")
 public record ChangeView(

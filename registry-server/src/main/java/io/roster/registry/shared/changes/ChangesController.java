@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The changes of operators.
+ * REST controller that lists the changes made by operators.
  */
 @Tag(name = "Changes", description = "Who changed what, and why.")
 @RestController
@@ -49,7 +49,7 @@ class ChangesController {
 	}
 
 	/**
-	 * Some changes.
+	 * The response body with a list of changes.
 	 */
 	@Schema(name = "Changes", description = "Changes of operators.")
 	record ChangesView(@Schema(description = "The latest first") List<ChangeView> changes) {

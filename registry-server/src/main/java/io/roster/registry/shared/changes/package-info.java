@@ -1,5 +1,6 @@
 /**
- * What operators change over the API, who does it, and why. Begin with {@code ChangeLog}.
+ * The log of the changes that operators make through the API, with their authors and
+ * reasons. Begin with {@code ChangeLog}.
  */
 @NullMarked
 package io.roster.registry.shared.changes;

@@ -18,7 +18,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.ProblemDetail;
 
 /**
- * The examples of this API.
+ * Configures the examples and the default parameter descriptions of the registry's
+ * OpenAPI document.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(RequiredRoles.class)
@@ -46,6 +47,9 @@ class OpenApiConfiguration {
 			parameter("If-None-Match", "*", "Write * to create a property, and never to overwrite one."), parameter(
 					"Last-Event-ID", "12379813738877118345", "The id of the last event that the reader has received."));
 
+	/**
+	 * Example response bodies, by operation id.
+	 */
 	private static final Map<String, String> ANSWERS = Map.of("znodeCreate", "{\"path\":\"/teams/billing\"}",
 			"znodeWrite", "{\"path\":\"/teams/billing\",\"stat\":{\"version\":4}}", "ensembleSimulate",
 			"{\"winner\":2,\"quorum\":true,\"why\":\"Member 2 leads, because its zxid 9 is the greatest of those with the "

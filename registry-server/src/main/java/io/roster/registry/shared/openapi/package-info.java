@@ -1,6 +1,6 @@
 /**
- * What the OpenAPI document says beyond the annotations of the controllers: examples.
- * Begin with {@code OpenApiConfiguration}.
+ * The examples that the OpenAPI document contains in addition to the annotations of the
+ * controllers. Begin with {@code OpenApiConfiguration}.
  */
 @NullMarked
 package io.roster.registry.shared.openapi;

@@ -6,7 +6,7 @@ import io.roster.duration.Durations;
 import io.roster.http.problem.InvalidRequestException;
 
 /**
- * Durations as requests and answers write them.
+ * Parses and formats the durations in requests and responses.
  */
 public final class DurationText {
 
@@ -14,11 +14,11 @@ public final class DurationText {
 	}
 
 	/**
-	 * Reads a duration such as {@code 30s}, {@code 1h30m} or {@code PT30S}.
-	 * @param field the parameter or field that it is
-	 * @param text what was sent
+	 * Parses a duration such as {@code 30s}, {@code 1h30m} or {@code PT30S}.
+	 * @param field the name of the parameter or field, for the error response
+	 * @param text the text to parse
 	 * @return the duration
-	 * @throws InvalidRequestException if it is none
+	 * @throws InvalidRequestException if the text is not a duration
 	 */
 	public static Duration parse(String field, String text) {
 		return Durations.parse(text)
@@ -27,9 +27,10 @@ public final class DurationText {
 	}
 
 	/**
-	 * Writes a duration.
-	 * @param duration a duration
-	 * @return {@code 30s}, or {@code 1500ms} where it is no whole number of seconds
+	 * Formats a duration in seconds, or in milliseconds if it is not a whole number of
+	 * seconds.
+	 * @param duration the duration to format
+	 * @return a text such as {@code 30s} or {@code 1500ms}
 	 */
 	public static String of(Duration duration) {
 		long millis = duration.toMillis();

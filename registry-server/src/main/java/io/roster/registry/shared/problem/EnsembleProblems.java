@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Says what the ensemble refuses, and that it cannot be reached.
+ * Controller advice that translates ZooKeeper errors and timeouts into problem responses.
  */
 @RestControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -45,6 +45,11 @@ class EnsembleProblems {
 		return onRefusal(new KeeperException.OperationTimeoutException(), method);
 	}
 
+	/**
+	 * Creates the error for an unreachable ensemble, which asks the client to retry after
+	 * one second. For a write request, the message adds that the result of the change is
+	 * unknown.
+	 */
 	private static ProblemException unreachable(String fact, HttpMethod method) {
 		boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
 		String result = reads ? "; nothing was read." : "; whether the change was made is not known.";

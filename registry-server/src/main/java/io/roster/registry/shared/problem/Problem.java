@@ -15,28 +15,39 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Component;
 
 /**
- * The kinds of errors that the registry server answers with. The name is part of the API:
- * {@code urn:roster:problem:not-found} is the type of {@link #NOT_FOUND}.
+ * The types of errors that the registry server returns. The names of the constants are
+ * part of the API: for example, {@link #NOT_FOUND} has the type
+ * {@code urn:roster:problem:not-found}.
  */
 public enum Problem implements ProblemType {
 
-	/** A path variable or a parameter is outside of what is allowed. */
+	/**
+	 * A path variable or a parameter has an invalid value.
+	 */
 	INVALID_REQUEST(HttpStatus.BAD_REQUEST, "The request is not valid",
 			"Correct it and send it again; nothing was changed."),
 
-	/** The caller's role is too weak for what a path or a parameter names. */
+	/**
+	 * The caller's role does not permit access to the requested resource.
+	 */
 	FORBIDDEN(HttpStatus.FORBIDDEN, "The credentials are not enough",
 			"Ask an operator for credentials with that role; nothing was changed."),
 
-	/** No such path. */
+	/**
+	 * The requested path does not exist.
+	 */
 	NOT_FOUND(HttpStatus.NOT_FOUND, "There is nothing at this path",
 			"Check the path: /swagger-ui.html describes this API."),
 
-	/** The path exists, with other methods. */
+	/**
+	 * The path exists but does not support the HTTP method.
+	 */
 	METHOD_NOT_ALLOWED(HttpStatus.METHOD_NOT_ALLOWED, "This path does not have that method",
 			"Use one of the methods in the header Allow."),
 
-	/** The client accepts nothing that the path has. */
+	/**
+	 * The client accepts none of the media types that the endpoint produces.
+	 */
 	NOT_ACCEPTABLE(HttpStatus.NOT_ACCEPTABLE, "The answer is not available in that form",
 			"Accept application/json, or text/event-stream of a stream, in the header Accept."),
 
@@ -44,19 +55,28 @@ public enum Problem implements ProblemType {
 	BODY_TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "The body is too large",
 			"Send less; roster.access.max-body-size is the limit, and nothing was changed."),
 
-	/** Nothing is known yet, which is not the same as knowing that there is nothing. */
+	/**
+	 * The data has not been loaded from ZooKeeper yet, which is different from being
+	 * empty.
+	 */
 	NOT_READ_YET(HttpStatus.SERVICE_UNAVAILABLE, "The registry has not been read yet",
 			"Ask again after the time in the header Retry-After, here or at another replica."),
 
-	/** There is no instance with an id. */
+	/**
+	 * No instance has the given id.
+	 */
 	NO_SUCH_INSTANCE(HttpStatus.NOT_FOUND, "There is no such instance",
 			"Read the list of its service again: it may be back under another id. Nothing was changed."),
 
-	/** What stands in an instance's znode has no place for a status. */
+	/**
+	 * The instance's znode has a format that cannot store a status.
+	 */
 	FOREIGN_INSTANCE(HttpStatus.CONFLICT, "The instance is another program's",
 			"Change it with the program that has registered it; nothing was changed."),
 
-	/** A registration over REST is no longer there. */
+	/**
+	 * An instance that was registered over HTTP no longer exists.
+	 */
 	INSTANCE_GONE(HttpStatus.GONE, "The instance is gone",
 			"It has expired, or was removed: register it again, under a new id."),
 
@@ -64,7 +84,9 @@ public enum Problem implements ProblemType {
 	NOT_YOURS(HttpStatus.FORBIDDEN, "The instance is another principal's",
 			"Use the credentials with which it was registered, or an operator's; nothing was changed."),
 
-	/** The registrations over HTTP take as much of ZooKeeper as they may. */
+	/**
+	 * The registrations over HTTP have reached their storage limit in ZooKeeper.
+	 */
 	TOO_MANY_REGISTRATIONS(HttpStatus.TOO_MANY_REQUESTS, "The registrations take too much space",
 			"Remove instances, or raise roster.registrations.max-names, max-data or max-percent-per-principal; "
 					+ "nothing was changed."),
@@ -73,51 +95,78 @@ public enum Problem implements ProblemType {
 	QUOTA_EXCEEDED(HttpStatus.TOO_MANY_REQUESTS, "The ZooKeeper quota is full",
 			"Deregister instances, release locks, or ask an operator of the ensemble to raise the quota; nothing was changed."),
 
-	/** There is no znode at a path, or no parent for a new one. */
+	/**
+	 * The znode, or the parent of a new znode, does not exist.
+	 */
 	NO_SUCH_ZNODE(HttpStatus.NOT_FOUND, "There is no such znode",
 			"Check the path, and make the parents first; nothing was changed."),
 
-	/** A znode that is to be made is there. */
+	/**
+	 * The znode to create already exists.
+	 */
 	ZNODE_EXISTS(HttpStatus.CONFLICT, "The znode exists", "Write to it, or choose another name; nothing was changed."),
 
-	/** A znode that is to be deleted has children. */
+	/**
+	 * The znode to delete has children.
+	 */
 	ZNODE_HAS_CHILDREN(HttpStatus.CONFLICT, "The znode has children",
 			"Delete them first, or all of it with recursive=true; nothing was changed."),
 
-	/** A znode that ends with its session has no children. */
+	/**
+	 * The parent is an ephemeral znode, which cannot have children.
+	 */
 	EPHEMERAL_PARENT(HttpStatus.CONFLICT, "An ephemeral znode has no children",
 			"Choose another parent; nothing was changed."),
 
-	/** A change was made on a version that stands no more. */
+	/**
+	 * The change is based on an outdated version of the znode.
+	 */
 	STALE_VERSION(HttpStatus.PRECONDITION_FAILED, "The znode was changed in between",
 			"Read it again and decide anew; nothing was changed."),
 
-	/** There is no property of a name. */
+	/**
+	 * No property has the given name.
+	 */
 	NO_SUCH_PROPERTY(HttpStatus.NOT_FOUND, "There is no such property",
 			"Read the properties of the application again; nothing was changed."),
 
-	/** A property was to be changed on a version that stands no more. */
+	/**
+	 * The change is based on an outdated version of the property.
+	 */
 	CONFIG_CHANGED(HttpStatus.PRECONDITION_FAILED, "The property was changed in between",
 			"Read it again and decide anew; nothing was changed."),
 
-	/** Something that others rely on was to be changed without saying so. */
+	/**
+	 * The change affects ZooKeeper's own znodes, or affects a protected znode without
+	 * {@code force=true}.
+	 */
 	PROTECTED_ZNODE(HttpStatus.FORBIDDEN, "The znode is protected from accidents", "Nothing was changed."),
 
-	/** The ACL of a znode does not let this server do it. */
+	/**
+	 * The ACL of a znode denies the operation to this server.
+	 */
 	NOT_PERMITTED(HttpStatus.FORBIDDEN, "The ensemble does not permit it",
 			"Its ACL must name this server's user; nothing was changed."),
 
-	/** There is no team of a name. */
+	/**
+	 * No team has the given name.
+	 */
 	NO_SUCH_TEAM(HttpStatus.NOT_FOUND, "There is no such team", "Read the list of the teams; nothing was changed."),
 
-	/** A team cannot be added, changed or removed as things are. */
+	/**
+	 * A team cannot be added, changed or removed in the current state.
+	 */
 	TEAM_REFUSED(HttpStatus.CONFLICT, "The team cannot be added, changed or removed", "Nothing was changed."),
 
-	/** A removal has met a znode that it cannot delete. */
+	/**
+	 * The removal of a team stopped at a znode that cannot be deleted.
+	 */
 	TEAM_PARTLY_REMOVED(HttpStatus.CONFLICT, "The team is only partly removed",
 			"Until then, the team has the state REMOVING."),
 
-	/** A part is missing, and the caller may accept that. */
+	/**
+	 * The backup is incomplete. The caller can choose to accept a partial backup.
+	 */
 	BACKUP_PARTIAL(HttpStatus.CONFLICT, "A part of the backup is missing",
 			"To go on without it, add --partial, or partial=true."),
 
@@ -131,7 +180,9 @@ public enum Problem implements ProblemType {
 	/** The floor of the fencing tokens cannot be written. */
 	TOKENS_NOT_RAISED(HttpStatus.CONFLICT, "The fencing tokens cannot be raised", "They may be lower than before."),
 
-	/** Larger than what ZooKeeper takes. */
+	/**
+	 * The request exceeds ZooKeeper's size limit.
+	 */
 	TOO_LARGE_FOR_ZOOKEEPER(HttpStatus.CONTENT_TOO_LARGE, "ZooKeeper does not take so much at once",
 			"Its jute.maxbuffer is the limit, and nothing was changed."),
 
@@ -139,18 +190,26 @@ public enum Problem implements ProblemType {
 	ENSEMBLE_UNREACHABLE(HttpStatus.SERVICE_UNAVAILABLE, "The ensemble cannot be reached",
 			"Look what stands there, and ask again after the time in the header Retry-After."),
 
-	/** The console's lock service gives no answer, or none that is one. */
+	/**
+	 * The console's lock service does not respond, or its response is invalid.
+	 */
 	LOCK_SERVICE_UNREACHABLE(HttpStatus.SERVICE_UNAVAILABLE, "The lock service cannot be reached",
 			"Whether something was changed is not known: look at the queue before you ask again."),
 
-	/** The console has no lock service. */
+	/**
+	 * No lock service is configured for the console.
+	 */
 	NO_LOCK_SERVICE(HttpStatus.NOT_FOUND, "There is no lock service",
 			"Say where it is with roster.console.lock-service."),
 
-	/** The issuer, or the configuration of the roles, does not let somebody sign in. */
+	/**
+	 * The issuer or the role configuration does not allow the user to sign in.
+	 */
 	SIGN_IN_REFUSED(HttpStatus.FORBIDDEN, "The sign-in was refused", "Sign in again, or with an API key."),
 
-	/** Nobody can sign in at the issuer now. */
+	/**
+	 * The issuer is currently unavailable for signing in.
+	 */
 	ISSUER_AWAY(HttpStatus.SERVICE_UNAVAILABLE, "The issuer does not answer",
 			"Sign in with an API key, or try again later."),
 
@@ -158,15 +217,22 @@ public enum Problem implements ProblemType {
 	INTERNAL_ERROR(HttpStatus.INTERNAL_SERVER_ERROR, "Something went wrong in the registry server",
 			"Its log has the cause."),
 
-	/** The web server gives no answer, for example because one takes too long. */
+	/**
+	 * The web server cannot produce a response, for example because of a timeout.
+	 */
 	UNAVAILABLE(HttpStatus.SERVICE_UNAVAILABLE, "There is no answer now",
 			"Send the request again later, here or at another replica."),
 
-	/** Any other refusal, by its status alone. */
+	/**
+	 * Any other client error, for which only the status code is known.
+	 */
 	REFUSED(HttpStatus.BAD_REQUEST, "The request was refused",
 			"Correct the request and send it again; nothing was changed.");
 
-	/** By characters, so that this finds no half of a whole pair. */
+	/**
+	 * Matches an unpaired surrogate. Patterns match by code point, so the halves of a
+	 * valid pair do not match.
+	 */
 	private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
 	@SuppressWarnings("ImmutableEnumChecker") // A record of an enum and two strings.
@@ -182,11 +248,12 @@ public enum Problem implements ProblemType {
 	}
 
 	/**
-	 * Refuses to answer before something has been read: an empty answer would say that
-	 * there is nothing.
-	 * @param loaded whether it has been read
-	 * @param refusal why ZooKeeper refuses to be read, {@code null} if it does not
-	 * @throws ProblemException if it has not been read
+	 * Rejects a request if its data has not been loaded yet, because an empty response
+	 * would wrongly suggest that there is no data.
+	 * @param loaded whether the data has been loaded
+	 * @param refusal supplies the reason why ZooKeeper refuses the read, or {@code null}
+	 * if it does not
+	 * @throws ProblemException if the data has not been loaded
 	 */
 	public static void requireLoaded(boolean loaded, Supplier<@Nullable String> refusal) {
 		if (!loaded) {
@@ -196,11 +263,11 @@ public enum Problem implements ProblemType {
 	}
 
 	/**
-	 * Refuses half a surrogate pair. It is no character and cannot be written in UTF-8,
-	 * so that it would spoil each answer that contains it.
-	 * @param field the part of the request
-	 * @param text its text
-	 * @throws InvalidRequestException if the text has one
+	 * Rejects text that contains an unpaired surrogate. Such text cannot be encoded in
+	 * UTF-8, so it would break every response that contains it.
+	 * @param field the name of the request field
+	 * @param text the text to check
+	 * @throws InvalidRequestException if the text contains an unpaired surrogate
 	 */
 	public static void requireCharacters(String field, String text) {
 		if (HALF_PAIR.matcher(text).find()) {
@@ -209,17 +276,18 @@ public enum Problem implements ProblemType {
 	}
 
 	/**
-	 * ZooKeeper has refused a write because of a quota.
-	 * @param refusal its answer
-	 * @return the body of the answer
+	 * Creates the response body for a write that ZooKeeper rejected because of a quota.
+	 * @param refusal the exception from ZooKeeper
+	 * @return the response body
 	 */
 	public static ProblemDetail quotaExceeded(KeeperException refusal) {
 		return QUOTA_EXCEEDED.because("The ZooKeeper quota is full: there is no room for '" + refusal.getPath() + "'.");
 	}
 
 	/**
-	 * What Spring MVC and the web server refuse, in the words of this API. They tell only
-	 * the status, so that none of these errors may name a reason of ours.
+	 * Maps the errors of Spring MVC and the web server to the problem types of this API.
+	 * Only the status code of such an error is known, so the mapped types must not imply
+	 * a Roster-specific cause.
 	 */
 	@Component
 	static class Catalog implements ProblemCatalog {

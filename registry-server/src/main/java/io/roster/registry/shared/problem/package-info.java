@@ -1,6 +1,6 @@
 /**
- * The errors of the registry server, with their titles and advice. How they are answered
- * is in {@link io.roster.http.problem}. Begin with {@code Problem}.
+ * The error types of the registry server, with their titles and advice. The responses are
+ * rendered by {@link io.roster.http.problem}. Begin with {@code Problem}.
  */
 @NullMarked
 package io.roster.registry.shared.problem;

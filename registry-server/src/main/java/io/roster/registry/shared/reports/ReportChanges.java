@@ -12,19 +12,29 @@ import io.roster.discovery.ReportNode;
 import io.roster.registry.shared.ZnodeRoots;
 import org.apache.zookeeper.data.Stat;
 
-/** The reports that have changed since one reader last took them. */
+/**
+ * A buffer of the instance reports that have changed since its consumer last drained it.
+ */
 public final class ReportChanges {
 
-	/** In the order of creation. Applications prefer a bucket, so those come first. */
+	/**
+	 * The parent znodes of the reports, in the order in which they are created. The
+	 * buckets come first, because applications prefer them.
+	 */
 	static final List<String> PARENTS = Stream.concat(ReportNode.BUCKETS.stream(), Stream.of(ZnodeRoots.REFUSALS))
 		.toList();
 
 	/**
-	 * Guarded by this. The map is linked, because iterating a plain hash table costs as
-	 * much as its largest size ever.
+	 * The latest change of each report, by path. Guarded by {@code this}. The map is
+	 * linked, because the cost of iterating over a plain hash table depends on the
+	 * largest size that it ever had.
 	 */
 	private final Map<String, NodeChange> latest = new LinkedHashMap<>();
 
+	/**
+	 * Buffers the given change, replacing any earlier change of the same report. Ignores
+	 * znodes that are not reports.
+	 */
 	synchronized void add(NodeChange change) {
 		String path = change.node().path();
 		if (PARENTS.contains(path.substring(0, path.lastIndexOf('/')))) {
@@ -33,8 +43,10 @@ public final class ReportChanges {
 	}
 
 	/**
-	 * Parses the changed reports. Do not call it on ZooKeeper's event thread.
-	 * @param reader gets the last state of each; a deleted znode has no report
+	 * Removes the buffered changes, parses them and passes them to the given consumer.
+	 * Must not be called on ZooKeeper's event thread.
+	 * @param reader receives the latest state of each changed znode, with a {@code null}
+	 * report if the znode was deleted
 	 */
 	public void take(Consumer<ReportData> reader) {
 		pending().forEach((path, change) -> {
@@ -44,10 +56,16 @@ public final class ReportChanges {
 		});
 	}
 
+	/**
+	 * Returns a copy of the buffered changes.
+	 */
 	private synchronized Map<String, NodeChange> pending() {
 		return new LinkedHashMap<>(this.latest);
 	}
 
+	/**
+	 * Removes the given change from the buffer, unless a newer change has replaced it.
+	 */
 	private synchronized void remove(String path, NodeChange change) {
 		this.latest.remove(path, change);
 	}

@@ -18,11 +18,17 @@ import org.apache.zookeeper.CreateMode;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Mirrors the reports, and creates their parents. */
+/**
+ * Mirrors the znodes in which instances publish their reports, and creates the parents of
+ * these znodes.
+ */
 @Component
 public class ReportNodes {
 
-	/** More than the starter writes. A larger report counts as absent. */
+	/**
+	 * The maximum size of a report, which is more than the starter ever writes. A larger
+	 * report is treated as absent.
+	 */
 	private static final int MAX_REPORT_BYTES = 256 * 1024;
 
 	private final Mirror buckets;
@@ -39,7 +45,10 @@ public class ReportNodes {
 		}));
 	}
 
-	/** Collects the changes for one reader, beginning with all present reports. */
+	/**
+	 * Returns a new buffer that collects the changes of reports for one consumer,
+	 * starting with all existing reports.
+	 */
 	public ReportChanges follow() {
 		ReportChanges changes = new ReportChanges();
 		List.of(this.buckets, this.refusals)
@@ -47,19 +56,25 @@ public class ReportNodes {
 		return changes;
 	}
 
-	/** The mirror of the buckets, which knows whether it is loaded and current. */
+	/**
+	 * Returns the mirror of the report buckets, which also indicates whether the reports
+	 * are loaded and up to date.
+	 */
 	public Mirror mirror() {
 		return this.buckets;
 	}
 
-	/** The mirror of the reports of earlier starters. */
+	/**
+	 * Returns the mirror of the reports that earlier versions of the starter write.
+	 */
 	public Mirror refusals() {
 		return this.refusals;
 	}
 
 	/**
-	 * Applications do not create the parents, whose ACL must let all of them in. A full
-	 * quota may refuse the creation, so it is repeated.
+	 * Creates any missing parent znodes of the reports. Applications do not create them,
+	 * because their ACL must admit all applications. Runs periodically, because the
+	 * creation may fail while a quota is full.
 	 */
 	@Scheduled(fixedDelayString = "10s", initialDelayString = "10s")
 	final void createParents() {
@@ -75,7 +90,11 @@ public class ReportNodes {
 		}
 	}
 
-	/** Not in one transaction: another replica may create some of them. */
+	/**
+	 * Creates an empty persistent znode asynchronously and ignores the result. The
+	 * parents are not created in one transaction, because another replica may already
+	 * have created some of them.
+	 */
 	private static void create(Znodes znodes, String path, ZnodeGrant grant) {
 		CompletableFuture<Reply> unused = znodes.create(path, new byte[0], grant, CreateMode.PERSISTENT);
 	}

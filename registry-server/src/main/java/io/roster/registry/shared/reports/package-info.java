@@ -1,6 +1,7 @@
 /**
- * The ephemeral znodes in which instances report on their configuration and their calls.
- * What a report means is not known here. Begin with {@code ReportNodes}.
+ * Access to the ephemeral znodes in which instances report on their configuration and
+ * their calls. This package does not interpret the reports. Begin with
+ * {@code ReportNodes}.
  */
 @NullMarked
 package io.roster.registry.shared.reports;
