@@ -45,7 +45,10 @@ public final class BoundedCall {
 			throw new HttpTimeoutException("no whole answer came within " + bound.toSeconds() + " s");
 		}
 		catch (ExecutionException ex) {
-			throw (ex.getCause() instanceof IOException failure) ? failure : new IOException(ex.getCause());
+			if (ex.getCause() instanceof IOException failure) {
+				throw failure;
+			}
+			throw new IOException(ex.getCause());
 		}
 		finally {
 			answer.cancel(true);

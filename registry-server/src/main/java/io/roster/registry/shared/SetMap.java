@@ -25,7 +25,13 @@ public final class SetMap<K, V> {
 	}
 
 	public void remove(K key, V value) {
-		this.sets.computeIfPresent(key, (same, all) -> (all.remove(value) && all.isEmpty()) ? null : all);
+		this.sets.computeIfPresent(key, (same, all) -> {
+			boolean removed = all.remove(value);
+			if (removed && all.isEmpty()) {
+				return null;
+			}
+			return all;
+		});
 	}
 
 	public Stream<V> get(K key) {

@@ -54,7 +54,10 @@ public record ZnodeRoots(String instances, String services, String locks, String
 	 */
 	public static String absolute(String root) {
 		String path = root.startsWith("/") ? root : "/" + root;
-		return (path.length() > 1 && path.endsWith("/")) ? path.substring(0, path.length() - 1) : path;
+		if (path.length() > 1 && path.endsWith("/")) {
+			return path.substring(0, path.length() - 1);
+		}
+		return path;
 	}
 
 	/**
@@ -69,7 +72,8 @@ public record ZnodeRoots(String instances, String services, String locks, String
 	 * counts as below {@code /}.
 	 */
 	public static boolean isBelow(String path, String root) {
-		return path.startsWith(root.equals("/") ? root : root + "/");
+		String prefix = root.equals("/") ? root : root + "/";
+		return path.startsWith(prefix);
 	}
 
 }

@@ -98,7 +98,10 @@ class BackupController {
 					defaultValue = "false") boolean all,
 			HttpServletRequest request) throws IOException, KeeperException, InterruptedException {
 		Author author = Author.of(request, reason);
-		String chosen = (path != null) ? InvalidRequestException.checked("path", () -> validated(path)) : "/";
+		String chosen = "/";
+		if (path != null) {
+			chosen = InvalidRequestException.checked("path", () -> validated(path));
+		}
 		Path backup = Files.createTempFile("roster-restore-", ".snapshot");
 		try {
 			// The temporary file is readable only by its owner. Files.copy would replace
@@ -106,10 +109,14 @@ class BackupController {
 			try (OutputStream out = Files.newOutputStream(backup)) {
 				request.getInputStream().transferTo(out);
 			}
-			boolean hasLog = MemberArchive.isOne(backup) && MemberArchive.replay(backup);
-			return this.backups.restore(backup,
-					new Backups.Request(chosen.equals("/") ? null : chosen, partial || hasLog, all),
-					dryRun ? null : record(chosen, author));
+			boolean hasLog = false;
+			if (MemberArchive.isOne(backup)) {
+				hasLog = MemberArchive.replay(backup);
+			}
+			String subtree = chosen.equals("/") ? null : chosen;
+			Backups.Request restoreRequest = new Backups.Request(subtree, partial || hasLog, all);
+			Op changeRecord = dryRun ? null : record(chosen, author);
+			return this.backups.restore(backup, restoreRequest, changeRecord);
 		}
 		finally {
 			Files.delete(backup);

@@ -88,7 +88,10 @@ final class BackupSurvey {
 		return SnapshotReader.read(this.backup, (znode) -> {
 			if ((znode.path() + "/").startsWith(this.top + "/")) {
 				String path = znode.path().substring(this.top.length());
-				visitor.visit(new StoredZnode(path.isEmpty() ? "/" : path, znode.data(), znode.acl(), znode.stat()));
+				if (path.isEmpty()) {
+					path = "/";
+				}
+				visitor.visit(new StoredZnode(path, znode.data(), znode.acl(), znode.stat()));
 			}
 		});
 	}

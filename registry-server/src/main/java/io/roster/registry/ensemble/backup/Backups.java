@@ -14,6 +14,7 @@ import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
+import io.roster.http.problem.ProblemException;
 import io.roster.registry.access.acl.AclProperties.Team;
 import io.roster.registry.access.teams.TeamAccess;
 import io.roster.registry.shared.ZnodeRoots;
@@ -95,17 +96,23 @@ final class Backups {
 			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configured, survey.teams);
 			teams.keySet().forEach((team) -> survey.scope.learnTeam(team, survey.isOfServer));
 			survey.scope.requireChosen();
-			RestoreWrites writes = new RestoreWrites(session.znodes(), record == null,
-					request.isAllListed() ? Integer.MAX_VALUE : SOME_PATHS);
+			int maxListedPaths = request.isAllListed() ? Integer.MAX_VALUE : SOME_PATHS;
+			RestoreWrites writes = new RestoreWrites(session.znodes(), record == null, maxListedPaths);
 			Restore restore = new Restore(session, this.roots, survey, writes);
 			boolean isWhole = request.path() == null;
 			boolean isOther = isWhole && restore.isOfAnotherEnsemble();
-			Stat recorded = (record != null) ? record(session.znodes(), record) : new Stat();
+			Stat recorded = new Stat();
+			if (record != null) {
+				recorded = record(session.znodes(), record);
+			}
 			TokenRaise raise = new TokenRaise(this.clock.instant(),
 					Instant.ofEpochMilli(Math.max(recorded.getCtime(), survey.lastChange)), recorded.getCzxid(),
 					this.roots.locks(), survey.floors, survey.lastZxid);
 			try {
-				boolean isRaised = isWhole && raise.run(session.znodes(), writes, "", this.roots.locks());
+				boolean isRaised = false;
+				if (isWhole) {
+					isRaised = raise.run(session.znodes(), writes, "", this.roots.locks());
+				}
 				TeamRestore ofTeams = new TeamRestore(this.coordination, teams, writes, raise);
 				for (String team : teams.keySet()) {
 					if (isWhole || survey.scope.isChosenTeam(team)) {
@@ -114,19 +121,29 @@ final class Backups {
 				}
 				restore.run();
 				String path = request.path();
-				isRaised = (path == null) ? (ofTeams.raiseAll() && isRaised) : ofTeams.restore(survey, path);
+				if (path == null) {
+					isRaised &= ofTeams.raiseAll();
+				}
+				else {
+					isRaised = ofTeams.restore(survey, path);
+				}
 				return restore.view(isOther, isRaised);
 			}
 			catch (KeeperException ex) {
 				if (record == null) {
 					throw ex;
 				}
-				throw Problem.RESTORE_INTERRUPTED.exception("The restore broke off after %d znodes: %s.".formatted(
-						writes.created.count() + writes.changed.count(),
-						(ex.code() != KeeperException.Code.OPERATIONTIMEOUT) ? ex.getMessage()
-								: "ZooKeeper does not answer"));
+				throw restoreInterrupted(writes, ex);
 			}
 		}
+	}
+
+	private static ProblemException restoreInterrupted(RestoreWrites writes, KeeperException failure) {
+		int writtenCount = writes.created.count() + writes.changed.count();
+		boolean timedOut = failure.code() == KeeperException.Code.OPERATIONTIMEOUT;
+		String cause = timedOut ? "ZooKeeper does not answer" : failure.getMessage();
+		return Problem.RESTORE_INTERRUPTED
+			.exception("The restore broke off after %d znodes: %s.".formatted(writtenCount, cause));
 	}
 
 	/**
@@ -141,9 +158,8 @@ final class Backups {
 			TokenRaise raise = new TokenRaise(this.clock.instant(), Instant.ofEpochMilli(recorded.getCtime()),
 					recorded.getCzxid(), this.roots.locks(), Map.of(), 0);
 			raise.run(session.znodes(), writes, "", this.roots.locks());
-			new TeamRestore(this.coordination, TeamAccess.of(this.coordination, this.configured, Map.of()), writes,
-					raise)
-				.raiseAll();
+			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configured, Map.of());
+			new TeamRestore(this.coordination, teams, writes, raise).raiseAll();
 			if (!writes.reasons.isEmpty()) {
 				throw Problem.TOKENS_NOT_RAISED.exception(writes.reasons.entrySet()
 					.stream()

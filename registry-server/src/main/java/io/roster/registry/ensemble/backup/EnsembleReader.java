@@ -129,9 +129,13 @@ final class EnsembleReader {
 		int children = before.getNumChildren();
 		List<ACL> acl = new ArrayList<>();
 		Znodes znodes = this.session.znodes();
-		return new Reading(path, before, acl, znodes.readAcl(path, acl::addAll),
-				(children > 0) ? znodes.list(path) : CompletableFuture.completedFuture(Reply.done(List.of())),
-				znodes.read(path));
+		CompletableFuture<Reply> aclReply = znodes.readAcl(path, acl::addAll);
+		CompletableFuture<Reply> childrenReply = CompletableFuture.completedFuture(Reply.done(List.of()));
+		if (children > 0) {
+			childrenReply = znodes.list(path);
+		}
+		CompletableFuture<Reply> dataReply = znodes.read(path);
+		return new Reading(path, before, acl, aclReply, childrenReply, dataReply);
 	}
 
 	/**
@@ -163,16 +167,15 @@ final class EnsembleReader {
 			return;
 		}
 		// A restore never writes these two znodes, so their ACLs do not matter.
-		if (!path.equals("/") && !path.equals("/zookeeper")
-				&& reading.acl().stream().anyMatch(EnsembleReader::isMasked)) {
+		boolean needsAcl = !path.equals("/") && !path.equals("/zookeeper");
+		if (needsAcl && reading.acl().stream().anyMatch(EnsembleReader::isMasked)) {
 			hide(path);
 			return;
 		}
 		Node node = data.node();
 		Stat stat = node.stat();
 		// The ZooKeeper client reports success even if it has read only part of a reply.
-		if (stat == null || (stat.getCversion() == reading.before().getCversion()
-				&& stat.getCzxid() == reading.before().getCzxid() && stat.getNumChildren() != list.nodes().size())) {
+		if (stat == null || isTruncated(list, reading.before(), stat)) {
 			throw Problem.BACKUP_IMPOSSIBLE
 				.exception("Only a part of '" + path + "' was read. Give this server more heap.");
 		}
@@ -181,6 +184,16 @@ final class EnsembleReader {
 			this.target.write(znode);
 			list.nodes().forEach((child) -> this.unread.add(child.path()));
 		}
+	}
+
+	/**
+	 * Returns whether a list of children has the wrong size although the children did not
+	 * change between the two stats.
+	 */
+	private static boolean isTruncated(Reply children, Stat before, Stat after) {
+		boolean childrenUnchanged = after.getCversion() == before.getCversion()
+				&& after.getCzxid() == before.getCzxid();
+		return childrenUnchanged && after.getNumChildren() != children.nodes().size();
 	}
 
 	/**

@@ -106,8 +106,11 @@ final class MemberArchive {
 		try (TarArchiveInputStream tar = new TarArchiveInputStream(SnapshotReader.open(archive))) {
 			for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
 				String name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
-				if (entry.isFile() && NAME.matcher(name).matches()
-						&& sizes.put(name, copy(tar, folder.resolve(name))) != null) {
+				if (!entry.isFile() || !NAME.matcher(name).matches()) {
+					continue;
+				}
+				long size = copy(tar, folder.resolve(name));
+				if (sizes.put(name, size) != null) {
 					throw refused("has two files " + name + ". It must be of one member");
 				}
 			}

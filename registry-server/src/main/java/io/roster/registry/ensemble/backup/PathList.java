@@ -23,7 +23,12 @@ final class PathList {
 	 * @return whether the path was retained
 	 */
 	boolean add(String path) {
-		return this.count++ < this.most && this.first.add(path);
+		this.count++;
+		if (this.count > this.most) {
+			return false;
+		}
+		this.first.add(path);
+		return true;
 	}
 
 	int count() {
@@ -36,8 +41,11 @@ final class PathList {
 
 	@Override
 	public String toString() {
-		return String.join(", ", this.first)
-				+ ((this.count > this.most) ? ", and " + (this.count - this.most) + " more" : "");
+		String paths = String.join(", ", this.first);
+		if (this.count > this.most) {
+			return paths + ", and " + (this.count - this.most) + " more";
+		}
+		return paths;
 	}
 
 }

@@ -104,12 +104,15 @@ final class Restore {
 	private void continueNumbers(StoredZnode parent) throws KeeperException, InterruptedException {
 		String path = parent.path();
 		Reply now = Answers.decided(this.session.stat(path));
-		if (!now.isDone() && !(this.writes.isDryRun && now.outcome() == Outcome.NO_NODE)) {
+		boolean wouldBeCreated = this.writes.isDryRun && now.outcome() == Outcome.NO_NODE;
+		if (!now.isDone() && !wouldBeCreated) {
 			return;
 		}
-		int missing = parent.stat().getCversion()
-				- (now.isDone() ? StoredZnode.created(Objects.requireNonNull(now.node().stat())) : 0);
-		String children = (path.equals("/") ? "" : path) + "/";
+		int missing = parent.stat().getCversion();
+		if (now.isDone()) {
+			missing -= StoredZnode.created(Objects.requireNonNull(now.node().stat()));
+		}
+		String children = path.equals("/") ? "/" : path + "/";
 		if (missing > MOST_NUMBERS) {
 			this.writes.refuse(children + "<sequence>", "more than 2,000,000 numbers are missing, and are given again");
 			return;
@@ -118,8 +121,11 @@ final class Restore {
 		Op creation = this.session.znodes().creation(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY));
 		// A dry run tries only one pair, and none if the parent does not exist yet.
-		for (int left = this.writes.isDryRun ? Math.min(missing, now.isDone() ? 1 : 0)
-				: missing; left > 0; left -= TOGETHER) {
+		if (this.writes.isDryRun) {
+			int maxPairs = now.isDone() ? 1 : 0;
+			missing = Math.min(missing, maxPairs);
+		}
+		for (int left = missing; left > 0; left -= TOGETHER) {
 			List<Op> pairs = new ArrayList<>();
 			Collections.nCopies(Math.min(left, TOGETHER), pair).forEach(pairs::addAll);
 			Reply reply = Answers.decided(this.writes.commit(pairs));
@@ -168,9 +174,9 @@ final class Restore {
 		Set<String> endpoints = new HashSet<>();
 		for (Node node : Answers.decided(this.session.znodes().list(this.roots.instances())).nodes()) {
 			if (services.contains(NodeName.parse(node.name()).service())) {
-				Answers.decided(this.session.znodes().read(node.path()))
-					.nodes()
-					.forEach((read) -> parser.parse(read).map(Restore::endpoint).ifPresent(endpoints::add));
+				for (Node read : Answers.decided(this.session.znodes().read(node.path())).nodes()) {
+					parser.parse(read).ifPresent((instance) -> endpoints.add(endpoint(instance)));
+				}
 			}
 		}
 		return endpoints;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
@@ -131,7 +130,11 @@ final class RestoreScope {
 	 * @throws InvalidRequestException if the path is missing or out of scope
 	 */
 	void requireChosen() {
-		if (this.chosen != null && (this.found == null || (this.chosenTeam == null && !includes(this.found)))) {
+		if (this.chosen == null) {
+			return;
+		}
+		boolean restorable = this.found != null && (this.chosenTeam != null || includes(this.found));
+		if (!restorable) {
 			throw new InvalidRequestException("path",
 					"The backup has no znode '%s' that can be restored.".formatted(this.chosen));
 		}
@@ -143,23 +146,45 @@ final class RestoreScope {
 	 */
 	boolean includes(StoredZnode znode) {
 		String path = znode.path();
-		if (path.equals("/") || !znode.stays()
-				|| (isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path) && !isConfiguration(path))) {
+		if (isExcluded(znode)) {
 			return false;
 		}
-		if (!isTeam(path) && this.installations.stream().anyMatch((team) -> isIn(path, team))) {
+		if (this.chosen == null || isOnSameBranch(path, this.chosen)) {
+			return true;
+		}
+		if (this.chosenTeam == null) {
 			return false;
 		}
-		if ((isIn(path, "/zookeeper") && !isBelow(path, QUOTAS)) || LEASE.matcher(path).find()) {
-			return false;
+		return isOnSameBranch(path, ZnodeRoots.TEAMS + this.chosenTeam)
+				|| isOnSameBranch(path, QUOTAS + this.chosenTeam);
+	}
+
+	/**
+	 * Returns whether the given znode is of a kind that is never restored: the root, an
+	 * ephemeral znode, internal data of Roster or ZooKeeper, data of another
+	 * installation, an instance or the state of a lock.
+	 */
+	private boolean isExcluded(StoredZnode znode) {
+		String path = znode.path();
+		boolean isRosterRecord = isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path) && !isConfiguration(path);
+		if (path.equals("/") || !znode.stays() || isRosterRecord) {
+			return true;
 		}
-		if (isBelow(path, this.roots.instances()) || isBelow(path, this.roots.services())
-				|| (isBelow(path, this.roots.locks()) && !isDeclaredLock(znode))) {
-			return false;
+		boolean isInOtherInstallation = !isTeam(path)
+				&& this.installations.stream().anyMatch((root) -> isIn(path, root));
+		boolean isZooKeeperInternal = isIn(path, "/zookeeper") && !isBelow(path, QUOTAS);
+		if (isInOtherInstallation || isZooKeeperInternal || LEASE.matcher(path).find()) {
+			return true;
 		}
-		return this.chosen == null || isIn(path, this.chosen) || isIn(this.chosen, path)
-				|| (this.chosenTeam != null && Stream.of(ZnodeRoots.TEAMS + this.chosenTeam, QUOTAS + this.chosenTeam)
-					.anyMatch((ofTeam) -> isIn(path, ofTeam) || isIn(ofTeam, path)));
+		if (isBelow(path, this.roots.instances()) || isBelow(path, this.roots.services())) {
+			return true;
+		}
+		return isBelow(path, this.roots.locks()) && !isDeclaredLock(znode);
+	}
+
+	/** Returns whether the paths are equal, or one is an ancestor of the other. */
+	private static boolean isOnSameBranch(String first, String second) {
+		return isIn(first, second) || isIn(second, first);
 	}
 
 	/**
@@ -176,11 +201,21 @@ final class RestoreScope {
 	 */
 	boolean hasNumbers(StoredZnode parent) {
 		String path = parent.path();
-		if (!isChosen(path) || path.equals("/")) {
-			return isChosen(path) && this.hasNumberedTop;
+		if (!isChosen(path)) {
+			return false;
 		}
-		return includes(parent) && (path.equals(this.roots.instances()) || !(isShared(path) || isConfiguration(path)
-				|| isTeam(path) || isOfTeamRecords(path) || isBelow(path, QUOTAS)));
+		if (path.equals("/")) {
+			return this.hasNumberedTop;
+		}
+		if (!includes(parent)) {
+			return false;
+		}
+		if (path.equals(this.roots.instances())) {
+			return true;
+		}
+		boolean counterIsIrrelevant = isShared(path) || isConfiguration(path) || isTeam(path) || isOfTeamRecords(path)
+				|| isBelow(path, QUOTAS);
+		return !counterIsIrrelevant;
 	}
 
 	/**
@@ -200,8 +235,9 @@ final class RestoreScope {
 	 */
 	boolean keepsData(StoredZnode znode) {
 		String path = znode.path();
-		return (isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats")) || isOfTeamRecords(path)
-				|| (isTeam(path) && znode.size() == 0) || !isChosen(path);
+		boolean isQuotaStatistics = isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats");
+		boolean isEmptyTeamZnode = isTeam(path) && znode.size() == 0;
+		return isQuotaStatistics || isOfTeamRecords(path) || isEmptyTeamZnode || !isChosen(path);
 	}
 
 	/**

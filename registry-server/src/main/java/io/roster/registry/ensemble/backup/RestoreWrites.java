@@ -78,8 +78,12 @@ final class RestoreWrites {
 	 * protected yet may be open to everyone.
 	 */
 	private void inherit(ZnodeGrant grant, List<ACL> acl) {
-		if (this.znodes.access().own().stream().anyMatch((user) -> acl.contains(new ACL(Perms.ALL, user.id())))
-				|| (grant == ZnodeGrant.SHARED && acl.equals(Ids.OPEN_ACL_UNSAFE))) {
+		boolean grantsAllToOwnUser = this.znodes.access()
+			.own()
+			.stream()
+			.anyMatch((user) -> acl.contains(new ACL(Perms.ALL, user.id())));
+		boolean isOpenSharedRoot = grant == ZnodeGrant.SHARED && acl.equals(Ids.OPEN_ACL_UNSAFE);
+		if (grantsAllToOwnUser || isOpenSharedRoot) {
 			this.inherited.put(grant, new ArrayList<>(acl));
 		}
 	}
@@ -114,8 +118,12 @@ final class RestoreWrites {
 	 * create those parents, so it treats a missing znode as success.
 	 */
 	CompletableFuture<Reply> commitBelowRestored(List<Op> changes) {
-		return commit(changes).thenApply(
-				(reply) -> (this.isDryRun && reply.outcome() == Outcome.NO_NODE) ? Reply.done(List.of()) : reply);
+		return commit(changes).thenApply((reply) -> {
+			if (this.isDryRun && reply.outcome() == Outcome.NO_NODE) {
+				return Reply.done(List.of());
+			}
+			return reply;
+		});
 	}
 
 	/**
@@ -146,13 +154,16 @@ final class RestoreWrites {
 	 */
 	static String reason(Reply reply) {
 		KeeperException failure = reply.failure();
-		return switch ((failure != null) ? failure.code() : KeeperException.Code.OK) {
+		if (failure == null) {
+			return "ZooKeeper answers nothing";
+		}
+		return switch (failure.code()) {
 			case NOAUTH -> "Roster's ZooKeeper user may not write it";
 			case NOTEMPTY -> "the lock is in use, and keeps its kind";
 			case QUOTAEXCEEDED -> "the quota is full";
 			case NONODE -> "its parent is missing";
 			case NODEEXISTS, BADVERSION -> "somebody has written it meanwhile";
-			default -> "ZooKeeper answers " + ((failure != null) ? failure.code() : "nothing");
+			default -> "ZooKeeper answers " + failure.code();
 		};
 	}
 

@@ -88,7 +88,10 @@ final class SnapshotReader {
 		content.mark(2);
 		int magic = content.read() << Byte.SIZE | content.read();
 		content.reset();
-		return (magic == GZIP) ? new BufferedInputStream(new GZIPInputStream(content)) : content;
+		if (magic == GZIP) {
+			return new BufferedInputStream(new GZIPInputStream(content));
+		}
+		return content;
 	}
 
 	/**

@@ -59,7 +59,8 @@ final class SnapshotWriter implements AutoCloseable {
 	 * Adds the given znode. Its parent must have been added before.
 	 */
 	void write(StoredZnode znode) throws IOException {
-		this.znodes.writeString(znode.path().equals("/") ? "" : znode.path(), "path");
+		String storedPath = znode.path().equals("/") ? "" : znode.path();
+		this.znodes.writeString(storedPath, "path");
 		this.znodes.writeBuffer(znode.data(), "data");
 		this.znodes.writeLong(number(znode.acl()), "acl");
 		znode.stat().serialize(this.znodes, "statpersisted");
@@ -70,8 +71,10 @@ final class SnapshotWriter implements AutoCloseable {
 	 * Returns the number of the given ACL, assigning the next free number to a new ACL.
 	 */
 	private long number(List<ACL> acl) {
-		return acl.equals(Ids.OPEN_ACL_UNSAFE) ? OPEN
-				: this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
+		if (acl.equals(Ids.OPEN_ACL_UNSAFE)) {
+			return OPEN;
+		}
+		return this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
 	}
 
 	int count() {

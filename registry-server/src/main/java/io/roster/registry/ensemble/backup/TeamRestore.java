@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Outcome;
@@ -50,13 +50,15 @@ final class TeamRestore {
 		}
 		ZnodeAccess own = this.coordination.access();
 		List<ACL> top = new ArrayList<>();
-		Stream.concat(own.own().stream(), users.own().stream())
-			.forEach((user) -> top.add(new ACL(Perms.ALL, user.id())));
+		own.own().forEach((user) -> top.add(new ACL(Perms.ALL, user.id())));
+		users.own().forEach((user) -> top.add(new ACL(Perms.ALL, user.id())));
 		for (String path : closed) {
-			Stream.concat(users.own().stream(), users.clients().stream()).forEach(session::logIn);
+			users.own().forEach(session::logIn);
+			users.clients().forEach(session::logIn);
 			try {
 				if (!this.all.isDryRun && !isRefused(session, path)) {
-					session.setAcl(path, path.equals(team) ? top : own.acl(ZnodeGrant.READABLE));
+					List<ACL> acl = path.equals(team) ? top : own.acl(ZnodeGrant.READABLE);
+					session.setAcl(path, acl);
 				}
 			}
 			catch (KeeperException.NoAuthException ex) {
@@ -94,12 +96,18 @@ final class TeamRestore {
 	 */
 	boolean restore(BackupSurvey whole, String path) throws KeeperException, InterruptedException {
 		String team = this.teams.keySet().stream().filter(whole.scope::isChosenTeam).findFirst().orElse("");
-		return !team.isEmpty() && as(team, (session, roots, writes) -> {
+		if (team.isEmpty()) {
+			return false;
+		}
+		return as(team, (session, roots, writes) -> {
 			boolean isWhole = path.equals(team);
-			BackupSurvey survey = BackupSurvey.of(whole.backup, team, roots,
-					isWhole ? null : path.substring(team.length()));
+			String subtree = isWhole ? null : path.substring(team.length());
+			BackupSurvey survey = BackupSurvey.of(whole.backup, team, roots, subtree);
 			survey.scope.requireChosen();
-			boolean isRaised = isWhole && this.raise.run(session.znodes(), writes, team, roots.locks());
+			boolean isRaised = false;
+			if (isWhole) {
+				isRaised = this.raise.run(session.znodes(), writes, team, roots.locks());
+			}
 			if (!writes.isDryRun) {
 				Answers.decided(session.znodes().ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE));
 			}
@@ -129,9 +137,12 @@ final class TeamRestore {
 								+ " auth::cdrwa', and repeat the command");
 				return false;
 			}
-			ZnodeRoots roots = TeamRoots.of(top.isDone() ? top.node() : null);
-			return (roots != null) ? task.run(session, roots, this.all.below(team, session.znodes(), roots))
-					: refuse(team, "the roots in the team's znode are no paths");
+			Node teamZnode = top.isDone() ? top.node() : null;
+			ZnodeRoots roots = TeamRoots.of(teamZnode);
+			if (roots == null) {
+				return refuse(team, "the roots in the team's znode are not valid paths");
+			}
+			return task.run(session, roots, this.all.below(team, session.znodes(), roots));
 		}
 	}
 

@@ -93,7 +93,10 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 		Reply reply = Answers.decided(writes.commitBelowRestored(creation));
 		if (reply.outcome() == Outcome.NO_NODE && path.lastIndexOf('/') > 0) {
 			Reply parent = create(writes, path.substring(0, path.lastIndexOf('/')), new byte[0]);
-			reply = parent.isDone() ? Answers.decided(writes.commit(creation)) : parent;
+			if (!parent.isDone()) {
+				return parent;
+			}
+			reply = Answers.decided(writes.commit(creation));
 		}
 		return (reply.outcome() == Outcome.EXISTS) ? Reply.done(List.of()) : reply;
 	}

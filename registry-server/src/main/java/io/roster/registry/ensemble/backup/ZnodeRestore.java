@@ -90,18 +90,30 @@ final class ZnodeRestore {
 		if (now.outcome() == Outcome.NO_NODE) {
 			return create(znode).thenApply((reply) -> new Ended(path, this.writes.created, reply));
 		}
-		if (!now.isDone() || this.scope.keepsData(znode)) {
-			return CompletableFuture.completedFuture(new Ended(path, now.isDone() ? null : this.writes.changed, now));
+		if (!now.isDone()) {
+			return CompletableFuture.completedFuture(new Ended(path, this.writes.changed, now));
+		}
+		if (this.scope.keepsData(znode)) {
+			return unchanged(path, now);
 		}
 		Stat stat = Objects.requireNonNull(now.node().stat());
 		if (stat.getDataLength() != znode.size()) {
 			return change(znode, stat);
 		}
-		return (znode.size() == 0) ? CompletableFuture.completedFuture(new Ended(path, null, now))
-				: this.session.znodes()
-					.read(path)
-					.thenCompose((read) -> (read.isDone() && Arrays.equals(read.node().data(), znode.data()))
-							? CompletableFuture.completedFuture(new Ended(path, null, read)) : change(znode, stat));
+		if (znode.size() == 0) {
+			return unchanged(path, now);
+		}
+		return this.session.znodes().read(path).thenCompose((read) -> {
+			if (read.isDone() && Arrays.equals(read.node().data(), znode.data())) {
+				return unchanged(path, read);
+			}
+			return change(znode, stat);
+		});
+	}
+
+	/** Returns the completed result for a znode that does not need a write. */
+	private static CompletableFuture<Ended> unchanged(String path, Reply reply) {
+		return CompletableFuture.completedFuture(new Ended(path, null, reply));
 	}
 
 	/**
@@ -116,8 +128,13 @@ final class ZnodeRestore {
 		CompletableFuture<Reply> reply = this.below.computeIfAbsent(path.substring(0, path.lastIndexOf('/')),
 				(parent) -> this.writes.commitBelowRestored(creation(znode)));
 		if (znode.hasHadChildren()) {
-			this.below.put(path, reply
-				.thenApply((own) -> own.isDone() ? own : Reply.failed(new KeeperException.NoNodeException(path))));
+			CompletableFuture<Reply> childReply = reply.thenApply((parentReply) -> {
+				if (parentReply.isDone()) {
+					return parentReply;
+				}
+				return Reply.failed(new KeeperException.NoNodeException(path));
+			});
+			this.below.put(path, childReply);
 		}
 		return reply;
 	}
@@ -129,7 +146,10 @@ final class ZnodeRestore {
 	 */
 	private List<Op> creation(StoredZnode znode) {
 		Op create = Op.create(znode.path(), znode.data(), withRoomForChildren(znode), CreateMode.PERSISTENT);
-		return isLock(znode) ? List.of(create, Op.setData(znode.path(), znode.data(), 0)) : List.of(create);
+		if (isLock(znode)) {
+			return List.of(create, Op.setData(znode.path(), znode.data(), 0));
+		}
+		return List.of(create);
 	}
 
 	/**
@@ -193,14 +213,20 @@ final class ZnodeRestore {
 		List<ACL> acl = acl(znode);
 		ZnodeAccess access = this.session.znodes().access();
 		Id own = access.closed() ? access.own().get(0).id() : Ids.ANYONE_ID_UNSAFE;
-		if (!znode.hasHadChildren() || acl.stream()
-			.anyMatch((entry) -> (entry.getPerms() & FOR_CHILDREN) == FOR_CHILDREN
-					&& (entry.getId().equals(own) || entry.getId().equals(Ids.ANYONE_ID_UNSAFE)))) {
+		if (!znode.hasHadChildren() || acl.stream().anyMatch((entry) -> allowsWritingChildren(entry, own))) {
 			return acl;
 		}
 		List<ACL> wider = new ArrayList<>(acl);
 		wider.add(new ACL(FOR_CHILDREN | Perms.ADMIN, own));
 		return wider;
+	}
+
+	/** Returns whether the ACL entry lets the given user create and delete children. */
+	private static boolean allowsWritingChildren(ACL entry, Id user) {
+		if ((entry.getPerms() & FOR_CHILDREN) != FOR_CHILDREN) {
+			return false;
+		}
+		return entry.getId().equals(user) || entry.getId().equals(Ids.ANYONE_ID_UNSAFE);
 	}
 
 	/**

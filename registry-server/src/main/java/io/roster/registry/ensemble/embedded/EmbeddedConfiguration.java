@@ -40,8 +40,10 @@ class EmbeddedConfiguration {
 		}
 		boolean ownIssuer = client != null && bundle.equals(SecretBundle.NAME) && secret.getIfAvailable() != null;
 		// The member uses the keys and certificates of this process's own client.
-		MemberTls tls = (client != null)
-				? new MemberTls(client.contexts(), properties.tls(), properties.clientCertificates()) : null;
+		MemberTls tls = null;
+		if (client != null) {
+			tls = new MemberTls(client.contexts(), properties.tls(), properties.clientCertificates());
+		}
 		return new EmbeddedMember(new MemberSetup(properties, access, ownIssuer).toConfig(), tls);
 	}
 

@@ -44,9 +44,12 @@ record MemberList(EmbeddedProperties properties) {
 	List<ServerEntry> servers() {
 		List<ServerEntry> servers = new ArrayList<>();
 		for (String member : this.properties.members()) {
+			String entry = member;
 			boolean hostOnly = !member.contains(";");
-			servers.add(ServerEntry.parse(servers.size() + 1,
-					hostOnly ? member + ":2888:3888;" + this.properties.clientPort() : member));
+			if (hostOnly) {
+				entry = member + ":2888:3888;" + this.properties.clientPort();
+			}
+			servers.add(ServerEntry.parse(servers.size() + 1, entry));
 		}
 		return servers;
 	}
@@ -88,7 +91,7 @@ record MemberList(EmbeddedProperties properties) {
 			return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
 		}
 		catch (IOException ex) {
-			log.debug("The name {} is not known here yet", host, ex);
+			log.debug("The host name {} cannot be resolved yet", host, ex);
 			return false;
 		}
 	}

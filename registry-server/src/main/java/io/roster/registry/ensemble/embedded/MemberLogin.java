@@ -69,7 +69,8 @@ final class MemberLogin extends Configuration {
 	private Map<String, String> ownLogin() {
 		DigestCredentials own = this.users.get(0);
 		long namesakes = this.users.stream().filter((user) -> user.username().equals(own.username())).count();
-		return Map.of("username", (namesakes > 1) ? alias(own) : own.username(), "password", own.password());
+		String username = (namesakes > 1) ? alias(own) : own.username();
+		return Map.of("username", username, "password", own.password());
 	}
 
 	/**

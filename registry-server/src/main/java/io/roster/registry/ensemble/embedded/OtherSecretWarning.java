@@ -42,14 +42,21 @@ final class OtherSecretWarning extends X509ExtendedTrustManager {
 	 */
 	private void look(X509Certificate[] chain, SSLSession handshake) {
 		X500Principal issuer = chain[0].getIssuerX500Principal();
-		if (issuer.getName().matches(SecretIssuer.NAME + "\\p{XDigit}+")
-				&& Stream.of(getAcceptedIssuers()).noneMatch((own) -> own.getSubjectX500Principal().equals(issuer))) {
-			String host = String.valueOf(handshake.getPeerHost());
-			if (!issuer.equals(this.seen.put(host, issuer))) {
-				log.warn("{} has another TLS secret than this member: its certificate is from {}. Set the same {} "
-						+ "on all members", host, issuer, SecretProperties.SECRET);
-			}
+		boolean isRosterIssuer = issuer.getName().matches(SecretIssuer.NAME + "\\p{XDigit}+");
+		if (!isRosterIssuer || isAcceptedIssuer(issuer)) {
+			return;
 		}
+		String host = String.valueOf(handshake.getPeerHost());
+		X500Principal previousIssuer = this.seen.put(host, issuer);
+		if (!issuer.equals(previousIssuer)) {
+			log.warn("{} has another TLS secret than this member: its certificate is from {}. Set the same {} "
+					+ "on all members", host, issuer, SecretProperties.SECRET);
+		}
+	}
+
+	private boolean isAcceptedIssuer(X500Principal issuer) {
+		return Stream.of(getAcceptedIssuers())
+			.anyMatch((accepted) -> accepted.getSubjectX500Principal().equals(issuer));
 	}
 
 	@Override

@@ -85,13 +85,14 @@ record PermittedNames(List<String> domains) {
 	 */
 	private static GeneralName subtree(String domain) {
 		if (IPAddress.isValid(domain)) {
-			return new GeneralName(GeneralName.iPAddress, domain + (IPAddress.isValidIPv4(domain) ? "/32" : "/128"));
+			String prefixLength = IPAddress.isValidIPv4(domain) ? "/32" : "/128";
+			return new GeneralName(GeneralName.iPAddress, domain + prefixLength);
 		}
 		if (IPAddress.isValidWithNetMask(domain)) {
 			return new GeneralName(GeneralName.iPAddress, domain);
 		}
 		if (!domain.matches(DOMAIN)) {
-			throw new FailureAnalyzedException("'" + domain + "' is no domain and no IP network.",
+			throw new FailureAnalyzedException("'" + domain + "' is neither a domain nor an IP network.",
 					"Correct it in " + SecretProperties.DOMAINS + ", as in example.com,10.1.0.0/16.");
 		}
 		return new GeneralName(GeneralName.dNSName, domain);

@@ -65,10 +65,11 @@ class SecretConfiguration {
 	 */
 	@Bean
 	SanitizingFunction secretSanitizingFunction(SecretProperties secret) {
-		return (data) -> secret.tlsSecret()
-			.stream()
-			.map(String::strip)
-			.anyMatch(String.valueOf(data.getValue())::contains) ? data.withSanitizedValue() : data;
+		return (data) -> {
+			String value = String.valueOf(data.getValue());
+			boolean containsSecret = secret.tlsSecret().stream().map(String::strip).anyMatch(value::contains);
+			return containsSecret ? data.withSanitizedValue() : data;
+		};
 	}
 
 }

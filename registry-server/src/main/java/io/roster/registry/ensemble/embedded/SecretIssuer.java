@@ -168,7 +168,7 @@ final class SecretIssuer {
 			return new GeneralName(GeneralName.iPAddress, host);
 		}
 		if (!host.matches(HOST_NAME)) {
-			throw new FailureAnalyzedException("'" + host + "' is no host name and no IP address.",
+			throw new FailureAnalyzedException("'" + host + "' is neither a host name nor an IP address.",
 					"Correct it in " + SecretProperties.NAMES + " or roster.embedded.members. A name has no port.");
 		}
 		return new GeneralName(GeneralName.dNSName, host);

@@ -67,7 +67,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			return true;
 		}
 		long mayServe = countVoters(EnumSet.of(MemberState.SERVING, MemberState.UNKNOWN));
-		return (this.listsAllVoters && mayServe < majority()) ? Boolean.FALSE : null;
+		if (this.listsAllVoters && mayServe < majority()) {
+			return false;
+		}
+		return null;
 	}
 
 	/**
@@ -86,7 +89,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		if (quorum == null) {
 			return List.of(Trouble.QUORUM_UNKNOWN.with(Map.of()));
 		}
-		return this.server.isConnected() ? List.of() : List.of(Trouble.NOT_CONNECTED.with(Map.of()));
+		if (!this.server.isConnected()) {
+			return List.of(Trouble.NOT_CONNECTED.with(Map.of()));
+		}
+		return List.of();
 	}
 
 	/**
@@ -183,7 +189,8 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 */
 	private boolean isUnlisted(MemberStatus member) {
 		long identified = this.status.members().stream().filter((each) -> each.voter() && each.id() != null).count();
-		return member.id() == null && member.voter() && !member.isServing() && identified >= this.status.voters();
+		boolean isUnidentifiedVoter = member.id() == null && member.voter();
+		return isUnidentifiedVoter && !member.isServing() && identified >= this.status.voters();
 	}
 
 	private @Nullable MemberReport report(MemberStatus member) {

@@ -57,7 +57,9 @@ final class ElectionRecords implements AutoCloseable {
 	List<ElectionView> all() {
 		Map<Long, ElectionView> all = new TreeMap<>(Comparator.<Long>reverseOrder());
 		all.putAll(this.unwritten);
-		this.journal.latest().forEach((node) -> parse(node).ifPresent((each) -> all.put(each.epoch(), each)));
+		for (Node node : this.journal.latest()) {
+			parse(node).ifPresent((election) -> all.put(election.epoch(), election));
+		}
 		return all.values().stream().limit(this.most).toList();
 	}
 
@@ -98,7 +100,7 @@ final class ElectionRecords implements AutoCloseable {
 				.map((data) -> this.json.readValue(new String(data, StandardCharsets.UTF_8), ElectionView.class));
 		}
 		catch (JacksonException ex) {
-			log.debug("{} is no election", node.path(), ex);
+			log.debug("{} does not contain a valid election record", node.path(), ex);
 			return Optional.empty();
 		}
 	}

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  * for all replicas.
  */
 @Schema(name = "Election",
-		description = "An election that was seen: by looking at the members again and again, because "
-				+ "ZooKeeper tells nobody who stood with what.")
+		description = "An election, detected by polling the members, because "
+				+ "ZooKeeper does not report the candidates.")
 @JsonInclude(JsonInclude.Include.ALWAYS)
-public record ElectionView(@Schema(description = "The epoch that began with it: known", example = "2") long epoch,
+public record ElectionView(@Schema(description = "The epoch that began with the election", example = "2") long epoch,
 		@Schema(description = "When it was noticed, at most a survey and its interval after it took place") Instant at,
-		@Schema(description = "The member that leads in the epoch: known, it says so itself", example = "2") int winner,
+		@Schema(description = "The member that reports itself as the leader of the epoch", example = "2") int winner,
 		@Schema(description = "How many members have a vote", example = "3") int voters,
-		@Schema(description = "Who led before; epochs in between had leaders that were not seen") Before before,
-		@Schema(description = "Who took part and with what: inferred from what each member had said last before") List<Stand> candidates,
+		@Schema(description = "The previous leader. The leaders of any epochs in between were not observed") Before before,
+		@Schema(description = "The candidates, inferred from the last status of each member before the election") List<Stand> candidates,
 		@Schema(description = "Whether the greatest epoch, then zxid, then id of these candidates is the winner's") boolean explained,
 		@Schema(description = "The sentence that explains it, or says why it cannot be explained",
 				example = "Member 2 leads, because its id is the greatest of those with the greatest epoch, 1, and the "
@@ -36,24 +36,24 @@ public record ElectionView(@Schema(description = "The epoch that began with it: 
 	/**
 	 * The leader and the epoch before the election.
 	 */
-	@Schema(name = "LedBefore", description = "Who led before.")
+	@Schema(name = "LedBefore", description = "The previous leader and its epoch.")
 	public record Before(@Schema(example = "1") long epoch, @Schema(example = "3") int leader) {
 	}
 
 	/**
 	 * A candidate, with its last known epoch and zxid before the election.
 	 */
-	@Schema(name = "Stood", description = "What a member stood with, as far as it was known.")
+	@Schema(name = "Stood", description = "A candidate, with its last known epoch and zxid.")
 	@JsonInclude(JsonInclude.Include.ALWAYS)
 	public record Stand(@Schema(example = "2") int id,
-			@Schema(description = "null if it was never heard", example = "1") @Nullable Long epoch,
-			@Schema(description = "null if it was never heard", example = "4294967311") @Nullable String zxid,
-			@Schema(description = "When it had said so") @Nullable Instant surveyedAt) {
+			@Schema(description = "null if the member never responded", example = "1") @Nullable Long epoch,
+			@Schema(description = "null if the member never responded", example = "4294967311") @Nullable String zxid,
+			@Schema(description = "When the member reported these values") @Nullable Instant surveyedAt) {
 
 		static Stand of(SeenElection.Stand stand) {
 			Long zxid = stand.zxid();
-			return new Stand(stand.id(), stand.epoch(), (zxid != null) ? Long.toUnsignedString(zxid) : null,
-					stand.surveyedAt());
+			String zxidText = (zxid != null) ? Long.toUnsignedString(zxid) : null;
+			return new Stand(stand.id(), stand.epoch(), zxidText, stand.surveyedAt());
 		}
 
 	}

@@ -12,7 +12,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  */
 @Schema(name = "Elections", description = "The elections that were seen, the latest first.")
 public record ElectionsView(List<ElectionView> elections,
-		@Schema(description = "What of it is known, and what is inferred",
+		@Schema(description = "Which details are certain, and which are inferred",
 				example = "That the winner leads in the epoch is known.") String note) {
 
 	private static final String NOTE = "That the winner leads in the epoch is known: it says so itself. Who took part, "

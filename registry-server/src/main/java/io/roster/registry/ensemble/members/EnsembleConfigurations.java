@@ -124,12 +124,13 @@ class EnsembleConfigurations {
 		try {
 			ServerEntry entry = ServerEntry.parse(id, line.substring(equals + 1));
 			String client = (entry.client() != null) ? entry.client().toString() : null;
-			return new ConfigurationView.Server(id, line, entry.host(), entry.quorumPort(), entry.electionPort(),
-					entry.observer() ? "observer" : "participant", client, meaning(entry, client), tellers);
+			String role = entry.observer() ? "observer" : "participant";
+			return new ConfigurationView.Server(id, line, entry.host(), entry.quorumPort(), entry.electionPort(), role,
+					client, meaning(entry, client), tellers);
 		}
 		catch (IllegalArgumentException ex) {
 			return new ConfigurationView.Server(id, line, null, null, null, null, null,
-					"This line has a form that is not taken apart here.", tellers);
+					"The format of this line is not supported.", tellers);
 		}
 	}
 
@@ -137,10 +138,13 @@ class EnsembleConfigurations {
 	 * Returns a sentence that explains the role and the ports of the given server entry.
 	 */
 	private static String meaning(ServerEntry entry, @Nullable String client) {
+		String role = entry.observer() ? "follows without a vote" : "votes";
+		String clients = "and its own zoo.cfg says where clients connect";
+		if (client != null) {
+			clients = "clients connect to " + client;
+		}
 		return "Member %d %s at %s: followers connect to port %d while it leads, votes are exchanged on port %d, %s."
-			.formatted(entry.id(), entry.observer() ? "follows without a vote" : "votes", entry.host(),
-					entry.quorumPort(), entry.electionPort(), (client != null) ? "clients connect to " + client
-							: "and its own zoo.cfg says where clients connect");
+			.formatted(entry.id(), role, entry.host(), entry.quorumPort(), entry.electionPort(), clients);
 	}
 
 }

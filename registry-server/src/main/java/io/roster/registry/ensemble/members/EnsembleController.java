@@ -1,7 +1,5 @@
 package io.roster.registry.ensemble.members;
 
-import java.util.List;
-
 import io.roster.ensemble.ElectionRules;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;

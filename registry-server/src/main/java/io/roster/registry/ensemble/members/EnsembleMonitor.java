@@ -249,18 +249,19 @@ public class EnsembleMonitor {
 	 * the view has changed significantly.
 	 */
 	private void compare(EnsembleStatus status, EnsembleView view) {
-		this.elections.observe(status, Instant.now()).map(ElectionView::of).ifPresent(this.records::add);
+		Optional<ElectionView> election = this.elections.observe(status, Instant.now()).map(ElectionView::of);
+		election.ifPresent(this.records::add);
 		// Ignore an apparent loss of quorum while this server is connected: members that
 		// have reached maxClientCnxns refuse the survey but still serve the session.
 		if (status.quorum() || this.coordination.sessionId().isEmpty()) {
 			this.memberChanges.note(status);
 		}
-		List<Object> essence = Arrays.asList(view.quorum(), view.findings(),
-				view.members()
-					.stream()
-					.map((member) -> Objects.hash(member.id(), member.address(), member.role(), member.epoch(),
-							member.version(), member.answers(), member.state()))
-					.toList());
+		List<Integer> memberHashes = view.members()
+			.stream()
+			.map((member) -> Objects.hash(member.id(), member.address(), member.role(), member.epoch(),
+					member.version(), member.answers(), member.state()))
+			.toList();
+		List<Object> essence = Arrays.asList(view.quorum(), view.findings(), memberHashes);
 		if (!essence.equals(this.told)) {
 			this.told = essence;
 			tell(this.viewListeners, view);
@@ -277,7 +278,7 @@ public class EnsembleMonitor {
 				listener.accept(event);
 			}
 			catch (RuntimeException | Error ex) {
-				log.error("what happened to the ensemble could not be passed on", ex);
+				log.error("A listener failed to handle an ensemble event", ex);
 			}
 		}
 	}

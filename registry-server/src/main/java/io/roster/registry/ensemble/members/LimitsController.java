@@ -1,6 +1,7 @@
 package io.roster.registry.ensemble.members;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -58,7 +59,9 @@ class LimitsController {
 		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls())
 			.members()
 			.iterator();
-		status.members().forEach((member) -> checkConnections(member, settings.next().value("maxClientCnxns"), limits));
+		for (MemberStatus member : status.members()) {
+			checkConnections(member, settings.next().value("maxClientCnxns"), limits);
+		}
 		return limits;
 	}
 
@@ -74,13 +77,17 @@ class LimitsController {
 			return;
 		}
 		Snapshot tree = mirror.snapshot();
-		Stream.concat(Stream.of(mirror.root()), tree.children(mirror.root()).stream().map(Node::path))
-			.forEach((path) -> {
-				long percent = tree.children(path).stream().mapToLong(LimitsController::listedBytes).sum() * 100 / most;
-				if (percent >= NEAR_PERCENT) {
-					limits.near().add("The names in %s fill %s%% of jute.maxbuffer.".formatted(path, percent));
-				}
-			});
+		List<String> parents = new ArrayList<>(List.of(mirror.root()));
+		for (Node child : tree.children(mirror.root())) {
+			parents.add(child.path());
+		}
+		for (String path : parents) {
+			long bytes = tree.children(path).stream().mapToLong(LimitsController::listedBytes).sum();
+			long percent = bytes * 100 / most;
+			if (percent >= NEAR_PERCENT) {
+				limits.near().add("The names in %s fill %s%% of jute.maxbuffer.".formatted(path, percent));
+			}
+		}
 	}
 
 	/**
@@ -105,14 +112,19 @@ class LimitsController {
 			return;
 		}
 		long most = Long.parseLong(setting);
-		if (most > 0 && all * 100L / most >= NEAR_PERCENT) {
-			BusiestAddress.of(member.address(), MemberSurvey.BOUND, this.monitor.tls()).ifPresentOrElse((busiest) -> {
-				if (busiest.connections() * 100 / most >= NEAR_PERCENT) {
-					limits.near()
-						.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s."
-							.formatted(busiest.address(), busiest.connections(), most, member.address()));
-				}
-			}, () -> limits.unknown().add(unknown.formatted("stat")));
+		boolean totalIsNearLimit = most > 0 && all * 100L / most >= NEAR_PERCENT;
+		if (!totalIsNearLimit) {
+			return;
+		}
+		BusiestAddress busiest = BusiestAddress.of(member.address(), MemberSurvey.BOUND, this.monitor.tls())
+			.orElse(null);
+		if (busiest == null) {
+			limits.unknown().add(unknown.formatted("stat"));
+		}
+		else if (busiest.connections() * 100 / most >= NEAR_PERCENT) {
+			limits.near()
+				.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s.".formatted(busiest.address(),
+						busiest.connections(), most, member.address()));
 		}
 	}
 

@@ -42,8 +42,10 @@ record LowDisk(String path, long freeMb) {
 	 */
 	static @Nullable LowDisk of(Path directory, long freeBytes, long totalBytes) {
 		long limit = Math.min(totalBytes / 100 * LOW_PERCENT, ENOUGH.toBytes());
-		return (freeBytes < limit) ? new LowDisk(directory.toString(), DataSize.ofBytes(freeBytes).toMegabytes())
-				: null;
+		if (freeBytes >= limit) {
+			return null;
+		}
+		return new LowDisk(directory.toString(), DataSize.ofBytes(freeBytes).toMegabytes());
 	}
 
 }

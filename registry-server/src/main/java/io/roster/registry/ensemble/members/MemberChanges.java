@@ -113,9 +113,11 @@ final class MemberChanges {
 			}
 		}
 		answers.forEach((member, answering) -> {
-			Boolean before = this.seen.get(member);
-			// A member that has never answered here may still be starting.
-			if (before != null ? !before.equals(answering) : answering) {
+			// A member that has never responded to this replica may still be starting.
+			boolean wasAnswering = this.seen.getOrDefault(member, false);
+			boolean stopped = wasAnswering && !answering;
+			boolean resumed = !wasAnswering && answering;
+			if (stopped || resumed) {
 				this.doubted.add(new MemberChange(member, answering, now));
 			}
 		});
@@ -148,8 +150,13 @@ final class MemberChanges {
 		byte[] data = this.json.writeValueAsBytes(changes);
 		Znodes znodes = Znodes.inStepWith(this.mirror);
 		Stat stat = (node != null) ? node.stat() : null;
-		Op write = (stat != null) ? Op.setData(CHANGES, data, stat.getVersion())
-				: znodes.creation(CHANGES, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+		Op write;
+		if (stat != null) {
+			write = Op.setData(CHANGES, data, stat.getVersion());
+		}
+		else {
+			write = znodes.creation(CHANGES, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+		}
 		CompletableFuture<Void> unused = znodes.commit(List.of(write), Map.of(ROOT, ZnodeGrant.PRIVATE))
 			.thenAccept((reply) -> written(noted, reply));
 	}
@@ -178,14 +185,25 @@ final class MemberChanges {
 		changes.forEach((change) -> last.put(change.member(), change));
 		for (MemberChange change : noted) {
 			MemberChange before = last.get(change.member());
-			boolean other = (before != null) ? before.answers() != change.answers() && before.at().isBefore(change.at())
-					: !change.answers();
-			if (other) {
+			if (isNewTransition(before, change)) {
 				changes.add(change);
 				last.put(change.member(), change);
 			}
 		}
 		return List.copyOf(changes.subList(Math.max(0, changes.size() - MOST), changes.size()));
+	}
+
+	/**
+	 * Returns whether a change is later than the member's previous change and reverses
+	 * it. A member without a previous change is assumed to have been responding.
+	 */
+	private static boolean isNewTransition(@Nullable MemberChange previous, MemberChange change) {
+		if (previous == null) {
+			return !change.answers();
+		}
+		boolean stopped = previous.answers() && !change.answers();
+		boolean resumed = !previous.answers() && change.answers();
+		return (stopped || resumed) && previous.at().isBefore(change.at());
 	}
 
 	/**
@@ -202,11 +220,14 @@ final class MemberChanges {
 	 */
 	private List<MemberChange> parse(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
+		if (data == null) {
+			return List.of();
+		}
 		try {
-			return (data != null) ? List.of(this.json.readValue(data, MemberChange[].class)) : List.of();
+			return List.of(this.json.readValue(data, MemberChange[].class));
 		}
 		catch (JacksonException ex) {
-			log.debug("{} has no changes of members", CHANGES, ex);
+			log.debug("{} does not contain a valid list of member changes", CHANGES, ex);
 			return List.of();
 		}
 	}

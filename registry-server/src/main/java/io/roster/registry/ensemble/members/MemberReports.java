@@ -49,7 +49,7 @@ final class MemberReports {
 					.<MemberReport>readValue(data));
 		}
 		catch (JacksonException ex) {
-			log.debug("{} has no report of a member", path(member), ex);
+			log.debug("{} does not contain a valid member report", path(member), ex);
 			return Optional.empty();
 		}
 	}

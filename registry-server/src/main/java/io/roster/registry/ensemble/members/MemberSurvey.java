@@ -70,7 +70,12 @@ final class MemberSurvey {
 		MemberAddress address = (server.id() == embedded.config().id()) ? embedded.reachableClient() : name;
 		this.names.put(address, name);
 		this.ids.put(address, server.id());
-		(server.observer() ? this.observers : this.configuredVoters).add(address);
+		if (server.observer()) {
+			this.observers.add(address);
+		}
+		else {
+			this.configuredVoters.add(address);
+		}
 	}
 
 	/**
@@ -79,7 +84,8 @@ final class MemberSurvey {
 	 * instead. Blocks for a few seconds at most.
 	 */
 	EnsembleStatus ask() {
-		EnsembleStatus status = ask(this.configuredVoters.isEmpty() ? connectString() : this.configuredVoters);
+		List<MemberAddress> addresses = this.configuredVoters.isEmpty() ? connectString() : this.configuredVoters;
+		EnsembleStatus status = ask(addresses);
 		List<MemberAddress> voters = status.members()
 			.stream()
 			.filter(MemberStatus::voter)
@@ -90,7 +96,10 @@ final class MemberSurvey {
 			this.lastVoters = voters;
 			this.isStandalone = status.members().get(0).role() == Role.STANDALONE;
 		}
-		return (voters.size() < this.lastVoters.size()) ? ask(this.lastVoters) : status;
+		if (voters.size() < this.lastVoters.size()) {
+			return ask(this.lastVoters);
+		}
+		return status;
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package io.roster.registry.ensemble.members;
 
+import java.util.Objects;
+
 import io.roster.ensemble.status.MemberStatus;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +29,9 @@ public record MemberView(@Nullable Integer id, String address, String role, bool
 		boolean answers, @Schema(description = "serving, alone, looking, waiting, down or unknown") String state) {
 
 	static MemberView of(MemberStatus member, String address, MemberState state) {
-		Long zxid = member.zxid();
-		return new MemberView(member.id(), address, member.role().text(), member.voter(), member.epoch(),
-				(zxid != null) ? zxid.toString() : null, member.version(), member.connections(), member.latencyMs(),
-				member.answers(), state.text());
+		String zxid = Objects.toString(member.zxid(), null);
+		return new MemberView(member.id(), address, member.role().text(), member.voter(), member.epoch(), zxid,
+				member.version(), member.connections(), member.latencyMs(), member.answers(), state.text());
 	}
 
 }

@@ -21,7 +21,7 @@ enum Parameter {
 	INIT_LIMIT("initLimit", true, "ticks", "Ticks that a follower has for connecting to the leader and catching up."),
 
 	SYNC_LIMIT("syncLimit", true, "ticks",
-			"Ticks that a follower may lag behind the leader before it is dropped; also how long a cut-off leader believes that it leads."),
+			"Ticks that a follower may lag behind the leader before it is dropped; also how long a cut-off leader keeps acting as the leader."),
 
 	DATA_DIR("dataDir", true, "path",
 			"Where the snapshots and the file myid are, and the transaction logs too unless dataLogDir names another folder."),
@@ -41,7 +41,7 @@ enum Parameter {
 			"How many connections one client address may have; 0 is no limit."),
 
 	PURGE_INTERVAL("autopurge.purgeInterval", false, "hours",
-			"Hours from one purge of old snapshots and logs to the next; 0 is never. No member tells it over its client port.");
+			"Hours from one purge of old snapshots and logs to the next; 0 is never. Members do not report it over the client port.");
 
 	private final String text;
 
@@ -81,11 +81,21 @@ enum Parameter {
 		long number = Long.parseLong(value);
 		return switch (this.unit) {
 			case "ms" -> DurationText.of(Duration.ofMillis(number));
-			case "ticks" -> (tickTime != null && tickTime.matches("\\d{1,9}"))
-					? DurationText.of(Duration.ofMillis(number * Long.parseLong(tickTime))) : null;
+			case "ticks" -> formatTicks(number, tickTime);
 			case "hours" -> (number > 0) ? number + "h" : null;
 			default -> null;
 		};
+	}
+
+	/**
+	 * Formats a number of ticks as a duration, or returns {@code null} if the tick time
+	 * is unknown.
+	 */
+	private static @Nullable String formatTicks(long ticks, @Nullable String tickTime) {
+		if (tickTime == null || !tickTime.matches("\\d{1,9}")) {
+			return null;
+		}
+		return DurationText.of(Duration.ofMillis(ticks * Long.parseLong(tickTime)));
 	}
 
 }

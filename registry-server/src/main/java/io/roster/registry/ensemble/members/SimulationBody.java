@@ -44,7 +44,7 @@ record SimulationBody(
 			throw new InvalidRequestException(field, field + " needs an id, an epoch and a zxid.");
 		}
 		if (stand.id() < 0 || stand.epoch() < 0) {
-			throw new InvalidRequestException(field, field + " has an id and an epoch that are not negative.");
+			throw new InvalidRequestException(field, field + " must not have a negative id or epoch.");
 		}
 		return new Candidate(stand.id(), stand.epoch(), zxid(field + ".zxid", stand.zxid()));
 	}
@@ -55,7 +55,10 @@ record SimulationBody(
 	 */
 	private static long zxid(String field, String text) {
 		try {
-			return text.startsWith("0x") ? Long.parseUnsignedLong(text.substring(2), 16) : Long.parseUnsignedLong(text);
+			if (text.startsWith("0x")) {
+				return Long.parseUnsignedLong(text.substring(2), 16);
+			}
+			return Long.parseUnsignedLong(text);
 		}
 		catch (NumberFormatException ex) {
 			throw new InvalidRequestException(field,

@@ -36,10 +36,10 @@ record CreateBody(
 			return CreateMode.valueOf(name);
 		}
 		String expected = "mode is PERSISTENT, PERSISTENT_SEQUENTIAL or CONTAINER";
-		throw new InvalidRequestException("mode",
-				ObjectUtils.containsConstant(CreateMode.values(), name, true)
-						? name + " needs a session of the creator's; " + expected + "."
-						: expected + ", and not '" + name + "'.");
+		if (ObjectUtils.containsConstant(CreateMode.values(), name, true)) {
+			throw new InvalidRequestException("mode", name + " needs a session of the creator's; " + expected + ".");
+		}
+		throw new InvalidRequestException("mode", expected + ", and not '" + name + "'.");
 	}
 
 }

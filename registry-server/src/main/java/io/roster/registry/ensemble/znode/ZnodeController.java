@@ -1,7 +1,6 @@
 package io.roster.registry.ensemble.znode;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -140,9 +139,14 @@ class ZnodeController {
 		int version = version(ifMatch);
 		this.protectedPaths.requireDeletable(valid, force);
 		Author author = Author.of(request, reason);
-		return (recursive ? this.requests.deleteAll(valid, version, author)
-				: this.requests.delete(valid, version, author))
-			.thenApply((done) -> ResponseEntity.noContent().build());
+		CompletableFuture<?> deletion;
+		if (recursive) {
+			deletion = this.requests.deleteAll(valid, version, author);
+		}
+		else {
+			deletion = this.requests.delete(valid, version, author);
+		}
+		return deletion.thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
 	@Operation(summary = "Stream the changes of a znode",
@@ -162,7 +166,8 @@ class ZnodeController {
 	 * direct children.
 	 */
 	private static boolean isNear(String top, String path) {
-		return path.equals(top) || path.lastIndexOf('/') <= (top.equals("/") ? 0 : top.length());
+		int childSeparatorIndex = top.equals("/") ? 0 : top.length();
+		return path.equals(top) || path.lastIndexOf('/') <= childSeparatorIndex;
 	}
 
 	/**
@@ -172,7 +177,7 @@ class ZnodeController {
 	 * @throws InvalidRequestException if the header is not a version
 	 */
 	private static int version(@Nullable String ifMatch) {
-		String tag = Optional.ofNullable(ifMatch).orElse(ANY).strip();
+		String tag = (ifMatch != null) ? ifMatch.strip() : ANY;
 		if (tag.equals(ANY)) {
 			return Znodes.ANY;
 		}

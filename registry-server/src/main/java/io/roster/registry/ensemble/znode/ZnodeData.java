@@ -52,7 +52,8 @@ record ZnodeData(@Nullable String data, String encoding) {
 	 */
 	static byte[] parse(@Nullable String data, @Nullable String encoding) {
 		String text = (data != null) ? data : "";
-		return switch ((encoding != null) ? encoding.toLowerCase(Locale.ROOT) : UTF_8) {
+		String encodingName = (encoding != null) ? encoding.toLowerCase(Locale.ROOT) : UTF_8;
+		return switch (encodingName) {
 			case UTF_8 -> utf8(text);
 			case BASE64 -> base64(text);
 			default -> throw new InvalidRequestException("encoding",
@@ -65,7 +66,7 @@ record ZnodeData(@Nullable String data, String encoding) {
 	 */
 	private static byte[] utf8(String text) {
 		if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-			throw new InvalidRequestException("data", "data has half of a character; send bytes as base64.");
+			throw new InvalidRequestException("data", "data contains an unpaired surrogate; send bytes as base64.");
 		}
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
@@ -75,7 +76,7 @@ record ZnodeData(@Nullable String data, String encoding) {
 			return Base64.getDecoder().decode(text);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidRequestException("data", "data is no Base64: " + ex.getMessage() + ".");
+			throw new InvalidRequestException("data", "data is not valid Base64: " + ex.getMessage() + ".");
 		}
 	}
 

@@ -47,9 +47,12 @@ class ZnodeReads {
 	DeferredResult<ResponseEntity<ZnodeView>> answer(Supplier<CompletableFuture<ZnodeView>> read) {
 		DeferredResult<ResponseEntity<ZnodeView>> answer = new DeferredResult<>();
 		Runnable turn = () -> {
-			CompletableFuture<?> unused = read.get()
-				.handle((znode, failure) -> (failure != null) ? answer.setErrorResult(failure)
-						: answer.setResult(ResponseEntity.ok().eTag(znode.stat().etag()).body(znode)));
+			CompletableFuture<?> unused = read.get().handle((znode, failure) -> {
+				if (failure != null) {
+					return answer.setErrorResult(failure);
+				}
+				return answer.setResult(ResponseEntity.ok().eTag(znode.stat().etag()).body(znode));
+			});
 		};
 		answer.onCompletion(() -> end(turn));
 		begin(turn);

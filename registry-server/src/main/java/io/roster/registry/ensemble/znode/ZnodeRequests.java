@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.roster.coordination.Coordination;
@@ -141,14 +140,19 @@ class ZnodeRequests {
 			}
 			Collections.reverse(tree);
 			List<Op> operations = new ArrayList<>();
-			tree.forEach((each) -> operations.add(Op.delete(each, each.equals(path) ? version : Znodes.ANY)));
+			for (String znode : tree) {
+				int expectedVersion = znode.equals(path) ? version : Znodes.ANY;
+				operations.add(Op.delete(znode, expectedVersion));
+			}
 			operations.add(this.changes.toOperation(Change.ofZnode(Action.DELETED, path, author)));
 			return znodes.commit(operations);
 		}).thenCompose((reply) -> {
 			// Another client has created or deleted a descendant since the listing.
 			boolean changed = reply.outcome() == Outcome.NOT_EMPTY || reply.outcome() == Outcome.NO_NODE;
-			return (changed && tries > 1) ? deleteAll(znodes, path, version, author, tries - 1)
-					: CompletableFuture.completedFuture(reply.node());
+			if (changed && tries > 1) {
+				return deleteAll(znodes, path, version, author, tries - 1);
+			}
+			return CompletableFuture.completedFuture(reply.node());
 		});
 	}
 

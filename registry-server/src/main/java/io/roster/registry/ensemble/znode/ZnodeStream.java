@@ -69,8 +69,13 @@ final class ZnodeStream implements StreamSource {
 	}
 
 	private static String name(NodeChange change) {
-		return (change instanceof NodeChange.Created) ? "created"
-				: (change instanceof NodeChange.Deleted) ? "deleted" : "changed";
+		if (change instanceof NodeChange.Created) {
+			return "created";
+		}
+		if (change instanceof NodeChange.Deleted) {
+			return "deleted";
+		}
+		return "changed";
 	}
 
 	/**

@@ -30,7 +30,9 @@ public record Author(String by, @Nullable String reason) {
 			throw new InvalidRequestException("reason",
 					"reason is one line of up to %d characters.".formatted(MAX_REASON_CHARS));
 		}
-		return new Author(Caller.of(request).map(Caller::name).orElse(Caller.ANONYMOUS), text.isEmpty() ? null : text);
+		String principal = Caller.of(request).map(Caller::name).orElse(Caller.ANONYMOUS);
+		String givenReason = text.isEmpty() ? null : text;
+		return new Author(principal, givenReason);
 	}
 
 }

@@ -59,7 +59,13 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 	 */
 	public static Change ofProperty(String path, String application, String key, @Nullable String before,
 			@Nullable String value, Author author) {
-		Action action = (value == null) ? Action.DELETED : (before != null) ? Action.CHANGED : Action.CREATED;
+		Action action = Action.CHANGED;
+		if (value == null) {
+			action = Action.DELETED;
+		}
+		else if (before == null) {
+			action = Action.CREATED;
+		}
 		return new Change(Area.CONFIGURATION, action, path, application, key, null, null, shortened(before),
 				shortened(value), author.by(), author.reason());
 	}
@@ -99,8 +105,11 @@ public record Change(Area area, Action action, String path, @Nullable String nam
 			return value;
 		}
 		// Do not split a surrogate pair.
-		boolean isWhole = !Character.isHighSurrogate(value.charAt(LONGEST_VALUE - 1));
-		return value.substring(0, isWhole ? LONGEST_VALUE : LONGEST_VALUE - 1) + "…";
+		int end = LONGEST_VALUE;
+		if (Character.isHighSurrogate(value.charAt(end - 1))) {
+			end--;
+		}
+		return value.substring(0, end) + "…";
 	}
 
 	/**

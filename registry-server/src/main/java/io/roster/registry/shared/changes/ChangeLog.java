@@ -96,7 +96,7 @@ public class ChangeLog {
 			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change));
 		}
 		catch (JacksonException ex) {
-			log.debug("{} is no record of a change", node.path(), ex);
+			log.debug("{} does not contain a valid change record", node.path(), ex);
 			return Optional.empty();
 		}
 	}

@@ -28,7 +28,7 @@ class EnsembleProblems {
 			case NOTEMPTY -> Problem.ZNODE_HAS_CHILDREN.exception(path + "has children.");
 			case BADVERSION -> Problem.STALE_VERSION.exception(path + "has another version by now.");
 			case NOCHILDRENFOREPHEMERALS ->
-				Problem.EPHEMERAL_PARENT.exception(path + "would stand below an ephemeral znode.");
+				Problem.EPHEMERAL_PARENT.exception(path + "would be a child of an ephemeral znode.");
 			case NOAUTH ->
 				Problem.NOT_PERMITTED.exception(path + "or its parent has an ACL that keeps this server out.");
 			case QUOTAEXCEEDED -> new ProblemException(Problem.quotaExceeded(ex));

@@ -188,7 +188,7 @@ public enum Problem implements ProblemType {
 
 	/** No member of the ensemble answers. */
 	ENSEMBLE_UNREACHABLE(HttpStatus.SERVICE_UNAVAILABLE, "The ensemble cannot be reached",
-			"Look what stands there, and ask again after the time in the header Retry-After."),
+			"Check the current state, and try again after the time in the header Retry-After."),
 
 	/**
 	 * The console's lock service does not respond, or its response is invalid.
@@ -258,7 +258,8 @@ public enum Problem implements ProblemType {
 	public static void requireLoaded(boolean loaded, Supplier<@Nullable String> refusal) {
 		if (!loaded) {
 			String cause = refusal.get();
-			throw new ProblemException((cause != null) ? NOT_READ_YET.because(cause) : NOT_READ_YET.detail(), 1);
+			ProblemDetail detail = (cause != null) ? NOT_READ_YET.because(cause) : NOT_READ_YET.detail();
+			throw new ProblemException(detail, 1);
 		}
 	}
 

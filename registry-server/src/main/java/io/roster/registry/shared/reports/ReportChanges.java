@@ -51,8 +51,9 @@ public final class ReportChanges {
 	public void take(Consumer<ReportData> reader) {
 		pending().forEach((path, change) -> {
 			remove(path, change);
-			reader.accept(ReportData.parse(path, Objects.requireNonNullElseGet(change.node().stat(), Stat::new),
-					(change instanceof NodeChange.Deleted) ? null : change.node().data()));
+			Stat stat = Objects.requireNonNullElseGet(change.node().stat(), Stat::new);
+			byte[] data = (change instanceof NodeChange.Deleted) ? null : change.node().data();
+			reader.accept(ReportData.parse(path, stat, data));
 		});
 	}
 

@@ -38,11 +38,13 @@ public class ReportNodes {
 	ReportNodes(Coordination coordination) {
 		this.buckets = coordination.mirror(ReportNode.ROOT, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
 		this.refusals = coordination.mirror(ZnodeRoots.REFUSALS, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
-		List.of(this.buckets, this.refusals).forEach((mirror) -> mirror.subscribe((event) -> {
-			if (event instanceof MirrorEvent.Synced) {
-				createParents();
-			}
-		}));
+		for (Mirror mirror : List.of(this.buckets, this.refusals)) {
+			mirror.subscribe((event) -> {
+				if (event instanceof MirrorEvent.Synced) {
+					createParents();
+				}
+			});
+		}
 	}
 
 	/**
@@ -51,8 +53,9 @@ public class ReportNodes {
 	 */
 	public ReportChanges follow() {
 		ReportChanges changes = new ReportChanges();
-		List.of(this.buckets, this.refusals)
-			.forEach((mirror) -> mirror.subscribe((event) -> event.changes().forEach(changes::add)));
+		for (Mirror mirror : List.of(this.buckets, this.refusals)) {
+			mirror.subscribe((event) -> event.changes().forEach(changes::add));
+		}
 		return changes;
 	}
 

@@ -101,7 +101,7 @@ class SecretBundleTests {
 
 	@ParameterizedTest
 	@CsvSource({ "roster-1, example.com, needs the name 'roster-1'", "192.0.2.1, example.com, needs the name",
-			"a.example.com, *.example.com, is no domain", "a.example.com, 10.0.0.0/33, is no domain" })
+			"a.example.com, *.example.com, is neither a domain", "a.example.com, 10.0.0.0/33, is neither a domain" })
 	void wrongDomainsRefuseTheStart(String host, String domain, String reason) {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(
@@ -158,7 +158,7 @@ class SecretBundleTests {
 	void aNameWithAPortIsRefused() {
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(
 				() -> new SecretBundle(List.of(this.secret), List.of("roster.example.com:8760"), PermittedNames.ALL))
-			.withMessageContaining("'roster.example.com:8760' is no host name");
+			.withMessageContaining("'roster.example.com:8760' is neither a host name");
 	}
 
 	@Test
