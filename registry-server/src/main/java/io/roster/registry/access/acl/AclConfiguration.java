@@ -19,14 +19,20 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.util.Assert;
 
 /**
- * What stands where, and who may use it: the roots, the services of Curator's layout and
- * the locks have exactly the planned ACL, so that a user that was replaced is gone from
- * them; instances and places belong to whoever created them.
+ * Configures the {@link AclKeeper} with the ACL that each part of the znode tree must
+ * have.
+ * <p>
+ * The roots, the services in Curator's layout and the locks get exactly the planned ACL,
+ * so a replaced user loses access to them. Instance znodes and the entries of a lock's
+ * queue belong to the user that created them.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty("roster.zookeeper.username")
 class AclConfiguration {
 
+	/**
+	 * The tree depth that covers a root and its direct children.
+	 */
 	private static final int CHILDREN = 1;
 
 	@Bean
@@ -62,6 +68,11 @@ class AclConfiguration {
 		return new AclKeeper(coordination, plan);
 	}
 
+	/**
+	 * Returns a copy of the plan in which the team's user owns the team's znode.
+	 * @throws InvalidConfigurationPropertyValueException if the team's settings are
+	 * invalid, or its path overlaps a reserved path
+	 */
 	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, ReservedPaths reserved) {
 		String path = team.strippedPath();
 		try {

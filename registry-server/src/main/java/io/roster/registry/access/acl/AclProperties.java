@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Which znodes registry-server protects with ACLs. These settings have no effect if
- * {@code roster.zookeeper.username} is not set.
+ * Configuration properties for the znodes that registry-server protects with ACLs. These
+ * settings have no effect if {@code roster.zookeeper.username} is not set.
  *
  * @param ownEnsemble whether only Roster uses this ensemble. If true, / and /zookeeper
  * are protected too, so that no other program can create znodes there
@@ -36,17 +36,24 @@ public record AclProperties(@DefaultValue("false") boolean ownEnsemble, @Default
 	 */
 	public record Team(@Nullable String path, @Nullable String username, @Nullable String password) {
 
-		/** The path without surrounding blanks; empty if no path is set. */
+		/**
+		 * Returns the path without surrounding whitespace, or an empty string if no path
+		 * is set.
+		 */
 		public String strippedPath() {
 			return (this.path != null) ? this.path.strip() : "";
 		}
 
-		/** The user of the team's own Roster servers. */
+		/**
+		 * Returns the ZooKeeper credentials of the team's own Roster servers.
+		 */
 		public DigestCredentials user() {
 			return new DigestCredentials(Objects.toString(this.username, ""), Objects.toString(this.password, ""));
 		}
 
-		/** Without the password. */
+		/**
+		 * Returns a description that omits the password.
+		 */
 		@Override
 		public String toString() {
 			return "Team[path=" + this.path + ", username=" + this.username + "]";

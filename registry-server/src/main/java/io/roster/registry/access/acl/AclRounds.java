@@ -16,8 +16,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Looks at all ACLs at the start, when the ensemble was rebuilt, and every few minutes,
- * and at those of instances as they register.
+ * Triggers the ACL checks of the {@link AclKeeper}. All ACLs are checked on startup,
+ * after the ensemble has been rebuilt, and every few minutes. The ACL of an instance is
+ * also checked when the instance registers.
  */
 @Component
 @ConditionalOnProperty("roster.zookeeper.username")
@@ -35,6 +36,9 @@ class AclRounds {
 			.toList();
 	}
 
+	/**
+	 * Starts checking and correcting all ACLs, without waiting for the result.
+	 */
 	@Scheduled(fixedDelayString = "${roster.zookeeper.acl-interval:10m}", initialDelay = 0)
 	void look() {
 		CompletableFuture<AclKeeper.Summary> unused = this.keeper.converge();

@@ -7,13 +7,15 @@ import java.util.stream.Stream;
 import io.roster.registry.shared.ZnodeRoots;
 
 /**
- * The paths that no further team can get.
+ * The znode paths that cannot be assigned to a new team.
  *
- * @param roots the paths; all above and below them is reserved, too
+ * @param roots the reserved paths. Their ancestors and descendants are reserved too
  */
 public record ReservedPaths(List<String> roots) {
 
-	/** Those of ZooKeeper, of Roster and of its applications. */
+	/**
+	 * Returns the paths used by ZooKeeper, by Roster and by its applications.
+	 */
 	public static ReservedPaths of(ZnodeRoots roots, AclProperties properties) {
 		Stream<String> own = Stream.of("/zookeeper", ZnodeRoots.ROSTER, roots.config(), roots.instances(),
 				roots.services(), roots.locks());
@@ -21,12 +23,17 @@ public record ReservedPaths(List<String> roots) {
 				Stream.concat(own, properties.sharedRoots().stream().map(ZnodeRoots::absolute)).toList());
 	}
 
-	/** These paths and further paths. */
+	/**
+	 * Returns a copy that also reserves the given paths.
+	 */
 	public ReservedPaths with(List<String> paths) {
 		return new ReservedPaths(Stream.concat(this.roots.stream(), paths.stream()).toList());
 	}
 
-	/** The reserved path that is at, above or below a path. */
+	/**
+	 * Returns the first reserved path that is equal to the given path, or is an ancestor
+	 * or descendant of it.
+	 */
 	public Optional<String> overlap(String path) {
 		return this.roots.stream().filter((root) -> isIn(path, root) || isIn(root, path)).findFirst();
 	}

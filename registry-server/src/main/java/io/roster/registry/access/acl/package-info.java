@@ -1,6 +1,6 @@
 /**
- * Who may use which znodes. {@code AclConfiguration} keeps the ACLs of the ensemble
- * closed where this server has credentials.
+ * Access control for znodes. If this server has ZooKeeper credentials,
+ * {@code AclConfiguration} keeps the znodes of the ensemble protected by ACLs.
  */
 @NullMarked
 package io.roster.registry.access.acl;

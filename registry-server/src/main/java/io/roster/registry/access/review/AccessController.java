@@ -8,7 +8,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Shows the findings. They tell how to get in, so only operators see them.
+ * Exposes the findings of the {@link AccessReview}. Only operators may read the findings,
+ * because they reveal how to gain access.
  */
 @Tag(name = "Console")
 @RestController

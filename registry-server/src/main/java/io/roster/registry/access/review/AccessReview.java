@@ -25,7 +25,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * Collects all findings, and logs each warning once.
+ * Reviews the HTTP settings, the ZooKeeper settings and the ACLs of the root znodes for
+ * security gaps. Each warning is logged once.
  */
 @Slf4j
 @Component
@@ -48,11 +49,15 @@ class AccessReview {
 		this.zooKeeper = new ZooKeeperReview(coordination, acl, bundles, settings);
 		this.znodes = new ZnodeReview(coordination,
 				List.of(ZnodeRoots.ROSTER, roots.config(), roots.instances(), roots.services(), roots.locks()));
-		// Before the first round, the znodes of a new installation are still open.
+		// Review the znodes only after an ACL check, because the znodes of a new
+		// installation are unprotected until the first check.
 		keeper.ifAvailable((rounds) -> rounds.afterEachRound(this::logZnodes));
 	}
 
-	/** Warnings first. Blocks until ZooKeeper answers, for five seconds at most. */
+	/**
+	 * Returns all current findings, with the warnings first. Blocks for up to five
+	 * seconds while the ACLs are read from ZooKeeper.
+	 */
 	List<Finding> findings() {
 		List<Finding> ofZnodes = this.znodes.findings()
 			.completeOnTimeout(List.of(ZnodeReview.UNKNOWN), BOUND.toMillis(), TimeUnit.MILLISECONDS)
@@ -63,18 +68,28 @@ class AccessReview {
 			.toList();
 	}
 
+	/**
+	 * Logs the warnings about the HTTP and ZooKeeper settings, except for those that
+	 * other components log.
+	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void logSettings() {
-		// Both services log these two where they read the settings.
+		// Both services already log these two warnings when they read the settings.
 		Set<String> elsewhere = Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE);
 		logOnce(this.http.findings().stream().filter((finding) -> !elsewhere.contains(finding.code())).toList());
 		logOnce(this.zooKeeper.findings());
 	}
 
+	/**
+	 * Reviews the ACLs asynchronously and logs any new warnings.
+	 */
 	private void logZnodes() {
 		var unused = this.znodes.findings().thenAccept(this::logOnce);
 	}
 
+	/**
+	 * Logs the warnings that have not been logged before. Notes are ignored.
+	 */
 	private void logOnce(List<Finding> findings) {
 		for (Finding finding : findings) {
 			if (finding.severity().equals(Finding.WARNING) && this.logged.add(finding)) {

@@ -5,7 +5,7 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * One thing that is open.
+ * A security gap in the installation, together with the action that closes it.
  */
 @Schema(name = "AccessFinding", description = "What is open, to whom, and what closes it.")
 record Finding(@Schema(description = "The kind, for programs", example = "root-open") String code,
@@ -27,7 +27,7 @@ record Finding(@Schema(description = "The kind, for programs", example = "root-o
 	}
 
 	/**
-	 * The answer of the API.
+	 * The response body that lists all findings.
 	 */
 	@Schema(name = "AccessFindings", description = "What is open in the installation.")
 	record All(@Schema(description = "Warnings first") List<Finding> findings) {

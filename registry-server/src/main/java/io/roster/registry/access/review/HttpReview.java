@@ -14,11 +14,11 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 
 /**
- * What the settings of this server leave open at its HTTP port.
+ * Reviews the HTTP settings of this server for security gaps.
  *
- * @param isOpen whether the server asks for no credentials
- * @param server where the server listens
- * @param settings all properties
+ * @param isOpen whether the server accepts requests without credentials
+ * @param server the address and TLS settings of the web server
+ * @param settings the binder that provides all configuration properties
  */
 record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 
@@ -31,6 +31,11 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 	/** The hash of {@code rk_demo} in compose.yaml. */
 	private static final String DEMO_HASH = "c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d";
 
+	/**
+	 * Returns a single note if the server requires no credentials. Otherwise reports the
+	 * use of the public demo key, a weak session key, a missing JWT audience, and
+	 * unencrypted HTTP on the network.
+	 */
 	List<Finding> findings() {
 		if (this.isOpen) {
 			// Without credentials, the server starts on loopback only.
@@ -59,10 +64,16 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 		return found;
 	}
 
+	/**
+	 * Returns whether an issuer or a key for JSON Web Tokens is configured.
+	 */
 	private boolean acceptsTokens() {
 		return Stream.of("issuer-uri", "jwk-set-uri", "public-key-location").anyMatch((name) -> isSet(JWT + name));
 	}
 
+	/**
+	 * Returns whether the server listens on an address other than loopback.
+	 */
 	private boolean isOnNetwork() {
 		InetAddress address = this.server.getAddress();
 		return address == null || !address.isLoopbackAddress();
@@ -72,15 +83,24 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 		return !text(property).isBlank();
 	}
 
+	/**
+	 * Returns the value of a property, or an empty string if it is not set.
+	 */
 	private String text(String property) {
 		return this.settings.bind(property, String.class).orElseGet(() -> "");
 	}
 
+	/**
+	 * Returns the elements of a list property, or an empty list if it is not set.
+	 */
 	private <T> List<T> list(String property, Class<T> type) {
 		return this.settings.bind(property, Bindable.listOf(type)).orElseGet(List::of);
 	}
 
-	/** A list is bound only with all parts of its elements. */
+	/**
+	 * A configured API key. Only the hash is used, but a list can be bound only if all
+	 * properties of its elements are declared.
+	 */
 	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash) {
 	}
 

@@ -16,11 +16,12 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * What the ACLs of {@code /} and of Roster's root znodes leave open now. ZooKeeper is
- * asked, because an operator may have closed {@code /} by hand, and a stranger may have
- * replaced a root while it was open.
+ * Reviews the current ACLs of {@code /} and of Roster's root znodes for security gaps.
+ * <p>
+ * The ACLs are read from ZooKeeper, because an operator may have protected {@code /}
+ * manually, and another user may have replaced a root while {@code /} was unprotected.
  *
- * @param coordination the connection
+ * @param coordination the ZooKeeper connection
  * @param roots the root znodes of Roster
  */
 record ZnodeReview(Coordination coordination, List<String> roots) {
@@ -28,7 +29,10 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	static final Finding UNKNOWN = Finding.note("acls-unknown", "The ACLs are unknown: ZooKeeper does not answer.",
 			"Check again when ZooKeeper answers.");
 
-	/** Does not block. Completes on ZooKeeper's event thread. */
+	/**
+	 * Reads the ACLs without blocking, and completes with the findings on ZooKeeper's
+	 * event thread. There are no findings if this server has no ZooKeeper credentials.
+	 */
 	CompletableFuture<List<Finding>> findings() {
 		if (!this.coordination.access().closed()) {
 			return CompletableFuture.completedFuture(List.of());
@@ -41,6 +45,10 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return CompletableFuture.allOf(reads).thenApply((done) -> findings(states));
 	}
 
+	/**
+	 * Reads and classifies the ACL of a znode. A missing znode counts as closed, and a
+	 * lost reply as unknown.
+	 */
 	private CompletableFuture<State> read(Znodes znodes, String path) {
 		List<ACL> acl = new ArrayList<>();
 		return znodes.readAcl(path, acl::addAll).thenApply((reply) -> switch (reply.outcome()) {
@@ -50,13 +58,20 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		});
 	}
 
-	/** The names below / are no secret. */
+	/**
+	 * Classifies the ACL of {@code /}. Read access for everyone still counts as closed,
+	 * because the names of the top-level znodes are not secret.
+	 */
 	private static State stateOfTop(List<ACL> acl) {
 		return acl.stream().anyMatch((entry) -> isWorld(entry) && entry.getPerms() != Perms.READ) ? State.TOP_OPEN
 				: State.CLOSED;
 	}
 
-	/** An ACL that may not be read is empty. */
+	/**
+	 * Classifies the ACL of one of Roster's roots: foreign if this server may not change
+	 * the ACL, open if it has an entry for everyone, and otherwise closed. An ACL that
+	 * this server may not read is passed as an empty list.
+	 */
 	private State stateOfRoot(List<ACL> acl) {
 		if (acl.stream().noneMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && isOfThisServer(entry))) {
 			return State.FOREIGN;
@@ -64,6 +79,10 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return acl.stream().anyMatch(ZnodeReview::isWorld) ? State.OPEN : State.CLOSED;
 	}
 
+	/**
+	 * Returns whether the ACL entry applies to everyone, or to one of the server or
+	 * client users that this server is configured with.
+	 */
 	private boolean isOfThisServer(ACL entry) {
 		ZnodeAccess access = this.coordination.access();
 		return isWorld(entry) || Stream.concat(access.own().stream(), access.clients().stream())
@@ -75,6 +94,10 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return entry.getId().equals(Ids.ANYONE_ID_UNSAFE);
 	}
 
+	/**
+	 * Creates one finding for each state other than {@code CLOSED} that occurs in the
+	 * given map from path to state.
+	 */
 	private List<Finding> findings(Map<String, State> states) {
 		List<Finding> found = new ArrayList<>();
 		if (states.containsValue(State.TOP_OPEN)) {
@@ -102,6 +125,9 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return found;
 	}
 
+	/**
+	 * Returns the paths that have the given state, separated by commas.
+	 */
 	private static String paths(Map<String, State> states, State state) {
 		return String.join(", ", states.keySet().stream().filter((path) -> states.get(path) == state).toList());
 	}

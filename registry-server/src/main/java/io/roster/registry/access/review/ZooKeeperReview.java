@@ -21,20 +21,27 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 
 /**
- * What the settings of this server leave open at ZooKeeper's port.
+ * Reviews the ZooKeeper settings of this server for security gaps.
  *
- * @param coordination the connection, with its users
- * @param acl the teams in the properties
- * @param bundles has the certificate of this server
- * @param settings all properties
+ * @param coordination the ZooKeeper connection, with its credentials
+ * @param acl the properties that list the configured teams
+ * @param bundles the SSL bundles that contain the certificate of this server
+ * @param settings the binder that provides all configuration properties
  */
 record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles bundles, Binder settings) {
 
 	private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
-	/** The subjects that the chart and the documentation give to every installation. */
+	/**
+	 * The default certificate subjects, which the Helm chart and the documentation use
+	 * for every installation.
+	 */
 	private static final Set<String> COMMON_SUBJECTS = Set.of("CN=roster", "CN=applications");
 
+	/**
+	 * Returns the findings about missing credentials, users or certificates that teams
+	 * share, and unencrypted connections over the network.
+	 */
 	List<Finding> findings() {
 		List<Finding> found = new ArrayList<>();
 		if (!this.coordination.access().closed()) {
@@ -53,6 +60,10 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		return found;
 	}
 
+	/**
+	 * Returns a warning for the first configured team that has the same credentials as
+	 * another team or as this installation.
+	 */
 	private Optional<Finding> sharedUser() {
 		Set<DigestCredentials> seen = new HashSet<>(this.coordination.access().own());
 		seen.addAll(this.coordination.access().clients());
@@ -67,7 +78,11 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		return Optional.empty();
 	}
 
-	/** ZooKeeper takes the subject of a certificate for one more user of the session. */
+	/**
+	 * Returns a warning if this installation uses a chroot and a certificate with a
+	 * default subject. ZooKeeper treats the subject as an additional user of the session,
+	 * so teams with the same subject are not isolated.
+	 */
 	private Optional<Finding> sharedCertificate() {
 		if (!connectString().matches(".*/.+")) {
 			return Optional.empty();
@@ -87,6 +102,10 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 							+ "(Helm: tls.existingSecrets)."));
 	}
 
+	/**
+	 * Returns the subjects of the certificates that this server presents to ZooKeeper, or
+	 * an empty list if it has no key store.
+	 */
 	private List<String> ownSubjects() {
 		String bundle = text("roster.zookeeper.ssl.bundle");
 		KeyStore keys = bundle.isBlank() ? null : this.bundles.getBundle(bundle).getStores().getKeyStore();
@@ -107,6 +126,10 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		}
 	}
 
+	/**
+	 * Returns a note if this server connects without TLS, or if the embedded ZooKeeper
+	 * server does not require TLS.
+	 */
 	private Optional<Finding> plainText() {
 		String detail = "ZooKeeper accepts passwords and data as plain text.";
 		if (this.coordination.tls() == null) {
@@ -119,7 +142,10 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 				: Optional.empty();
 	}
 
-	/** An embedded member without a list of members listens on loopback. */
+	/**
+	 * Returns whether ZooKeeper has an address other than loopback. An embedded member
+	 * listens on loopback unless a list of members is configured.
+	 */
 	private boolean isOnNetwork() {
 		if (isEmbedded()) {
 			return !this.settings.bind("roster.embedded.members", Bindable.listOf(String.class))
@@ -138,6 +164,9 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		return text("spring.cloud.zookeeper.connect-string");
 	}
 
+	/**
+	 * Returns the value of a property, or an empty string if it is not set.
+	 */
 	private String text(String property) {
 		return this.settings.bind(property, String.class).orElseGet(() -> "");
 	}

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs failed sign-ins, one line each. Everybody can cause them, so their number is
- * limited.
+ * Logs one line for each failed sign-in. The log is rate-limited, because anyone can
+ * cause a failure.
  */
 final class FailureLog {
 
@@ -29,6 +29,10 @@ final class FailureLog {
 		this.minuteBegan = ticker.getAsLong();
 	}
 
+	/**
+	 * Logs a warning unless the limit for the current minute has been reached. The reason
+	 * is truncated, and its control characters are replaced with spaces.
+	 */
 	synchronized void write(String reason) {
 		long now = this.ticker.getAsLong();
 		if (now - this.minuteBegan >= TimeUnit.MINUTES.toNanos(1)) {

@@ -20,15 +20,19 @@ import org.springframework.security.oauth2.jwt.JwtValidators;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
 /**
- * Checks ID tokens as {@link OidcIdTokenDecoderFactory} does. That class accepts one
- * algorithm, and trusts only the JVM's certificates.
+ * Creates decoders that validate ID tokens in the same way as
+ * {@link OidcIdTokenDecoderFactory}. That factory cannot be used, because it accepts only
+ * one algorithm and trusts only the JVM's certificates.
  */
 @RequiredArgsConstructor
 final class IdTokens implements JwtDecoderFactory<ClientRegistration> {
 
 	private final IssuerConnection issuer;
 
-	/** A decoder keeps the issuer's keys. */
+	/**
+	 * The decoders by registration id. They are reused because each decoder caches the
+	 * issuer's keys.
+	 */
 	private final Map<String, JwtDecoder> decoders = new ConcurrentHashMap<>();
 
 	@Override
@@ -51,7 +55,8 @@ final class IdTokens implements JwtDecoderFactory<ClientRegistration> {
 	}
 
 	/**
-	 * Those with a public key that the issuer announces, and RS256, which each must have.
+	 * Returns the accepted signature algorithms: the public-key algorithms that the
+	 * issuer announces, and RS256, which every issuer must support.
 	 */
 	private static Set<SignatureAlgorithm> algorithms(ClientRegistration registration) {
 		Object announced = registration.getProviderDetails()

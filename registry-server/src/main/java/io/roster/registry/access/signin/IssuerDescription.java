@@ -18,7 +18,10 @@ import org.springframework.security.oauth2.core.oidc.OidcScopes;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
-/** Reads what the issuer says of itself, and adds Spring Boot's properties. */
+/**
+ * Builds the {@link ClientRegistration} from the issuer's OpenID Connect metadata and
+ * Spring Boot's client properties.
+ */
 final class IssuerDescription {
 
 	private static final Set<String> SCOPES = Set.of(OidcScopes.OPENID, OidcScopes.PROFILE, OidcScopes.EMAIL);
@@ -27,9 +30,11 @@ final class IssuerDescription {
 	}
 
 	/**
-	 * Blocks while the issuer is asked.
-	 * @throws IllegalStateException or {@link IllegalArgumentException} if it gives no
-	 * description
+	 * Returns the configured client registration, with the scopes {@code openid},
+	 * {@code profile} and {@code email} added. Blocks while the issuer's metadata is
+	 * fetched.
+	 * @throws IllegalStateException or {@link IllegalArgumentException} if the issuer
+	 * provides no valid metadata
 	 */
 	static ClientRegistration read(OAuth2ClientProperties properties, IssuerConnection issuer) {
 		String id = properties.getRegistration().keySet().iterator().next();
@@ -45,6 +50,12 @@ final class IssuerDescription {
 		return ClientRegistration.withClientRegistration(registration).scope(scopes).build();
 	}
 
+	/**
+	 * Fetches the issuer's {@code openid-configuration} and returns a builder initialized
+	 * from it.
+	 * @throws IllegalStateException if the request fails, or the metadata names a
+	 * different issuer
+	 */
 	private static ClientRegistration.Builder ask(String uri, IssuerConnection issuer) {
 		Map<String, Object> description;
 		try {
@@ -66,6 +77,10 @@ final class IssuerDescription {
 		return ClientRegistrations.fromOidcConfiguration(description);
 	}
 
+	/**
+	 * Applies the client and provider properties that are set, and builds the
+	 * registration.
+	 */
 	private static ClientRegistration configured(ClientRegistration.Builder builder,
 			OAuth2ClientProperties.Registration client, OAuth2ClientProperties.Provider provider) {
 		PropertyMapper map = PropertyMapper.get();

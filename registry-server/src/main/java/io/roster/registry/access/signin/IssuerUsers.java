@@ -37,14 +37,18 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
 /**
- * Asks the issuer about a person, with Spring Security's client: first for the code of a
- * sign-in, and then for the refresh token. Both calls block, and throw
- * {@link AuthenticationException}, {@link OAuth2AuthorizationException} or
- * {@link JwtException}.
+ * Retrieves a user from the issuer with Spring Security's OAuth2 client: by authorization
+ * code at sign-in, and later by refresh token.
+ * <p>
+ * Both calls block, and report failure with an {@link AuthenticationException},
+ * {@link OAuth2AuthorizationException} or {@link JwtException}.
  */
 final class IssuerUsers {
 
-	/** The same in the request and in the answer, which Spring Security compares. */
+	/**
+	 * A placeholder for the state, which Spring Security requires to be equal in the
+	 * request and the response.
+	 */
 	private static final String STATE = "compared";
 
 	private final OidcAuthorizationCodeAuthenticationProvider codes;
@@ -56,8 +60,9 @@ final class IssuerUsers {
 	private final IdTokens idTokens;
 
 	/**
-	 * Spring Security would wait for the issuer without an end. To set its timeouts, it
-	 * takes only what Spring is about to remove.
+	 * Creates a client whose calls have timeouts, because Spring Security would wait
+	 * indefinitely by default. This requires a {@code RestTemplate}, which Spring has
+	 * deprecated for removal.
 	 */
 	@SuppressWarnings("removal")
 	IssuerUsers(IssuerConnection issuer, Sessions sessions) {
@@ -88,8 +93,9 @@ final class IssuerUsers {
 	}
 
 	/**
-	 * Exchanges the code of a sign-in.
-	 * @param secrets the nonce and the code verifier of the attempt
+	 * Exchanges an authorization code for the user and a refresh token.
+	 * @param page the redirect URI with which the sign-in was started
+	 * @param secrets the nonce and the code verifier of the sign-in attempt
 	 */
 	Answer byCode(ClientRegistration registration, String code, String page, Map<String, Object> secrets) {
 		OAuth2AuthorizationRequest request = OAuth2AuthorizationRequest.authorizationCode()
@@ -110,14 +116,18 @@ final class IssuerUsers {
 		return new Answer((OidcUser) done.getPrincipal(), done.getRefreshToken());
 	}
 
-	/** Asks whether the issuer still knows a person. */
+	/**
+	 * Redeems a refresh token, which verifies that the issuer still accepts the user. The
+	 * result contains the current user if the issuer returns an ID token.
+	 */
 	Answer byRefreshToken(ClientRegistration registration, String refreshToken) {
-		// Spring Security wants the last access token, and does not send it.
+		// Spring Security requires the previous access token, but does not send it.
 		OAuth2AccessToken unused = new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "none", null, null);
 		OAuth2AccessTokenResponse response = this.refreshes.getTokenResponse(
 				new OAuth2RefreshTokenGrantRequest(registration, unused, new OAuth2RefreshToken(refreshToken, null)));
 		if (!(response.getAdditionalParameters().get(OidcParameterNames.ID_TOKEN) instanceof String text)) {
-			// OpenID Connect Core 1.0, 12.2 allows this.
+			// OpenID Connect Core 1.0, section 12.2, allows a response without an ID
+			// token.
 			return new Answer(null, response.getRefreshToken());
 		}
 		Jwt jwt = this.idTokens.createDecoder(registration).decode(text);
@@ -127,10 +137,11 @@ final class IssuerUsers {
 	}
 
 	/**
-	 * What the issuer says.
+	 * The result of a token request to the issuer.
 	 *
-	 * @param user the person; {@code null} only if a refresh brings no ID token
-	 * @param refreshToken for the next question; {@code null} if the issuer gives none
+	 * @param user the user, or {@code null} if a refresh returned no ID token
+	 * @param refreshToken the token for the next refresh, or {@code null} if the issuer
+	 * provides none
 	 */
 	record Answer(@Nullable OidcUser user, @Nullable OAuth2RefreshToken refreshToken) {
 	}

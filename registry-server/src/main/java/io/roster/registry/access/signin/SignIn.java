@@ -34,9 +34,11 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * Signs people in at the issuer: the authorization code flow of OpenID Connect, with
- * PKCE. It keeps nothing between the calls. The console has compared the state before it
- * sends the code.
+ * Signs users in at the issuer, using the authorization code flow of OpenID Connect with
+ * PKCE.
+ * <p>
+ * No state of a sign-in is kept between calls. The console verifies the {@code state}
+ * parameter before it sends the authorization code.
  */
 @Slf4j
 final class SignIn {
@@ -57,7 +59,9 @@ final class SignIn {
 
 	private final FailureLog failures = new FailureLog(System::nanoTime);
 
-	/** Whether the issuer could not be asked the last time. */
+	/**
+	 * Whether the last attempt to read the issuer's metadata failed.
+	 */
 	private final AtomicBoolean away = new AtomicBoolean();
 
 	private final AtomicBoolean warnedOfNoRefresh = new AtomicBoolean();
@@ -73,8 +77,10 @@ final class SignIn {
 	}
 
 	/**
-	 * Begins.
-	 * @param page where the issuer is to send the browser back to. The issuer checks it
+	 * Starts a sign-in. Returns the issuer's authorization URL and the values that the
+	 * browser must keep to complete the sign-in.
+	 * @param page the URL to which the issuer redirects the browser afterwards. The
+	 * issuer validates this URL
 	 */
 	SignInOffer begin(String page, HttpServletRequest http) {
 		ClientRegistration registration = registration();
@@ -87,8 +93,9 @@ final class SignIn {
 	}
 
 	/**
-	 * Ends.
-	 * @param code from the issuer
+	 * Completes a sign-in by exchanging the authorization code, and returns the tokens of
+	 * a new session. Stores the user in the request for the audit log.
+	 * @param code the authorization code from the issuer
 	 */
 	SignedIn end(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
 		ClientRegistration registration = registration();
@@ -106,7 +113,11 @@ final class SignIn {
 				signOutPage(registration, user, page));
 	}
 
-	/** Continues a session if the issuer still knows the person, with today's role. */
+	/**
+	 * Exchanges a renewal token for new session tokens, provided that the issuer still
+	 * accepts the user. The role is updated if the issuer returns current claims. Stores
+	 * the user in the request for the audit log.
+	 */
 	SignedIn renew(String text, HttpServletRequest http) {
 		Sessions.Renewal renewal;
 		try {
@@ -129,6 +140,10 @@ final class SignIn {
 		return new SignedIn(tokens(session, subject, answer), null);
 	}
 
+	/**
+	 * Issues the tokens of a session. They can be renewed only if the issuer has provided
+	 * a refresh token.
+	 */
 	private Sessions.Tokens tokens(Session session, String subject, IssuerUsers.Answer answer) {
 		OAuth2RefreshToken refresh = answer.refreshToken();
 		return this.sessions.tokens(session,
@@ -148,6 +163,11 @@ final class SignIn {
 		return this.signOuts.add(session).thenRun(() -> log.info("{} has signed out", session.name()));
 	}
 
+	/**
+	 * Returns the client registration, fetching the issuer's metadata on first use. Fails
+	 * with {@link Problem#ISSUER_AWAY} if the metadata cannot be read, and logs the start
+	 * and the end of such an outage.
+	 */
 	private ClientRegistration registration() {
 		try {
 			ClientRegistration first = this.registrations.iterator().next();
@@ -166,10 +186,18 @@ final class SignIn {
 		}
 	}
 
+	/**
+	 * Returns the message of the exception, or its class name if it has no message.
+	 */
 	private static String reason(Throwable cause) {
 		return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
 	}
 
+	/**
+	 * Runs a call to the issuer. A failure is logged and translated into
+	 * {@link Problem#ISSUER_AWAY} for a network or server error, and otherwise into
+	 * {@link Problem#SIGN_IN_REFUSED}.
+	 */
 	private IssuerUsers.Answer ask(Supplier<IssuerUsers.Answer> question) {
 		try {
 			return question.get();
@@ -186,6 +214,10 @@ final class SignIn {
 		}
 	}
 
+	/**
+	 * Returns the supplied session. Logs a warning and refuses the sign-in if the
+	 * supplier finds no valid name or role in the user's claims.
+	 */
 	private static Session withRole(Supplier<Session> session) {
 		try {
 			return session.get();
@@ -196,6 +228,10 @@ final class SignIn {
 		}
 	}
 
+	/**
+	 * Returns the URL that signs the user out at the issuer and then redirects to the
+	 * given page, or {@code null} if the issuer has no such endpoint.
+	 */
 	private static @Nullable String signOutPage(ClientRegistration registration, OidcUser user, String page) {
 		Object endpoint = registration.getProviderDetails().getConfigurationMetadata().get("end_session_endpoint");
 		return (endpoint == null) ? null

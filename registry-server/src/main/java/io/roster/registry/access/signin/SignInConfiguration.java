@@ -15,7 +15,8 @@ import org.springframework.security.oauth2.client.registration.SupplierClientReg
 import org.springframework.util.Assert;
 
 /**
- * Takes the issuer from Spring Boot's properties {@code spring.security.oauth2.client.*}.
+ * Configures the console's sign-in from Spring Boot's
+ * {@code spring.security.oauth2.client.*} properties.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnOAuth2ClientRegistrationProperties
@@ -23,8 +24,9 @@ import org.springframework.util.Assert;
 class SignInConfiguration {
 
 	/**
-	 * Asks the issuer when somebody first signs in. Spring Boot does so at the start,
-	 * which then fails if the issuer is away.
+	 * Creates a repository that fetches the issuer's metadata at the first sign-in.
+	 * Spring Boot's own repository does so on startup, which then fails if the issuer is
+	 * unavailable. Only one registration is allowed.
 	 */
 	@Bean
 	SupplierClientRegistrationRepository clientRegistrations(OAuth2ClientProperties properties,

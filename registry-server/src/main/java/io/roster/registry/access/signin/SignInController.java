@@ -18,8 +18,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The calls with which the console signs somebody in and out. Only the console makes
- * them.
+ * The endpoints that sign users in and out. Only the console calls them.
  */
 @Hidden
 @RestController
@@ -29,12 +28,18 @@ class SignInController {
 
 	private final ObjectProvider<SignIn> signIn;
 
+	/**
+	 * Starts a sign-in, or returns {@link SignInOffer#NONE} if no issuer is configured.
+	 */
 	@GetMapping("/sign-in")
 	SignInOffer begin(@RequestParam String page, HttpServletRequest request) {
 		SignIn configured = this.signIn.getIfAvailable();
 		return (configured != null) ? configured.begin(page, request) : SignInOffer.NONE;
 	}
 
+	/**
+	 * Completes a sign-in by exchanging the authorization code for a session.
+	 */
 	@PostMapping("/sign-in")
 	SignedIn end(@RequestBody SignInBody body, HttpServletRequest request) {
 		String code = SignInBody.require("code", body.code());
@@ -56,13 +61,19 @@ class SignInController {
 		return configured().signOut(token, request).thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
+	/**
+	 * Returns the {@link SignIn}, or rejects the request if no issuer is configured.
+	 */
 	private SignIn configured() {
 		return this.signIn.getIfAvailable(() -> {
 			throw Problem.SIGN_IN_REFUSED.exception("No issuer is configured.");
 		});
 	}
 
-	/** The token stands in the body, because an expired one in the header is refused. */
+	/**
+	 * A request body that carries a token. The header cannot be used, because an expired
+	 * token would be rejected there.
+	 */
 	record TokenBody(@Nullable String token) {
 	}
 

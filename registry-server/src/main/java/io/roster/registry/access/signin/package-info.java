@@ -1,6 +1,6 @@
 /**
- * Signs people in to the console at the company's issuer, by OpenID Connect. The browser
- * keeps all that belongs to an attempt, so that any replica can finish it. Begin with
+ * Signs users in to the console at the company's OpenID Connect issuer. The browser keeps
+ * all state of a sign-in attempt, so any replica can complete it. Begin with
  * {@code SignIn}.
  */
 @NullMarked

@@ -12,17 +12,25 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * Reads the ACLs of a subtree. A znode is listed after its visit, so a visitor that
- * closes znodes to a writer misses none of the writer's znodes.
+ * Traverses a subtree and reads the ACL of each znode.
+ * <p>
+ * The children of a znode are listed only after the znode has been visited. A visitor
+ * that revokes a writer's access therefore misses none of the znodes that the writer has
+ * created.
  *
- * @param znodes the session
+ * @param znodes the ZooKeeper session to read with
  */
 record AclWalk(Znodes znodes) {
 
-	/** Requests that are sent before the first of them is answered. */
+	/**
+	 * The maximum number of requests that are sent before waiting for a reply.
+	 */
 	private static final int AT_ONCE = 200;
 
-	/** Blocks. The visitor runs on the calling thread. */
+	/**
+	 * Passes the root and all its descendants to the visitor, parents first. Blocks, and
+	 * runs the visitor on the calling thread.
+	 */
 	void visit(String root, Visitor visitor) throws KeeperException, InterruptedException {
 		List<String> paths = new ArrayList<>(List.of(root));
 		int done = 0;
@@ -38,7 +46,10 @@ record AclWalk(Znodes znodes) {
 		}
 	}
 
-	/** The ACLs of those of the znodes that exist. Blocks. */
+	/**
+	 * Returns the ACLs of the given znodes by path, omitting znodes that do not exist.
+	 * Blocks until all have been read.
+	 */
 	Map<String, List<ACL>> acls(List<String> paths) throws KeeperException, InterruptedException {
 		Map<String, List<ACL>> acls = new ConcurrentHashMap<>();
 		List<CompletableFuture<Reply>> reads = paths.stream()

@@ -3,7 +3,7 @@ package io.roster.registry.access.teams;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * What the processes of a new team need.
+ * The connection settings, credentials and quota of a newly added team.
  */
 @Schema(description = "What the processes of the team need. The passwords are shown only once.")
 record AddedTeam(@Schema(description = "The name of the team.", example = "team-a") String name,
@@ -17,7 +17,10 @@ record AddedTeam(@Schema(description = "The name of the team.", example = "team-
 		@Schema(description = "The quota of znodes.", example = "100000") long maxZnodes,
 		@Schema(description = "The quota of data in bytes.", example = "100000000") long maxBytes) {
 
-	/** Without the passwords: Spring MVC logs answers at the level DEBUG. */
+	/**
+	 * Returns a description that omits the passwords, because Spring MVC logs response
+	 * bodies at DEBUG level.
+	 */
 	@Override
 	public String toString() {
 		return "AddedTeam[name=" + this.name + "]";

@@ -17,7 +17,10 @@ record NewPasswords(
 				users.applications().password());
 	}
 
-	/** Without the passwords: Spring MVC logs answers at the level DEBUG. */
+	/**
+	 * Returns a description that omits the passwords, because Spring MVC logs response
+	 * bodies at DEBUG level.
+	 */
 	@Override
 	public String toString() {
 		return "NewPasswords[username=" + this.username + "]";

@@ -28,18 +28,25 @@ import org.apache.zookeeper.data.Id;
 @RequiredArgsConstructor
 final class PasswordReplacement {
 
-	/** The names below one znode may need more than ZooKeeper's default of 1 MB. */
+	/**
+	 * The maximum size of a response in bytes. A list of children may exceed ZooKeeper's
+	 * default limit of 1 MB.
+	 */
 	private static final int LARGEST_LIST = 64 << 20;
 
 	private final Coordination coordination;
 
 	private final Stored team;
 
-	/** Records a step in the change log. */
+	/**
+	 * Supplies the operation that records a step in the change log.
+	 */
 	private final Supplier<Op> change;
 
 	/**
-	 * Returns the same users until {@link #finish}, so that a lost answer does no harm.
+	 * Generates and stores new passwords, and adds the new owner to the ACL of the team's
+	 * znode. Repeated calls return the same credentials until {@link #finish} is called,
+	 * so a lost response is harmless.
 	 */
 	TeamUsers begin() throws KeeperException, InterruptedException {
 		try (SeparateSession session = open()) {
@@ -57,8 +64,9 @@ final class PasswordReplacement {
 	}
 
 	/**
-	 * Puts the new users in the place of the old ones, in all ACLs of the team.
-	 * @param force whether to do so while processes use an old password
+	 * Replaces the old credentials with the new ones in all ACLs of the team, and then in
+	 * the team's record.
+	 * @param force whether to proceed even if processes still use an old password
 	 */
 	void finish(boolean force) throws KeeperException, InterruptedException {
 		TeamUsers users = newUsers().orElseThrow(() -> Problem.TEAM_REFUSED
@@ -71,11 +79,19 @@ final class PasswordReplacement {
 		}
 	}
 
+	/**
+	 * Opens a separate session that is also authenticated with the team's old and new
+	 * credentials.
+	 */
 	private SeparateSession open() throws KeeperException, InterruptedException {
 		return SeparateSession.open(this.coordination, this.team.record().users(this.team.name(), keys()),
 				LARGEST_LIST);
 	}
 
+	/**
+	 * Acquires the {@link TeamLock} and verifies that the team still owns its znode.
+	 * Returns a store that uses the given session.
+	 */
 	private TeamStore lock(SeparateSession session) throws KeeperException, InterruptedException {
 		TeamStore store = TeamLock.acquire(session.znodes(), this.team);
 		List<ACL> acl = new AclWalk(session.znodes()).acls(List.of(path())).getOrDefault(path(), List.of());
@@ -87,7 +103,11 @@ final class PasswordReplacement {
 		return store;
 	}
 
-	/** Refuses before anything is changed. */
+	/**
+	 * Rejects the replacement, before anything is changed, if this server may not change
+	 * an affected ACL. Unless forced, also rejects it if the ACL of an ephemeral znode
+	 * still has old credentials.
+	 */
 	private void check(SeparateSession session, TeamUsers users, boolean force)
 			throws KeeperException, InterruptedException {
 		try {
@@ -116,6 +136,10 @@ final class PasswordReplacement {
 		return found.stream().map(Node::stat).anyMatch((stat) -> stat != null && stat.getEphemeralOwner() != 0);
 	}
 
+	/**
+	 * Replaces the old credentials in the ACL of one znode. Does nothing if the ACL has
+	 * none, or the znode no longer exists.
+	 */
 	private void replace(SeparateSession session, String path, List<ACL> acl, TeamUsers users)
 			throws KeeperException, InterruptedException {
 		if (acl.stream().noneMatch((entry) -> isOld(entry, users))) {
@@ -126,15 +150,23 @@ final class PasswordReplacement {
 			session.setAcl(path, new ArrayList<>(next.distinct().toList()));
 		}
 		catch (NoNodeException ex) {
-			// A znode may go at any time, with its session.
+			// An ephemeral znode can disappear at any time, when its session ends.
 		}
 	}
 
+	/**
+	 * Returns whether the ACL entry names a user of the team with a password other than
+	 * the new one.
+	 */
 	private boolean isOld(ACL entry, TeamUsers users) {
 		return !successor(entry.getId(), users).equals(entry.getId());
 	}
 
-	/** By the name of the user, so that no earlier password stays either. */
+	/**
+	 * Returns the new ACL id for a user of the team, and any other id unchanged. Users
+	 * are matched by name, so ids with even earlier passwords are replaced too. The ids
+	 * of this server are never replaced.
+	 */
 	private Id successor(Id id, TeamUsers users) {
 		if (!id.getScheme().equals("digest") || keys().stream().map(DigestCredentials::id).anyMatch(id::equals)) {
 			return id;
@@ -147,11 +179,18 @@ final class PasswordReplacement {
 			.orElse(id);
 	}
 
+	/**
+	 * Returns the new credentials stored in the team's record, or empty if there are none
+	 * or they cannot be decrypted.
+	 */
 	private Optional<TeamUsers> newUsers() {
 		return Optional.ofNullable(this.team.record().next())
 			.flatMap((next) -> TeamUsers.decrypt(this.team.name(), next.passwords(), keys()));
 	}
 
+	/**
+	 * Returns the credentials of this server that encrypt the team's passwords.
+	 */
 	private List<DigestCredentials> keys() {
 		return TeamUsers.keys(this.coordination.access().own());
 	}

@@ -19,10 +19,13 @@ public final class TeamAccess {
 	}
 
 	/**
-	 * All teams but those whose removal has begun. Blocks.
-	 * @param configured the teams in the properties
-	 * @param saved the records in a backup, by name. The ensemble's records come first
-	 * @return the users by the team's path; no users if the passwords cannot be decrypted
+	 * Returns the credentials of all teams, except for teams that are being removed.
+	 * Blocks while the team records are read.
+	 * @param configured the teams in the configuration properties
+	 * @param saved the team records from a backup, by name. The records in the ensemble
+	 * take precedence
+	 * @return the credentials by team path. A team has no users if its passwords cannot
+	 * be decrypted
 	 */
 	public static Map<String, ZnodeAccess> of(Coordination coordination, List<AclProperties.Team> configured,
 			Map<String, byte[]> saved) throws KeeperException, InterruptedException {

@@ -6,7 +6,7 @@ import org.apache.zookeeper.StatsTrack;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A team to be added.
+ * The body of a request to add a team.
  */
 @Schema(name = "NewTeam", description = "The team to add.")
 record TeamBody(
@@ -18,6 +18,10 @@ record TeamBody(
 				example = "100000000") @Nullable Long maxBytes,
 		@Schema(description = "Why. The change log keeps it.", example = "new team") @Nullable String reason) {
 
+	/**
+	 * Returns the requested hard limits as a ZooKeeper quota, using defaults for missing
+	 * values.
+	 */
 	StatsTrack quota() {
 		StatsTrack quota = new StatsTrack();
 		quota.setCountHardLimit(limit("maxZnodes", this.maxZnodes, 100, 100_000));
@@ -25,7 +29,11 @@ record TeamBody(
 		return quota;
 	}
 
-	/** With less than the least, the servers of the team have no room for their own. */
+	/**
+	 * Returns the given limit, or the default if it is {@code null}.
+	 * @throws InvalidRequestException if the limit is below the minimum that the team's
+	 * servers need for their own data
+	 */
 	private static long limit(String field, @Nullable Long value, long least, long usual) {
 		if (value != null && value < least) {
 			throw new InvalidRequestException(field, "%s is at least %d, and not %d.".formatted(field, least, value));

@@ -8,7 +8,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Refuses to start with teams on an ensemble that is open to everybody.
+ * Fails the startup if teams are configured but this server has no ZooKeeper user,
+ * because the ensemble would be open to everyone.
  */
 @Component
 class TeamCheck {

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The teams that share the ensemble.
+ * The endpoints that manage the teams that share the ensemble.
  */
 @Tag(name = "Teams", description = "Give teams a part of the ensemble.")
 @RestController

@@ -13,27 +13,33 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 
 /**
- * Ties a change to one team, however long the change stalls. The version of the record
- * cannot do this: a new team of the same name has the same versions, and a change of an
- * ACL takes no condition.
+ * A lock that prevents a stalled change from affecting a later team of the same name. The
+ * version of the team's record is not sufficient: a new team repeats the same version
+ * numbers, and an ACL update cannot be made conditional on the record.
  * <p>
- * The lock is an ephemeral znode below the record, in the session that makes the change.
- * While the session lives, nobody can delete the record, and so nobody can add the team
- * again. When the session has ended, ZooKeeper refuses its requests.
+ * The lock is an ephemeral child of the record, owned by the session that makes the
+ * change. While that session is alive, the record cannot be deleted, so the team cannot
+ * be added again. Once the session has ended, ZooKeeper rejects its requests.
  */
 final class TeamLock {
 
-	/** Longer than the session of a holder that was killed. */
+	/**
+	 * The maximum time to wait for the lock, which exceeds the session timeout of a
+	 * holder that was killed.
+	 */
 	private static final Duration WAIT = Duration.ofSeconds(40);
 
 	private TeamLock() {
 	}
 
 	/**
-	 * Acquires the lock until the session ends. Blocks.
-	 * @param session a session for this change alone, which must send all its writes
-	 * @param team the record, which must still be as it was read
-	 * @return the records, in that session
+	 * Acquires the lock and holds it until the session ends. Blocks while another session
+	 * holds the lock, and rejects the request if the lock is still taken after that wait.
+	 * @param session a session dedicated to this change, which must be used for all its
+	 * writes
+	 * @param team the team's record. The request is rejected if the record has changed
+	 * since it was read
+	 * @return a store that uses the given session
 	 */
 	static TeamStore acquire(Znodes session, Stored team) throws KeeperException, InterruptedException {
 		Outcome outcome = create(session, team);
@@ -54,7 +60,10 @@ final class TeamLock {
 		return store;
 	}
 
-	/** Releases the lock in the transaction that deletes the record. */
+	/**
+	 * Returns the operation that releases the lock, for use in the transaction that
+	 * deletes the record.
+	 */
 	static Op release(Stored team) {
 		return Op.delete(path(team), Znodes.ANY);
 	}

@@ -7,7 +7,8 @@ import io.roster.registry.shared.ZnodeRoots;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a team. It is valid as a znode, as a ZooKeeper user, and in Kubernetes.
+ * The name of a team, which is also valid as a znode name, a ZooKeeper username and a
+ * Kubernetes name.
  *
  * @param text the name
  */
@@ -16,9 +17,9 @@ record TeamName(String text) {
 	private static final Pattern FORM = Pattern.compile("[a-z](?:[a-z0-9-]{0,38}[a-z0-9])?");
 
 	/**
-	 * Checks a name.
-	 * @param field the part of the request that has the name
-	 * @throws InvalidRequestException if it is no name
+	 * Creates a validated team name from a request value.
+	 * @param field the request field that contains the name
+	 * @throws InvalidRequestException if the name is missing or invalid
 	 */
 	static TeamName of(String field, @Nullable String text) {
 		if (text == null || !isValid(text)) {
@@ -32,11 +33,16 @@ record TeamName(String text) {
 		return FORM.matcher(text).matches();
 	}
 
-	/** The znode of the team. */
+	/**
+	 * Returns the path of the team's top-level znode.
+	 */
 	String path() {
 		return "/" + this.text;
 	}
 
+	/**
+	 * Returns the path of the znode that stores the {@link TeamRecord}.
+	 */
 	String recordPath() {
 		return ZnodeRoots.TEAMS + path();
 	}

@@ -18,13 +18,14 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What this server keeps of a team that was added over HTTP.
+ * The data that this server stores, as JSON, for a team that was added over HTTP.
  *
- * @param owner the user of the team's servers, as an ACL names it
+ * @param owner the ACL id of the user of the team's servers
  * @param passwords the {@linkplain TeamUsers encrypted passwords}
- * @param removing the czxid of the team's znode once its removal has begun, because the
- * ACL then no longer names the owner
- * @param next the same for the new passwords, while the old ones are still valid
+ * @param removing the czxid of the team's znode once its removal has begun. The czxid
+ * identifies the znode when its ACL no longer names the owner
+ * @param next the record for the new passwords while the old ones are still valid,
+ * otherwise {@code null}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TeamRecord(String owner, List<String> passwords, @Nullable Long removing, @Nullable TeamRecord next) {
@@ -38,7 +39,10 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 		return new TeamRecord(users.servers().id().getId(), users.encrypt(keys), null, null);
 	}
 
-	/** Reads a znode; {@code null} if its data is no record. */
+	/**
+	 * Parses the data of a znode. Returns {@code null} if the data is missing or is not a
+	 * valid record.
+	 */
 	static @Nullable TeamRecord read(byte @Nullable [] data) {
 		try {
 			return (data != null) ? JsonMapper.shared().readValue(data, TeamRecord.class) : null;
@@ -60,7 +64,11 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 		return new TeamRecord(this.owner, this.passwords, this.removing, other);
 	}
 
-	/** An equal record if all keys fit already, or none. */
+	/**
+	 * Returns a copy whose old and new passwords are encrypted with exactly the given
+	 * keys. The copy is equal to this record if that is already the case, or if none of
+	 * the keys can decrypt the passwords.
+	 */
 	TeamRecord encryptedFor(TeamName team, List<DigestCredentials> keys) {
 		boolean fits = this.passwords.size() == keys.size()
 				&& keys.stream().allMatch((key) -> TeamUsers.decrypt(team, this.passwords, List.of(key)).isPresent());
@@ -72,14 +80,20 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 				(this.next != null) ? this.next.encryptedFor(team, keys) : null);
 	}
 
-	/** The old and new users, as far as one of the keys fits. */
+	/**
+	 * Returns the team's old and new credentials, omitting those that none of the keys
+	 * can decrypt.
+	 */
 	List<DigestCredentials> users(TeamName team, List<DigestCredentials> keys) {
 		return withItsNext().flatMap((record) -> TeamUsers.decrypt(team, record.passwords, keys).stream())
 			.flatMap((users) -> users.both().stream())
 			.toList();
 	}
 
-	/** The same users, as the team's own servers have them. */
+	/**
+	 * Returns the team's decrypted credentials, split into server and client users as in
+	 * the team's own servers.
+	 */
 	ZnodeAccess access(TeamName team, List<DigestCredentials> keys) {
 		List<DigestCredentials> users = users(team, keys);
 		Predicate<DigestCredentials> isServer = (user) -> user.username().equals(team.text());
@@ -87,24 +101,38 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 				users.stream().filter(isServer.negate()).toList(), List.of());
 	}
 
-	/** Whether the users of an ACL show that its znode is the team's. */
+	/**
+	 * Returns whether the given ACL ids include the old or new owner, which shows that
+	 * the znode belongs to the team.
+	 */
 	boolean hasOwnerIn(List<Id> users) {
 		return owners().anyMatch(users::contains);
 	}
 
+	/**
+	 * Returns the ACL ids of the current owner and, during a password replacement, of the
+	 * new owner.
+	 */
 	private Stream<Id> owners() {
 		return withItsNext().map((record) -> new Id("digest", record.owner));
 	}
 
+	/**
+	 * Returns this record, followed by the record for the new passwords if there is one.
+	 */
 	private Stream<TeamRecord> withItsNext() {
 		return Stream.concat(Stream.of(this), Stream.ofNullable(this.next));
 	}
 
-	/** The ACL of the team's znode. */
+	/**
+	 * Returns the ACL for the team's znode, which grants all permissions to the users of
+	 * this server and to the team's old and new owner.
+	 */
 	List<ACL> acl(ZnodeAccess access) {
 		return Stream.concat(access.own().stream().map(DigestCredentials::id), owners())
 			.map((id) -> new ACL(Perms.ALL, id))
-			// ZooKeeper's client asks whether the list contains null.
+			// ZooKeeper's client calls contains(null), which an immutable list may
+			// reject.
 			.collect(Collectors.toCollection(ArrayList::new));
 	}
 

@@ -20,9 +20,9 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Quotas;
 
 /**
- * One removal of a team. The record is marked first and deleted last, so that any replica
- * can end a removal that was interrupted. All writes go through the session that holds
- * the {@link TeamLock}.
+ * Removes one team. The team's record is marked first and deleted last, so any replica
+ * can complete an interrupted removal. All writes use the session that holds the
+ * {@link TeamLock}.
  */
 @RequiredArgsConstructor
 final class TeamRemoval {
@@ -32,9 +32,9 @@ final class TeamRemoval {
 	private final Stored team;
 
 	/**
-	 * Removes the team. Blocks.
-	 * @param force whether to remove a team whose processes still run
-	 * @param change records the removal in the change log
+	 * Deletes the team's znodes, quota and record, blocking until done.
+	 * @param force whether to remove the team even if its processes are still running
+	 * @param change supplies the operation that records the removal in the change log
 	 */
 	void run(boolean force, Supplier<Op> change) throws KeeperException, TimeoutException, InterruptedException {
 		try (SubtreeRemoval removal = SubtreeRemoval.open(this.coordination, users())) {
@@ -43,12 +43,16 @@ final class TeamRemoval {
 			Stored marked = (this.team.record().removing() != null) ? this.team : mark(store, czxid, change.get());
 			delete(removal, marked, czxid != 0);
 			store.commit(TeamLock.release(marked), Op.delete(marked.name().recordPath(), marked.version()));
-			// It stays if there are other teams.
+			// Deleting the parent of the records has no effect if other teams exist.
 			TeamStore.decided(store.znodes().commit(List.of(Op.delete(ZnodeRoots.TEAMS, Znodes.ANY))));
 		}
 	}
 
-	/** None if the password of this server has changed without the record. */
+	/**
+	 * Returns the team's decrypted credentials. The list is empty if the password of this
+	 * server has changed and the record was not re-encrypted. Rejects the request if this
+	 * server has no ZooKeeper user.
+	 */
 	private List<DigestCredentials> users() {
 		if (!this.coordination.access().closed()) {
 			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user. Set roster.zookeeper.username.");
@@ -57,8 +61,10 @@ final class TeamRemoval {
 	}
 
 	/**
-	 * Refuses before anything is changed.
-	 * @return the czxid of the team's znode, 0 if it is gone
+	 * Rejects the removal, before anything is changed, if the znode does not belong to
+	 * the team or this server lacks permission. Also rejects it if the team has ephemeral
+	 * znodes, unless the removal is forced or has already begun.
+	 * @return the czxid of the team's znode, or 0 if the znode does not exist
 	 */
 	private long check(SubtreeRemoval removal, boolean force)
 			throws KeeperException, TimeoutException, InterruptedException {
@@ -88,17 +94,26 @@ final class TeamRemoval {
 		}
 	}
 
+	/**
+	 * Marks the record as being removed and writes the change log entry in one
+	 * transaction. Returns the updated record.
+	 */
 	private Stored mark(TeamStore store, long czxid, Op change) throws KeeperException, InterruptedException {
 		TeamRecord marked = this.team.record().withRemoving(czxid);
 		store.commit(this.team.replaceWith(marked), change);
 		return new Stored(this.team.name(), this.team.id(), marked, this.team.version() + 1);
 	}
 
+	/**
+	 * Deletes the team's subtree and quota, provided that the record has not changed.
+	 * @param hasZnode whether the team's znode existed when the removal was checked. If
+	 * not, only the quota is deleted
+	 */
 	private void delete(SubtreeRemoval removal, Stored marked, boolean hasZnode)
 			throws KeeperException, TimeoutException, InterruptedException {
 		TeamName name = marked.name();
 		try {
-			// Without a znode at the check, one that is there now is not the team's.
+			// A znode that was created after the check does not belong to the team.
 			if (hasZnode) {
 				removal.delete(name.path(), marked.check());
 			}

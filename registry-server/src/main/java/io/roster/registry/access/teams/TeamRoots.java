@@ -12,8 +12,9 @@ import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a team has its data. A team with other roots than the default ones names them in
- * the data of its znode, because the ensemble's backup has nothing else of the team.
+ * Reads and publishes the root paths under which a team keeps its data. A team with
+ * non-default roots lists them in the data of its top-level znode, because a backup of
+ * the ensemble has no other source for the team's settings.
  */
 public final class TeamRoots {
 
@@ -24,7 +25,10 @@ public final class TeamRoots {
 	private TeamRoots() {
 	}
 
-	/** Reads the roots in a team's znode; {@code null} if one is no path. */
+	/**
+	 * Returns the roots listed in a team's znode, the default roots if it lists none, or
+	 * {@code null} if a listed root is not a valid path.
+	 */
 	public static @Nullable ZnodeRoots of(@Nullable Node top) {
 		List<String> lines = text(top).lines().toList();
 		if (lines.size() < 5 || !lines.get(0).equals(HEAD)) {
@@ -39,7 +43,11 @@ public final class TeamRoots {
 		return new ZnodeRoots(lines.get(1), lines.get(2), lines.get(3), lines.get(4));
 	}
 
-	/** For a team's own server. The data of another program stays. */
+	/**
+	 * Writes the roots to the team's znode if they differ from those it currently
+	 * specifies. Called on a team's own server, which sees that znode as {@code /}. Data
+	 * written by another program is never overwritten.
+	 */
 	static void publish(TeamStore store, ZnodeRoots roots) throws KeeperException, InterruptedException {
 		String now = text(store.read("/"));
 		String wanted = format(roots);
@@ -52,6 +60,9 @@ public final class TeamRoots {
 		return String.join("\n", HEAD, roots.instances(), roots.services(), roots.locks(), roots.config());
 	}
 
+	/**
+	 * Returns the data of the znode as UTF-8 text, or an empty string if there is none.
+	 */
 	private static String text(@Nullable Node top) {
 		byte[] data = (top != null) ? top.data() : null;
 		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";

@@ -30,10 +30,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps the added teams in step with the ZooKeeper users of this server: the ACLs of
- * their znodes and quotas, and the keys of their passwords. Runs at the start, and every
- * few minutes. Teams in the properties get the floor of the fencing tokens. A team's own
- * server publishes its {@link TeamRoots}.
+ * Maintains the teams in the background, on startup and then every few minutes.
+ * <p>
+ * For teams added over HTTP, the ACLs of their znodes and quotas and the encryption of
+ * their passwords are kept in sync with the ZooKeeper users of this server. Teams in the
+ * configuration properties receive the fencing token floor. A team's own server publishes
+ * its {@link TeamRoots}.
  */
 @Slf4j
 @Component
@@ -55,6 +57,9 @@ class TeamRounds {
 
 	private final TaskThread thread = new TaskThread("roster-teams-1");
 
+	/**
+	 * Starts the periodic maintenance if this server has ZooKeeper credentials.
+	 */
 	@PostConstruct
 	void start() {
 		if (this.coordination.access().closed()) {
@@ -62,6 +67,10 @@ class TeamRounds {
 		}
 	}
 
+	/**
+	 * Maintains all teams once and schedules the next run, after a short delay if a team
+	 * could not be checked.
+	 */
 	private void round() {
 		Duration pause = RETRY;
 		try {
@@ -83,7 +92,7 @@ class TeamRounds {
 			Thread.currentThread().interrupt();
 		}
 		catch (Exception ex) {
-			// The connection logs its own state.
+			// Connection failures are already logged by the connection.
 			log.debug("The teams could not be checked", ex);
 		}
 		finally {
@@ -91,7 +100,12 @@ class TeamRounds {
 		}
 	}
 
-	/** A team in the properties has missed the raises before its znode was created. */
+	/**
+	 * Copies to a configured team the fencing token floor that the ensemble had when the
+	 * team's znode was created, because the team has missed the earlier raises. Runs an
+	 * ACL check first if the znode does not exist yet. Logs a warning if an ACL or a
+	 * quota prevents the copy.
+	 */
 	private void giveFloor(TeamStore store, AclProperties.Team team) throws Exception {
 		String path = team.strippedPath();
 		try {
@@ -115,6 +129,10 @@ class TeamRounds {
 		}
 	}
 
+	/**
+	 * Re-encrypts the team's passwords and corrects its ACLs to match the current users
+	 * of this server. Acquires the {@link TeamLock} only if something must change.
+	 */
 	private void keep(Stored team) throws Exception {
 		TeamRecord renewed = team.record().encryptedFor(team.name(), TeamUsers.keys(this.coordination.access().own()));
 		boolean changed = !renewed.equals(team.record());
@@ -135,12 +153,16 @@ class TeamRounds {
 		}
 	}
 
-	/** The ACLs that znodes are to get, by their paths. */
+	/**
+	 * Returns the required ACL, by path, for each of the team's top-level and quota
+	 * znodes whose current ACL is different.
+	 */
 	private Map<String, List<ACL>> corrections(Stored team) throws Exception {
 		ZnodeAccess access = this.coordination.access();
 		String path = team.name().path();
 		Map<String, List<ACL>> corrections = new LinkedHashMap<>();
-		// Without the owner, the znode is another program's, or its removal has begun.
+		// If the ACL does not name the owner, the znode belongs to another program or is
+		// being removed.
 		if (differs(path, team.record().acl(access),
 				(acl) -> team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList()))) {
 			corrections.put(path, team.record().acl(access));
@@ -153,6 +175,11 @@ class TeamRounds {
 		return corrections;
 	}
 
+	/**
+	 * Returns whether the znode's current ACL matches the predicate and differs from the
+	 * given ACL. Returns {@code false} if the znode is missing or its ACL may not be
+	 * read.
+	 */
 	private boolean differs(String path, List<ACL> wanted, Predicate<List<ACL>> isOfTeam) throws Exception {
 		try {
 			List<ACL> now = this.coordination.client().getACL().forPath(path);
@@ -164,6 +191,10 @@ class TeamRounds {
 		}
 	}
 
+	/**
+	 * Sets the ACL of a znode. Returns {@code false} if the znode is missing or its ACL
+	 * may not be changed.
+	 */
 	private static boolean setAcl(SeparateSession session, String path, List<ACL> acl) throws Exception {
 		try {
 			session.setAcl(path, acl);

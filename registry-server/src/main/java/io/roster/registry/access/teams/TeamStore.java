@@ -20,21 +20,29 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the records of teams, for one task. All methods block.
+ * Reads and writes team records in ZooKeeper. An instance is used for a single task. All
+ * methods block.
  *
- * @param znodes the session
+ * @param znodes the ZooKeeper session
  */
 record TeamStore(Znodes znodes) {
 
 	private static final Duration BOUND = Duration.ofSeconds(10);
 
-	/** Lets the member catch up first, so that all replicas give the same answers. */
+	/**
+	 * Creates a store after the connected ZooKeeper member has caught up with the leader,
+	 * so that all replicas return the same results.
+	 */
 	static TeamStore of(Coordination coordination) throws KeeperException, InterruptedException {
 		Znodes znodes = Znodes.of(coordination);
 		done(znodes.sync());
 		return new TeamStore(znodes);
 	}
 
+	/**
+	 * Returns the records of all teams, skipping znodes with an invalid name or invalid
+	 * data.
+	 */
 	List<Stored> all() throws KeeperException, InterruptedException {
 		List<Stored> teams = new ArrayList<>();
 		for (Node node : decided(this.znodes.list(ZnodeRoots.TEAMS)).nodes()) {
@@ -50,6 +58,9 @@ record TeamStore(Znodes znodes) {
 		done(this.znodes.commit(List.of(operations)));
 	}
 
+	/**
+	 * Returns the record of a team, or {@code null} if it is missing or invalid.
+	 */
 	@Nullable Stored find(TeamName team) throws KeeperException, InterruptedException {
 		Node node = read(team.recordPath());
 		TeamRecord record = (node != null) ? TeamRecord.read(node.data()) : null;
@@ -60,7 +71,10 @@ record TeamStore(Znodes znodes) {
 		return new Stored(team, Long.toHexString(stat.getCzxid()), record, stat.getVersion());
 	}
 
-	/** The base of the floor that a root of locks had before a transaction. */
+	/**
+	 * Returns the base of the fencing token floor under the given lock root, counting
+	 * only floor znodes that were created before the given transaction.
+	 */
 	FencingFloor floor(String locks, long zxid) throws KeeperException, InterruptedException {
 		FencingFloor floor = FencingFloor.NONE;
 		for (Node child : decided(this.znodes.list(locks)).nodes()) {
@@ -70,37 +84,54 @@ record TeamStore(Znodes znodes) {
 		return floor;
 	}
 
-	/** A znode; {@code null} if it does not exist. */
+	/**
+	 * Reads a znode, or returns {@code null} if it does not exist.
+	 */
 	@Nullable Node read(String path) throws KeeperException, InterruptedException {
 		Reply reply = decided(this.znodes.read(path));
 		return (reply.outcome() == Outcome.NO_NODE) ? null : reply.node();
 	}
 
-	/** Waits for a reply that is neither lost nor refused. */
+	/**
+	 * Waits for a reply and returns it, even if it reports an outcome such as a missing
+	 * znode.
+	 * @throws KeeperException if the reply is lost or ZooKeeper refuses the request
+	 */
 	static Reply decided(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
 		return BoundedCall.await(asked.thenApply(Reply::decided), BOUND);
 	}
 
-	/** Waits until a request was done. */
+	/**
+	 * Waits for a request to complete.
+	 * @throws KeeperException if the request does not succeed
+	 */
 	static void done(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
 		decided(asked.thenApply(Reply::required));
 	}
 
 	/**
-	 * A record as it was read.
+	 * A team record as it was read from ZooKeeper.
 	 *
-	 * @param name the team
-	 * @param id differs for each team that has had the name
-	 * @param record the data
-	 * @param version the version of the data
+	 * @param name the name of the team
+	 * @param id the id that distinguishes this team from other teams that have had the
+	 * same name
+	 * @param record the stored data
+	 * @param version the data version of the record's znode
 	 */
 	record Stored(TeamName name, String id, TeamRecord record, int version) {
 
-		/** Fails a transaction if somebody has written the record since. */
+		/**
+		 * Returns an operation that fails its transaction if the record has been modified
+		 * since it was read.
+		 */
 		Op check() {
 			return Op.check(this.name.recordPath(), this.version);
 		}
 
+		/**
+		 * Returns an operation that overwrites the record, provided that it has not been
+		 * modified since it was read.
+		 */
 		Op replaceWith(TeamRecord other) {
 			return Op.setData(this.name.recordPath(), other.bytes(), this.version);
 		}

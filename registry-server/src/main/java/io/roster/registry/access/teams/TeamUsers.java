@@ -19,12 +19,14 @@ import io.roster.coordination.DigestCredentials;
 import org.springframework.security.crypto.keygen.KeyGenerators;
 
 /**
- * The two ZooKeeper users of a team. Only they can delete the znodes of the team, so
- * their passwords are kept for the removal. They are encrypted by AES-GCM, with a key
- * that is derived from the ZooKeeper password of this server.
+ * The two ZooKeeper users of a team.
+ * <p>
+ * Only these users can delete the team's znodes, so their passwords are stored for the
+ * team's removal. The passwords are encrypted with AES-GCM, using a key derived from the
+ * ZooKeeper password of this server.
  *
  * @param servers the user of the team's Roster servers
- * @param applications the user of its applications
+ * @param applications the user of the team's applications
  */
 record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 
@@ -40,6 +42,10 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		return of(team, KeyGenerators.secureRandom(2 * PASSWORD_BYTES).generateKey());
 	}
 
+	/**
+	 * Creates both users of a team. Each password is one half of the given bytes in
+	 * hexadecimal.
+	 */
 	private static TeamUsers of(TeamName team, byte[] passwords) {
 		HexFormat hex = HexFormat.of();
 		return new TeamUsers(new DigestCredentials(team.text(), hex.formatHex(passwords, 0, PASSWORD_BYTES)),
@@ -47,7 +53,10 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 						hex.formatHex(passwords, PASSWORD_BYTES, passwords.length)));
 	}
 
-	/** Those of the users of this server that have a password. */
+	/**
+	 * Returns the credentials that can serve as encryption keys, which are those with a
+	 * password rather than a certificate.
+	 */
 	static List<DigestCredentials> keys(List<DigestCredentials> own) {
 		return own.stream().filter((user) -> !user.isCertificate()).toList();
 	}
@@ -57,6 +66,10 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		return keys.stream().map(this::encryptFor).toList();
 	}
 
+	/**
+	 * Encrypts both passwords with one key, and returns the nonce and the ciphertext in
+	 * Base64.
+	 */
 	private String encryptFor(DigestCredentials key) {
 		byte[] nonce = KeyGenerators.secureRandom(NONCE_BYTES).generateKey();
 		byte[] passwords = HexFormat.of().parseHex(this.servers.password() + this.applications.password());
@@ -70,13 +83,19 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		}
 	}
 
-	/** The users, if one of the keys fits one of the texts. */
+	/**
+	 * Tries each key on each ciphertext and returns the first users that can be
+	 * decrypted, if any.
+	 */
 	static Optional<TeamUsers> decrypt(TeamName team, List<String> texts, List<DigestCredentials> keys) {
 		return keys.stream()
 			.flatMap((key) -> texts.stream().flatMap((text) -> decryptOne(team, text, key).stream()))
 			.findFirst();
 	}
 
+	/**
+	 * Decrypts one ciphertext. Returns empty if it is malformed or the key is wrong.
+	 */
 	private static Optional<TeamUsers> decryptOne(TeamName team, String text, DigestCredentials key) {
 		try {
 			byte[] bytes = Base64.getDecoder().decode(text);
@@ -92,6 +111,11 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		}
 	}
 
+	/**
+	 * Creates an AES-GCM cipher whose key is derived from the given password and the
+	 * team's name.
+	 * @param nonce an array that begins with the nonce
+	 */
 	private static Cipher cipher(int mode, String team, DigestCredentials key, byte[] nonce)
 			throws GeneralSecurityException {
 		Mac derivation = Mac.getInstance("HmacSHA256");

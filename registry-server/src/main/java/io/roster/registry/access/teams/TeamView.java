@@ -7,7 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A team, with its use of the ensemble.
+ * A team as the API shows it, with its usage and quota.
  */
 @Schema(name = "Team", description = "A team. ZooKeeper counts znodes and bytes only for a team with a quota.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -30,7 +30,9 @@ record TeamView(@Schema(description = "The name of the team.", example = "team-a
 
 	}
 
-	/** All teams. */
+	/**
+	 * The response body that lists all teams.
+	 */
 	@Schema(name = "Teams", description = "The teams of the ensemble.")
 	record All(@Schema(description = "The teams, in the order of their names.") List<TeamView> teams) {
 	}

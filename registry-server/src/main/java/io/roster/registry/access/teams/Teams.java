@@ -57,11 +57,16 @@ class Teams {
 
 	private final ZnodeRoots roots;
 
-	/** The paths in roster.zookeeper.teams. */
+	/**
+	 * Returns the paths of the teams in {@code roster.zookeeper.teams}.
+	 */
 	private List<String> configured() {
 		return this.properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
 	}
 
+	/**
+	 * Returns the configured teams and those added over HTTP, sorted by name.
+	 */
 	List<TeamView> list() throws KeeperException, InterruptedException {
 		TeamStore store = TeamStore.of(this.coordination);
 		List<TeamView> teams = new ArrayList<>();
@@ -75,7 +80,11 @@ class Teams {
 		return teams;
 	}
 
-	/** A team in the properties has no record. */
+	/**
+	 * Reads the usage and quota of a team and returns its view.
+	 * @param team the team's record, or {@code null} for a team in the configuration
+	 * properties
+	 */
 	private static TeamView view(TeamStore store, String path, @Nullable Stored team)
 			throws KeeperException, InterruptedException {
 		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
@@ -88,13 +97,17 @@ class Teams {
 				known(quota.getByteHardLimit()));
 	}
 
+	/**
+	 * Parses a quota or usage znode. Returns empty statistics if the data is missing or
+	 * malformed.
+	 */
 	private static StatsTrack numbers(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
 		try {
 			return (data != null) ? new StatsTrack(new String(data, StandardCharsets.UTF_8)) : new StatsTrack();
 		}
 		catch (IllegalArgumentException ex) {
-			// Somebody has written it by hand. The other teams are still listed.
+			// A manually edited znode must not prevent the other teams from being listed.
 			return new StatsTrack();
 		}
 	}
@@ -103,7 +116,11 @@ class Teams {
 		return (number >= 0) ? number : null;
 	}
 
-	/** One transaction, which takes over nothing that exists. */
+	/**
+	 * Adds a team with random passwords. Creates its znode, quota, record, fencing token
+	 * floor and change log entry in one transaction. The request is rejected if the name
+	 * is reserved or one of these znodes already exists.
+	 */
 	AddedTeam add(TeamName name, StatsTrack quota, Author author) throws KeeperException, InterruptedException {
 		List<DigestCredentials> keys = TeamUsers.keys(this.coordination.access().own());
 		requirePossible(keys);
@@ -135,8 +152,11 @@ class Teams {
 	}
 
 	/**
-	 * A team that was lost with the ensemble, and is in no backup, is added again. So a
-	 * team's tokens begin at the ensemble's floor.
+	 * Returns the operations that copy the ensemble's fencing token floor to a new team,
+	 * or an empty list if there is no floor.
+	 * <p>
+	 * The team's tokens must start at that floor, because the team may be one that was
+	 * lost with the ensemble, is in no backup, and is now being added again.
 	 */
 	private List<Op> floor(TeamStore store, TeamName name, TeamUsers users)
 			throws KeeperException, InterruptedException {
@@ -149,6 +169,10 @@ class Teams {
 				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
 	}
 
+	/**
+	 * Rejects the request if this server has no ZooKeeper password or is connected
+	 * through a chroot.
+	 */
 	private void requirePossible(List<DigestCredentials> keys) {
 		if (keys.isEmpty()) {
 			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user with a password. "
@@ -160,6 +184,10 @@ class Teams {
 		}
 	}
 
+	/**
+	 * Rejects a name whose znode overlaps a path of ZooKeeper, of Roster or of a
+	 * configured team.
+	 */
 	private void requireNotReserved(TeamName name) {
 		ReservedPaths.of(this.roots, this.properties).with(configured()).overlap(name.path()).ifPresent((root) -> {
 			throw Problem.TEAM_REFUSED.exception(configured().contains(root)
@@ -169,8 +197,9 @@ class Teams {
 	}
 
 	/**
-	 * ZooKeeper's {@code DataTree.deleteNode} takes all paths that begin like its own for
-	 * those of quotas. A delete below such a team could end the quota of another team.
+	 * Rejects a name that begins with {@code zookeeper}. ZooKeeper's
+	 * {@code DataTree.deleteNode} treats every path with that prefix as a quota path, so
+	 * a deletion below such a team could remove the quota of another team.
 	 */
 	private static void requireNotLikeZookeeper(TeamName name) {
 		if (name.path().startsWith(Quotas.procZookeeper)) {
@@ -184,7 +213,11 @@ class Teams {
 		return this.coordination.client().getZookeeperClient().getCurrentConnectionString().replaceFirst("/$", "");
 	}
 
-	/** ZooKeeper counts the use when the znode with the statistics is created. */
+	/**
+	 * Returns a mutable list of the operations that create the team's znode, quota znodes
+	 * and record. ZooKeeper computes the actual usage when the statistics znode is
+	 * created.
+	 */
 	private static List<Op> creation(Znodes znodes, TeamName name, TeamRecord record, StatsTrack quota) {
 		String path = name.path();
 		StatsTrack used = new StatsTrack();
@@ -206,14 +239,18 @@ class Teams {
 	}
 
 	/**
-	 * Ends the old passwords of a team.
-	 * @param force whether to do so while processes use them
+	 * Revokes the old passwords of a team.
+	 * @param force whether to proceed even if processes still use them
 	 */
 	void removeOldPasswords(TeamName name, boolean force, Author author) throws KeeperException, InterruptedException {
 		replacement(name, author).finish(force);
 		log.info("The old passwords of the team {} were removed by {}", name.text(), author.by());
 	}
 
+	/**
+	 * Prepares a password replacement. Rejects the request if the team does not exist or
+	 * is being removed, or if this server cannot manage teams.
+	 */
 	private PasswordReplacement replacement(TeamName name, Author author) throws KeeperException, InterruptedException {
 		Stored team = existing(name);
 		requirePossible(TeamUsers.keys(this.coordination.access().own()));
@@ -224,9 +261,10 @@ class Teams {
 	}
 
 	/**
-	 * Removes a team, or ends a removal that was interrupted.
-	 * @param id the id that the caller has seen; {@code null} for any team of this name
-	 * @param force whether to remove a team whose processes still run
+	 * Removes a team, or completes an interrupted removal.
+	 * @param id the id that the team must have, or {@code null} to remove any team of
+	 * this name
+	 * @param force whether to remove the team even if its processes are still running
 	 */
 	void remove(TeamName name, @Nullable String id, boolean force, Author author)
 			throws KeeperException, TimeoutException, InterruptedException {
@@ -240,6 +278,10 @@ class Teams {
 		log.info("The team {} was removed by {}", name.text(), author.by());
 	}
 
+	/**
+	 * Returns the record of a team. Rejects the request if the name is reserved or the
+	 * team does not exist.
+	 */
 	private Stored existing(TeamName name) throws KeeperException, InterruptedException {
 		requireNotReserved(name);
 		Stored team = TeamStore.of(this.coordination).find(name);
@@ -249,6 +291,9 @@ class Teams {
 		return team;
 	}
 
+	/**
+	 * Returns a supplier of the operation that records the action in the change log.
+	 */
 	private Supplier<Op> change(Change.Action action, TeamName name, Author author) {
 		return () -> this.changes.toOperation(Change.ofZnode(action, name.path(), author));
 	}

@@ -55,13 +55,13 @@ import org.springframework.security.web.context.RequestAttributeSecurityContextR
 import org.springframework.security.web.context.SecurityContextRepository;
 
 /**
- * {@link AutoConfiguration Auto-configuration} of who may call a service.
- * {@link RequestCredentials} finds the token of a request, {@link BearerAuthenticator}
- * finds its caller, and the {@link AccessRules} of the service compare the role of the
- * caller with the role that the call needs.
+ * {@link AutoConfiguration Auto-configuration} for the authentication and authorization
+ * of HTTP requests. {@link RequestCredentials} extracts the token from a request,
+ * {@link BearerAuthenticator} resolves the caller, and the service's {@link AccessRules}
+ * compare the caller's role with the required role.
  * <p>
- * Stateless: every request brings its credentials, which are checked once. The dispatch
- * of a later answer belongs to the same request, and has the same caller.
+ * Authentication is stateless: every request carries its credentials, which are checked
+ * once. An asynchronous dispatch belongs to the same request and has the same caller.
  */
 @AutoConfiguration(after = OAuth2ResourceServerAutoConfiguration.class,
 		before = { OAuth2ResourceServerWebSecurityAutoConfiguration.class, ManagementWebSecurityAutoConfiguration.class,
@@ -111,6 +111,9 @@ public final class AccessAutoConfiguration {
 		return new IssuerConnection(properties.issuerSslBundle(), bundles);
 	}
 
+	/**
+	 * Makes the JWT decoder fetch the issuer's keys with the configured SSL bundle.
+	 */
 	@Bean
 	@ConditionalOnProperty("roster.access.issuer-ssl-bundle")
 	@SuppressWarnings("removal")
@@ -118,6 +121,11 @@ public final class AccessAutoConfiguration {
 		return (decoder) -> decoder.restOperations(issuer.restTemplate());
 	}
 
+	/**
+	 * Requires authentication if API keys, a JWT decoder or sessions are configured.
+	 * Otherwise the service is open, and fails to start unless it listens on loopback
+	 * only.
+	 */
 	@Bean
 	AccessMode accessMode(AccessProperties properties, ObjectProvider<JwtDecoder> decoder,
 			ObjectProvider<Sessions> sessions, ServerProperties server,
@@ -138,8 +146,9 @@ public final class AccessAutoConfiguration {
 	}
 
 	/**
-	 * The types of tokens that are access tokens. Those of RFC 9068 say it; many issuers
-	 * say only that theirs is a JSON Web Token, or nothing.
+	 * Creates the validator for the {@code typ} header of access tokens. In addition to
+	 * the types of RFC 9068, it accepts {@code JWT} and a missing type, as many issuers
+	 * send them.
 	 */
 	@Bean
 	JwtTypeValidator accessTokenTypes() {
@@ -149,8 +158,8 @@ public final class AccessAutoConfiguration {
 	}
 
 	/**
-	 * The request itself is observed. To observe each filter too, by default, costs as
-	 * much as all that they do.
+	 * Disables Spring Security's observations. The request itself is already observed,
+	 * and observing each filter, as is the default, costs as much as running the filters.
 	 */
 	@Bean
 	@ConditionalOnMissingBean
@@ -174,11 +183,11 @@ public final class AccessAutoConfiguration {
 		http.addFilterBefore(authentication(mode, problems, callers), AnonymousAuthenticationFilter.class);
 		http.exceptionHandling((handling) -> handling.authenticationEntryPoint(problems).accessDeniedHandler(problems));
 		http.securityContext((context) -> context.securityContextRepository(callers));
-		// There are no sessions, and so nothing to manage.
+		// HTTP sessions are not used.
 		http.sessionManagement(AbstractHttpConfigurer::disable);
 		http.headers((headers) -> headers.defaultsDisabled().addHeaderWriter(AccessCheck.HEADERS));
-		// A browser sends no bearer token by itself, so that no other page can make it
-		// send one.
+		// CSRF protection is unnecessary, because a browser never sends a bearer token
+		// automatically.
 		http.csrf(AbstractHttpConfigurer::disable);
 		http.logout(AbstractHttpConfigurer::disable);
 		http.requestCache(AbstractHttpConfigurer::disable);
@@ -200,7 +209,10 @@ public final class AccessAutoConfiguration {
 		return new PlainPort(properties.plainPort());
 	}
 
-	/** Tomcat refuses encoded slashes by default, which names may have. */
+	/**
+	 * Makes Tomcat pass encoded slashes and backslashes through unchanged. Names may
+	 * contain them, and Tomcat rejects encoded slashes by default.
+	 */
 	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> encodedSlashes() {
 		String asTheyAre = EncodedSolidusHandling.PASS_THROUGH.getValue();
@@ -215,7 +227,7 @@ public final class AccessAutoConfiguration {
 		return ordered(new AuditFilter(callers, rules), SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
 	}
 
-	// Behind the credentials: whoever has none is told nothing else.
+	// Runs after authentication, so an unauthenticated caller sees no other error.
 	@Bean
 	FilterRegistrationBean<BodyLimitFilter> bodyLimitFilterRegistration(BodyLimitFilter filter) {
 		return ordered(filter, SecurityFilterProperties.DEFAULT_FILTER_ORDER + 1);

@@ -24,21 +24,26 @@ import org.springframework.security.web.header.writers.frameoptions.XFrameOption
 import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
- * Asks the deciders of Spring Security's filters about a request, for a filter that
- * stands before these. It refuses nothing itself: a request that it does not admit goes
- * on to the filters, which say why.
+ * Applies the checks of Spring Security's filter chain on behalf of a filter that runs
+ * before that chain.
+ * <p>
+ * This class never sends an error response. A request that is not admitted continues to
+ * the filter chain, which reports the reason.
  */
 public final class AccessCheck {
 
 	/**
-	 * A console and the API's description, in a browser: everything comes from this
-	 * server, and nobody puts it into a page of his own. Styles are set by attributes in
-	 * both; images may be in the styles.
+	 * The content security policy for the console and the API documentation. All content
+	 * must come from this server, and the pages must not be framed. Both use inline style
+	 * attributes, and styles may embed images.
 	 */
 	private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; style-src 'self' 'unsafe-inline'; "
 			+ "img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-	/** Of every answer: Spring Security's defaults, and the policy. */
+	/**
+	 * Writes the security headers of every response: Spring Security's defaults and the
+	 * content security policy.
+	 */
 	static final HeaderWriter HEADERS = new CompositeHeaderWriter(List.of(new XContentTypeOptionsHeaderWriter(),
 			new XXssProtectionHeaderWriter(), new CacheControlHeadersWriter(), new HstsHeaderWriter(),
 			new XFrameOptionsHeaderWriter(), new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)));
@@ -63,9 +68,9 @@ public final class AccessCheck {
 	}
 
 	/**
-	 * Checks the path, the credentials, the role and the length of the body.
-	 * @param request a request whose body is not read yet
-	 * @return its caller; {@code null} if the filters must look at the request
+	 * Checks the path, the credentials, the role and the body length of a request.
+	 * @param request a request whose body has not been read yet
+	 * @return the caller, or {@code null} if the request must go through the filter chain
 	 */
 	public @Nullable Caller admit(HttpServletRequest request) {
 		try {
@@ -83,6 +88,11 @@ public final class AccessCheck {
 		}
 	}
 
+	/**
+	 * Returns the authenticated caller, or {@code null} if the request has no
+	 * credentials. In an open service, returns the anonymous caller, or {@code null} if
+	 * the {@link ForeignSiteFilter} would reject the request.
+	 */
 	private @Nullable Caller authenticate(HttpServletRequest request) {
 		if (this.mode.isOpen()) {
 			return (this.foreignSites.refusal(request) == null) ? Caller.anonymous() : null;
@@ -92,9 +102,9 @@ public final class AccessCheck {
 	}
 
 	/**
-	 * Sets the headers that the filters add to every answer.
+	 * Sets the security headers that the filter chain adds to every response.
 	 * @param request an admitted request
-	 * @param response its response
+	 * @param response the response to the request
 	 */
 	public void writeHeaders(HttpServletRequest request, HttpServletResponse response) {
 		HEADERS.writeHeaders(request, response);

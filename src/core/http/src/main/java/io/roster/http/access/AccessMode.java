@@ -16,7 +16,8 @@ import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.core.Authentication;
 
 /**
- * Whether a service asks for credentials.
+ * The authentication mode of a service, which either requires credentials or is open to
+ * all local callers.
  */
 public final class AccessMode {
 
@@ -26,30 +27,43 @@ public final class AccessMode {
 
 	private final @Nullable AuthenticationManager authenticationManager;
 
-	/** Without an authentication manager, the service is open. */
+	/**
+	 * Creates a mode that uses the given authentication manager, or the open mode if it
+	 * is {@code null}.
+	 */
 	AccessMode(@Nullable AuthenticationManager authenticationManager) {
 		this.authenticationManager = authenticationManager;
 	}
 
 	/**
-	 * Whether everybody who reaches the service may do everything. Only programs on the
-	 * same machine reach it then.
+	 * Returns whether every caller has full access without credentials. An open service
+	 * is reachable only from the same machine.
 	 * @return {@code true} if no credentials are configured
 	 */
 	public boolean isOpen() {
 		return this.authenticationManager == null;
 	}
 
-	/** Finds the credentials of a request. In an open service, everybody is anonymous. */
+	/**
+	 * Extracts the credentials of a request, or returns {@code null} if it has none. In
+	 * an open service, always returns the anonymous caller.
+	 */
 	@Nullable Authentication credentials(HttpServletRequest request) {
 		return isOpen() ? Caller.anonymous().toAuthentication() : this.credentials.convert(request);
 	}
 
-	/** Checks what {@link #credentials} has found. An open service checks nothing. */
+	/**
+	 * Returns the manager that verifies the result of
+	 * {@link #credentials(HttpServletRequest)}. In an open service, the manager accepts
+	 * everything.
+	 */
 	AuthenticationManager authenticationManager() {
 		return (this.authenticationManager != null) ? this.authenticationManager : (anonymous) -> anonymous;
 	}
 
+	/**
+	 * Logs a warning if the service is open.
+	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void onReady() {
 		if (isOpen()) {
@@ -60,10 +74,11 @@ public final class AccessMode {
 	}
 
 	/**
-	 * Refuses to open a service without credentials to other machines.
-	 * @param server where the service listens
-	 * @param management where its management listens; {@code null} if that is the same
-	 * port
+	 * Fails the startup unless all ports listen on loopback, so that a service without
+	 * credentials is not exposed to other machines.
+	 * @param server the settings of the main port
+	 * @param management the settings of the management port, or {@code null} if there is
+	 * no separate port
 	 */
 	static void requireLoopback(ServerProperties server, @Nullable ManagementServerProperties management) {
 		requireLoopback("server.address", server.getAddress());

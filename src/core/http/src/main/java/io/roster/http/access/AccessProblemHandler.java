@@ -24,7 +24,8 @@ import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.security.web.firewall.RequestRejectedHandler;
 
 /**
- * Answers with a problem what does not reach the API. The headers are those of RFC 6750.
+ * Writes a problem response for requests that are rejected before they reach the API. The
+ * headers follow RFC 6750.
  */
 final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeniedHandler, RequestRejectedHandler {
 
@@ -36,6 +37,10 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		this.json = json;
 	}
 
+	/**
+	 * Responds with 401 and a bearer challenge, or with 503 if the token issuer is
+	 * unreachable.
+	 */
 	@Override
 	public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException cause)
 			throws IOException {
@@ -48,6 +53,9 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		write(response, AccessProblem.UNAUTHENTICATED.because(fact(cause, wrong)));
 	}
 
+	/**
+	 * Returns a sentence that explains why authentication failed.
+	 */
 	private static String fact(AuthenticationException cause, boolean wrong) {
 		if (cause instanceof InvalidBearerTokenException) {
 			return cause.getMessage() + ".";
@@ -62,6 +70,9 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		write(response, AccessProblem.FORBIDDEN.because(fact(request, cause)));
 	}
 
+	/**
+	 * Returns a sentence that names the required role and the caller's actual role.
+	 */
 	private static String fact(HttpServletRequest request, AccessDeniedException cause) {
 		String needed = (cause instanceof AuthorizationDeniedException denied
 				&& denied.getAuthorizationResult() instanceof AccessRules.Decision decision)
@@ -75,6 +86,9 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 				: "the token of '%s' names no role".formatted(caller.name());
 	}
 
+	/**
+	 * Responds with 400 to a request that the {@link PathFirewall} has rejected.
+	 */
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, RequestRejectedException cause)
 			throws IOException {

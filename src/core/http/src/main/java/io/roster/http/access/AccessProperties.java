@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Who may call this service, and how large a request may be. The issuer of JSON Web
+ * Configuration properties for access control and request size. The issuer of JSON Web
  * Tokens is configured with Spring Boot's own properties
  * {@code spring.security.oauth2.resourceserver.jwt.*}.
  *
@@ -21,13 +21,13 @@ import org.springframework.util.unit.DataSize;
  * @param session the sessions of people who sign in to the console at an issuer
  * @param maxBodySize the maximum size of a request body. A larger request is rejected
  * with status 413. registry-server accepts 2MB by default
- * @param allowedHosts further host names that the header Host may contain while no
+ * @param allowedHosts additional host names that the Host header may contain while no
  * credentials are configured. localhost and the addresses of this machine are always
  * accepted
- * @param plainPort a further port without TLS, while callers change to HTTPS. It needs
- * server.ssl. Remove it when all callers use server.port
- * @param issuerSslBundle the SSL bundle that trusts the issuer of tokens and of the
- * sign-in
+ * @param plainPort an additional port without TLS, for use while callers migrate to
+ * HTTPS. Requires server.ssl. Remove it when all callers use server.port
+ * @param issuerSslBundle the SSL bundle for connections to the issuer, both for token
+ * validation and for the sign-in
  */
 @ConfigurationProperties("roster.access")
 record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jwt, @DefaultValue Session session,
@@ -35,7 +35,7 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 		@Nullable Integer plainPort, @Nullable String issuerSslBundle) {
 
 	/**
-	 * One API key. {@link ApiKeys} reports all missing parts at once.
+	 * An API key. The components are nullable because {@link ApiKeys} validates them.
 	 *
 	 * @param principal the name of the caller that uses the key
 	 * @param role the role of the caller: viewer, client or operator
@@ -46,13 +46,13 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	}
 
 	/**
-	 * How JSON Web Tokens are read.
+	 * Settings for reading the role from a JSON Web Token.
 	 *
-	 * @param rolesClaim the claim that contains the roles, as a list or as a text with
-	 * spaces. A group is never split. Write a nested claim with dots: realm_access.roles.
-	 * The highest role counts. Unknown roles are ignored
-	 * @param groups which values of this claim count as a role, in place of the names of
-	 * the roles
+	 * @param rolesClaim the claim that contains the roles, as a list or as a
+	 * space-separated string. A group name is never split. Write a nested claim with
+	 * dots: realm_access.roles. The highest role applies. Unknown roles are ignored
+	 * @param groups the values of this claim that grant each role, in place of the role
+	 * names
 	 */
 	record Jwt(@DefaultValue("roles") String rolesClaim, @DefaultValue Groups groups) {
 	}
@@ -78,13 +78,13 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	}
 
 	/**
-	 * The sessions of people who sign in.
+	 * Settings for the sessions of signed-in users.
 	 *
-	 * @param key a secret of at least 32 characters, which signs the sessions. Set the
-	 * same in registry-server and lock-service
+	 * @param key a secret of at least 32 characters, which signs the sessions. Use the
+	 * same value in registry-server and lock-service
 	 * @param length the time after which a session ends
-	 * @param nameClaim the claim that becomes the principal. If it is missing, email or
-	 * sub does
+	 * @param nameClaim the claim that becomes the principal. If the claim is missing,
+	 * email or sub is used
 	 */
 	record Session(@Nullable String key, @DefaultValue("8h") Duration length,
 			@DefaultValue("preferred_username") String nameClaim) {

@@ -19,10 +19,11 @@ import org.springframework.security.web.util.matcher.OrRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /**
- * Which calls need which role, and whether a caller has it. The first rule that matches a
- * request counts. Where none does, a {@linkplain HttpMethod safe method} needs a
- * {@link Role#VIEWER}, and every other one an {@link Role#OPERATOR}: what nobody has
- * thought of is closed to nearly everybody. Immutable.
+ * An immutable list of rules that determine the role that a request requires.
+ * <p>
+ * The first matching rule applies. If no rule matches, a {@linkplain HttpMethod safe
+ * method} requires {@link Role#VIEWER} and any other method requires
+ * {@link Role#OPERATOR}, so an endpoint that was overlooked is still protected.
  */
 public final class AccessRules {
 
@@ -39,17 +40,17 @@ public final class AccessRules {
 	}
 
 	/**
-	 * The rules before an application adds its own.
-	 * @return rules with which looking needs a viewer and changing an operator
+	 * Returns the default rules, to which an application adds its own.
+	 * @return rules that require a viewer for reading and an operator for changes
 	 */
 	public static AccessRules defaults() {
 		return new AccessRules(List.of(), List.of(), List.of());
 	}
 
 	/**
-	 * Adds the rules of another API of the same process behind these.
-	 * @param other rules for other paths
-	 * @return rules for both APIs
+	 * Appends the rules of another API in the same process.
+	 * @param other the rules for other paths
+	 * @return the combined rules
 	 */
 	public AccessRules and(AccessRules other) {
 		return new AccessRules(Stream.concat(this.rules.stream(), other.rules.stream()).toList(),
@@ -58,43 +59,45 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Adds a rule behind the others.
-	 * @param role the least role that is needed
-	 * @param method the method of the call
-	 * @param path the path of the call, a pattern of Spring MVC's
-	 * @return rules with this one at their end
+	 * Appends a rule that requires a role for an endpoint.
+	 * @param role the minimum role
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @return a copy with the new rule
 	 */
 	public AccessRules require(Role role, HttpMethod method, String path) {
 		return require(role, method, path, (request) -> true);
 	}
 
 	/**
-	 * Adds a rule for some requests of a call behind the others.
-	 * @param role the least role that is needed
-	 * @param method the method of the call
-	 * @param path the path of the call, a pattern of Spring MVC's
-	 * @param condition which requests; a body must not be read for it
-	 * @return rules with this one at their end
+	 * Appends a rule that requires a role for those requests to an endpoint that match a
+	 * condition.
+	 * @param role the minimum role
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @param condition the condition, which must not read the request body
+	 * @return a copy with the new rule
 	 */
 	public AccessRules require(Role role, HttpMethod method, String path, Predicate<HttpServletRequest> condition) {
 		return with(new Rule(role, method + " " + path, new AndRequestMatcher(method(method, path), condition::test)));
 	}
 
 	/**
-	 * Opens paths to everybody who looks, with credentials or not: pages that have
-	 * nothing in them but programs.
-	 * @param paths patterns of Spring MVC's
-	 * @return rules with these at their end
+	 * Permits GET and HEAD requests to the given paths, with or without credentials.
+	 * Intended for static pages that contain no data.
+	 * @param paths the Spring MVC path patterns
+	 * @return a copy with the new rule appended
 	 */
 	public AccessRules open(String... paths) {
 		return open(new OrRequestMatcher(Stream.of(paths).map((path) -> method(HttpMethod.GET, path)).toList()));
 	}
 
 	/**
-	 * Opens a call to everybody: one by which people get credentials.
-	 * @param method the method of the call
-	 * @param path the path of the call, a pattern of Spring MVC's
-	 * @return rules with this one at their end
+	 * Permits requests to an endpoint without credentials. Intended for endpoints through
+	 * which users obtain credentials.
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @return a copy with the new rule appended
 	 */
 	public AccessRules open(HttpMethod method, String path) {
 		return open(method(method, path));
@@ -104,29 +107,33 @@ public final class AccessRules {
 		return with(new Rule(null, "", matcher));
 	}
 
-	/** A HEAD is answered by what answers a GET, and so needs the same role. */
+	/**
+	 * Creates a matcher for the method and path. A matcher for GET also matches HEAD,
+	 * which has the same handler and so requires the same role.
+	 */
 	private static RequestMatcher method(HttpMethod method, String path) {
 		RequestMatcher exact = PathPatternRequestMatcher.withDefaults().matcher(method, path);
 		return method.equals(HttpMethod.GET) ? new OrRequestMatcher(exact, method(HttpMethod.HEAD, path)) : exact;
 	}
 
 	/**
-	 * Says that a call keeps alive what there is and is repeated all the time, so that
-	 * the audit log can leave it out: where it is done, its logger is
-	 * {@code io.roster.audit.renewals}.
-	 * @param method the method of the call
-	 * @param path the path of the call, a pattern of Spring MVC's
-	 * @return rules that know this call
+	 * Marks an endpoint as a renewal: a frequent call that only keeps an existing
+	 * resource alive. Successful renewals are audited with the logger
+	 * {@code io.roster.audit.renewals}, so they can be silenced separately.
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @return a copy with the endpoint marked
 	 */
 	public AccessRules renewal(HttpMethod method, String path) {
 		return and(new AccessRules(List.of(), List.of(method(method, path)), List.of()));
 	}
 
 	/**
-	 * Says that a call takes a body of any size, because it does not keep it in memory.
-	 * @param method the method of the call
-	 * @param path the path of the call, a pattern of Spring MVC's
-	 * @return rules that know this call
+	 * Exempts an endpoint from the body size limit. The endpoint must not keep the body
+	 * in memory.
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @return a copy with the exemption
 	 */
 	public AccessRules largeBody(HttpMethod method, String path) {
 		return and(new AccessRules(List.of(), List.of(), List.of(method(method, path))));
@@ -136,7 +143,10 @@ public final class AccessRules {
 		return and(new AccessRules(List.of(rule), List.of(), List.of()));
 	}
 
-	/** Lets a request pass if its caller has the role that the request needs. */
+	/**
+	 * Grants access if the request is open to everyone or the caller has the required
+	 * role.
+	 */
 	AuthorizationResult authorize(@Nullable Caller caller, HttpServletRequest request) {
 		Optional<Rule> rule = this.rules.stream().filter((each) -> each.matcher().matches(request)).findFirst();
 		Role required = rule.isPresent() ? rule.get().role() : byDefault(request.getMethod());
@@ -148,10 +158,12 @@ public final class AccessRules {
 	}
 
 	/**
-	 * The least role that a call of the API needs. Some of its requests may need more.
-	 * @param method the method of the call
-	 * @param path the path of the call, as it was given to {@code require}
-	 * @return the role
+	 * Returns the minimum role for an endpoint. Individual requests may require a higher
+	 * role.
+	 * @param method the HTTP method
+	 * @param path the path pattern, exactly as it was passed to {@code require}
+	 * @return the lowest role among the endpoint's rules, or the default role for the
+	 * method
 	 */
 	public Role required(HttpMethod method, String path) {
 		return this.rules.stream()
@@ -174,15 +186,17 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Whether somebody may make a call.
+	 * The result of a role check.
 	 *
-	 * @param isGranted whether he may
-	 * @param required the least role that the call needs
+	 * @param isGranted whether access is granted
+	 * @param required the minimum role that the request requires
 	 */
 	record Decision(boolean isGranted, Role required) implements AuthorizationResult {
 	}
 
-	/** Without a role, the call is open to everybody. */
+	/**
+	 * The role that matching requests require. A {@code null} role permits everyone.
+	 */
 	private record Rule(@Nullable Role role, String call, RequestMatcher matcher) {
 	}
 

@@ -16,13 +16,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
- * The API keys that are known, by their SHA-256. A slow hash, with a salt, protects what
- * people make up and use twice; a key is at least 128 random bits, which nobody tries
- * out, and it is checked with each request.
+ * The configured API keys, identified by their SHA-256 hashes.
+ * <p>
+ * A slow, salted hash is needed only for passwords that people choose and reuse. An API
+ * key has at least 128 random bits, so it cannot be guessed, and it must be checked on
+ * every request.
  */
 final class ApiKeys {
 
-	/** What every key begins with; no JSON Web Token does. */
+	/**
+	 * The prefix of every API key. No JSON Web Token starts with it.
+	 */
 	static final String PREFIX = "rk_";
 
 	private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
@@ -33,10 +37,10 @@ final class ApiKeys {
 	private final List<Entry> entries = new ArrayList<>();
 
 	/**
-	 * The keys of a configuration.
-	 * @param keys the configuration
-	 * @throws FailureAnalyzedException if one of them is not complete or in conflict with
-	 * another one
+	 * Validates and stores the configured keys.
+	 * @param keys the configured keys
+	 * @throws FailureAnalyzedException if a key is incomplete or conflicts with another
+	 * key
 	 */
 	ApiKeys(List<AccessProperties.ApiKey> keys) {
 		Map<String, Role> roles = new HashMap<>();
@@ -78,7 +82,10 @@ final class ApiKeys {
 					"Set it to viewer, client or operator."));
 	}
 
-	/** The message leaves out the value: somebody may have put a key there. */
+	/**
+	 * Returns the hash after validating its format. The error message omits the value,
+	 * because the key itself may have been configured by mistake.
+	 */
 	private static String hash(String property, @Nullable String hash) {
 		if (hash == null || !HASH.matcher(hash).matches()) {
 			throw new FailureAnalyzedException(
@@ -94,9 +101,10 @@ final class ApiKeys {
 	}
 
 	/**
-	 * Finds who has a key, in a time that does not depend on which key it is.
-	 * @param key what was sent
-	 * @return who has it
+	 * Looks up the caller that owns a key. The time taken does not depend on which key
+	 * matches.
+	 * @param key the key from the request
+	 * @return the caller, or empty if the key is unknown
 	 */
 	Optional<Caller> find(String key) {
 		byte[] hash = sha256(key);
@@ -118,7 +126,7 @@ final class ApiKeys {
 		}
 	}
 
-	// An array has no equals of its own, and none is needed.
+	// Entries are never compared, so the array's identity-based equals() is harmless.
 	@SuppressWarnings("ArrayRecordComponent")
 	private record Entry(byte[] hash, Caller caller) {
 	}

@@ -17,8 +17,9 @@ import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Sees every request that is not safe, before anybody refuses it, and writes it to the
- * {@link AuditLog} when it is answered.
+ * Writes every request with an unsafe HTTP method to the {@link AuditLog} when its
+ * response is complete. Runs before the security filters, so rejected requests are logged
+ * too.
  */
 final class AuditFilter extends OncePerRequestFilter {
 
@@ -58,6 +59,10 @@ final class AuditFilter extends OncePerRequestFilter {
 		}
 	}
 
+	/**
+	 * Returns the user who signed in or out with this request, otherwise the
+	 * authenticated caller, or {@code null} if there is neither.
+	 */
 	private @Nullable Caller caller(HttpServletRequest request) {
 		if (request.getAttribute(AuditLog.SIGNED_IN) instanceof Caller signedIn) {
 			return signedIn;
@@ -65,7 +70,9 @@ final class AuditFilter extends OncePerRequestFilter {
 		return Caller.in(this.callers.loadDeferredContext(request).get().getAuthentication());
 	}
 
-	/** An answer that comes later. */
+	/**
+	 * Listener that writes the audit entry when an asynchronous request completes.
+	 */
 	private static final class Answer implements AsyncListener {
 
 		private final Runnable write;
@@ -76,7 +83,10 @@ final class AuditFilter extends OncePerRequestFilter {
 			this.write = write;
 		}
 
-		/** Tomcat may call this twice if the client has reset its connection. */
+		/**
+		 * Writes the audit entry at most once. Tomcat may call this method twice if the
+		 * client has reset its connection.
+		 */
 		@Override
 		public void onComplete(AsyncEvent event) {
 			if (!this.isWritten.getAndSet(true)) {
@@ -89,7 +99,8 @@ final class AuditFilter extends OncePerRequestFilter {
 			event.getAsyncContext().addListener(this);
 		}
 
-		// Spring MVC answers both, and the end follows.
+		// Spring MVC responds to timeouts and errors, and onComplete() is called
+		// afterwards.
 		@Override
 		public void onTimeout(AsyncEvent event) {
 		}

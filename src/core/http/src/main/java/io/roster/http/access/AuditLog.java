@@ -7,22 +7,28 @@ import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 
 /**
- * One line for each request that is not safe, with what it has to say as key-value pairs
- * too: {@code principal}, {@code principalType} and {@code role} (absent where there are
- * no valid credentials), {@code method}, {@code path} (as it was sent, without the
- * query), {@code status}, {@code outcome} ({@code done}, {@code refused} or
- * {@code failed}) and {@code remote}. Neither bodies nor headers are in it.
+ * Logs one line for each request with an unsafe HTTP method. Bodies and headers are never
+ * logged.
+ * <p>
+ * Each line also has these key-value pairs: {@code principal}, {@code principalType} and
+ * {@code role} (absent without valid credentials), {@code method}, {@code path} (as it
+ * was sent, without the query), {@code status}, {@code outcome} ({@code done},
+ * {@code refused} or {@code failed}) and {@code remote}.
  */
 public final class AuditLog {
 
 	/**
-	 * The attribute of a request with the {@link Caller} who has signed in or out by it.
+	 * The name of the request attribute that holds the {@link Caller} who signed in or
+	 * out with the request.
 	 */
 	public static final String SIGNED_IN = AuditLog.class.getName() + ".SIGNED_IN";
 
 	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
 
-	/** What is done again and again while nothing changes hands, to be silenced alone. */
+	/**
+	 * The logger for successful renewals, which are frequent and change no ownership. It
+	 * can be silenced separately.
+	 */
 	private static final Logger renewals = LoggerFactory.getLogger("io.roster.audit.renewals");
 
 	private static final int MAX_PATH_CHARS = 1024;
@@ -31,10 +37,10 @@ public final class AuditLog {
 	}
 
 	/**
-	 * Writes the line.
-	 * @param call what was called
-	 * @param caller who called it; {@code null} if nobody knows
-	 * @param status the status of the answer
+	 * Logs a completed request.
+	 * @param call the details of the request
+	 * @param caller the caller, or {@code null} if unknown
+	 * @param status the HTTP status of the response
 	 */
 	public static void write(Call call, @Nullable Caller caller, int status) {
 		String outcome = outcome(status);
@@ -68,17 +74,17 @@ public final class AuditLog {
 	}
 
 	/**
-	 * What is called, noted before the request is gone.
+	 * The details of a request, captured while the request object is still valid.
 	 *
-	 * @param method the method
-	 * @param path the path as it was sent; only the beginning of a long one is kept
-	 * @param remote the address of the client, or of the proxy before it
-	 * @param renewal whether it keeps alive what there is
+	 * @param method the HTTP method
+	 * @param path the path as it was sent, truncated if it is long
+	 * @param remote the address of the client or of its proxy
+	 * @param renewal whether the request only keeps an existing resource alive
 	 */
 	public record Call(String method, String path, String remote, boolean renewal) {
 
 		/**
-		 * Notes a call.
+		 * Creates an instance, truncating a long path.
 		 */
 		public Call {
 			path = path.substring(0, Math.min(path.length(), MAX_PATH_CHARS));

@@ -13,8 +13,8 @@ import org.springframework.security.oauth2.server.resource.InvalidBearerTokenExc
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 /**
- * Finds the caller who sends a bearer token. Its prefix says whether it is an API key or
- * a session. Any other token is a JSON Web Token.
+ * Resolves a bearer token to its {@link Caller}. API keys and session tokens are
+ * recognized by their prefixes. Any other token is treated as a JSON Web Token.
  */
 final class BearerAuthenticator implements AuthenticationManager {
 
@@ -29,10 +29,12 @@ final class BearerAuthenticator implements AuthenticationManager {
 	private final AtomicBoolean unreachable = new AtomicBoolean();
 
 	/**
-	 * Knows some credentials.
+	 * Creates an authenticator for the given kinds of credentials.
 	 * @param keys the API keys
-	 * @param tokens reads JSON Web Tokens; {@code null} if there is no issuer
-	 * @param sessions reads sessions; {@code null} if nobody can sign in
+	 * @param tokens the reader of JSON Web Tokens, or {@code null} if no issuer is
+	 * configured
+	 * @param sessions the reader of session tokens, or {@code null} if sign-in is not
+	 * configured
 	 */
 	BearerAuthenticator(ApiKeys keys, @Nullable JwtCallers tokens, @Nullable Sessions sessions) {
 		this.keys = keys;
@@ -53,6 +55,11 @@ final class BearerAuthenticator implements AuthenticationManager {
 		return this.keys.find(key).orElseThrow(() -> new InvalidBearerTokenException("The API key is not known here"));
 	}
 
+	/**
+	 * Returns the caller of a JSON Web Token, or rejects the token if no issuer is
+	 * configured. Logs once when the issuer becomes unreachable and once when it
+	 * recovers.
+	 */
 	private Caller jwt(String token) {
 		if (this.tokens == null) {
 			throw new InvalidBearerTokenException("Only API keys are known here, which begin with " + ApiKeys.PREFIX);

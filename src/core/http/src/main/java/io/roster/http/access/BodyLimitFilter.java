@@ -20,24 +20,30 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Refuses a body that is larger than the limit: at once if the request says its length,
- * otherwise when more than the limit has been read. Also refuses a large body while
- * others fill the memory for them.
+ * Rejects a request body that exceeds the size limit: immediately if the request declares
+ * its length, and otherwise once the limit has been exceeded while reading. A large body
+ * is also rejected while other large bodies use up the memory budget.
  * <p>
- * In the middle of a body, {@link LimitedBody} throws an exception. The code that reads
- * the body may wrap this exception, or report it as invalid JSON. So {@link LimitedBody}
- * also leaves the problem in the request, and this class answers with it first.
+ * While a body is being read, {@link LimitedBody} rejects it by throwing an exception.
+ * The reading code may wrap that exception or report it as invalid JSON.
+ * {@link LimitedBody} therefore also stores the problem in a request attribute, which
+ * this class resolves before any other exception handler.
  */
 final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExceptionResolver, Ordered {
 
 	private static final Logger log = LoggerFactory.getLogger(BodyLimitFilter.class);
 
-	/** A text takes four times as much while it is read as it has bytes. */
+	/**
+	 * The divisor of the heap size that gives the memory budget. While text is being
+	 * read, it occupies four times its size in bytes.
+	 */
 	private static final int PART_OF_HEAP = 16;
 
 	private final long limit;
 
-	/** A permit for each byte. */
+	/**
+	 * The memory budget shared by all large bodies, with one permit for each byte.
+	 */
 	private final Semaphore memory;
 
 	private final AccessRules rules;
@@ -52,7 +58,10 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		this.problems = problems;
 	}
 
-	/** Whether a request says a length that this filter never refuses. */
+	/**
+	 * Returns whether the declared content length is small enough never to be rejected.
+	 * Also returns {@code true} if no length is declared.
+	 */
 	boolean isSmall(HttpServletRequest request) {
 		return request.getContentLengthLong() <= Math.min(this.limit, LimitedBody.UNCOUNTED);
 	}
@@ -80,6 +89,10 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		}
 	}
 
+	/**
+	 * Responds with the problem that {@link LimitedBody} has stored in the request.
+	 * Returns {@code null} if there is none, leaving the exception to other resolvers.
+	 */
 	@Override
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception cause) {

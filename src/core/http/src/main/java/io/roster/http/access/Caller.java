@@ -15,22 +15,26 @@ import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 
 /**
- * Who makes a request.
+ * The authenticated sender of a request.
  *
- * @param name the principal: of an API key what its configuration says, of a JSON Web
- * Token its {@code sub}, and {@link #ANONYMOUS} where nobody is asked for credentials
- * @param role the role; {@code null} for a token that names none, with which nothing but
- * what is open to everybody may be called
- * @param expiresAt when the credentials expire; {@code null} if they do not. A request
- * that was accepted before may be answered after it
- * @param type the type of the credentials. Callers of two types are two principals, even
- * if they have the same name. {@code null} for {@link #ANONYMOUS}
- * @param signedOut whether the person has signed out since; does not block
+ * @param name the principal: the configured name for an API key, the {@code sub} claim
+ * for a JSON Web Token, or {@link #ANONYMOUS} if the service requires no credentials
+ * @param role the role, or {@code null} for a token without a role, which can only call
+ * endpoints that are open to everyone
+ * @param expiresAt the expiry of the credentials, or {@code null} if they never expire. A
+ * request that was accepted earlier may complete after this time
+ * @param type the type of the credentials, or {@code null} for {@link #ANONYMOUS}.
+ * Callers of different types are different principals, even if they have the same name
+ * @param signedOut a non-blocking check of whether the user has signed out in the
+ * meantime
  */
 public record Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type,
 		BooleanSupplier signedOut) implements Principal {
 
-	/** The types of credentials. They stand in znodes. */
+	/**
+	 * The credential type of an API key. This type and the two below are stored in
+	 * znodes.
+	 */
 	static final String KEY = "key";
 
 	static final String TOKEN = "token";
@@ -38,11 +42,15 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	static final String PERSON = "person";
 
 	/**
-	 * The name of everybody where nobody is asked for credentials; no one else has it.
+	 * The name of every caller of a service that requires no credentials. No
+	 * authenticated caller can have this name.
 	 */
 	public static final String ANONYMOUS = "anonymous";
 
-	/** Spring Security's, of JwtTimestampValidator. */
+	/**
+	 * The tolerated clock skew, the same as in Spring Security's
+	 * {@code JwtTimestampValidator}.
+	 */
 	private static final Duration CLOCK_SKEW = Duration.ofSeconds(60);
 
 	private static final int MAX_NAME_CHARS = 256;
@@ -52,30 +60,38 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	}
 
 	/**
-	 * Who makes a request.
+	 * Returns the caller of a request.
 	 * @param request the request
-	 * @return its caller; empty if it came without credentials to a service that has some
+	 * @return the caller, or empty if the service uses credentials and the request has
+	 * none
 	 */
 	public static Optional<Caller> of(HttpServletRequest request) {
 		return Optional.ofNullable(in(request.getUserPrincipal()));
 	}
 
-	/** The caller in an authentication of Spring Security, if it has one. */
+	/**
+	 * Extracts the caller from a Spring Security {@link Authentication}. Returns
+	 * {@code null} if the principal does not contain one.
+	 */
 	static @Nullable Caller in(@Nullable Principal user) {
 		return (user instanceof Authentication known && known.getPrincipal() instanceof Caller caller) ? caller : null;
 	}
 
-	/** This caller for Spring Security. The credentials themselves are not kept. */
+	/**
+	 * Wraps this caller in an {@link Authentication} with the authorities of its role.
+	 * The credentials are not retained.
+	 */
 	Authentication toAuthentication() {
 		List<GrantedAuthority> authorities = (this.role != null) ? this.role.authorities() : List.of();
 		return new PreAuthenticatedAuthenticationToken(this, "", authorities);
 	}
 
 	/**
-	 * Whether a request with these credentials would be refused, because they have
-	 * expired or the person has signed out. Streams and connections ask again and again.
-	 * @param now the time
-	 * @return also {@code false} for the time that clocks may differ by
+	 * Returns whether the credentials have expired or the user has signed out. Streams
+	 * and long-lived connections check this periodically.
+	 * @param now the time to check against
+	 * @return {@code true} if a new request would be rejected. An expiry within the
+	 * tolerated clock skew does not count
 	 */
 	public boolean isExpired(Instant now) {
 		return (this.expiresAt != null && now.isAfter(this.expiresAt.plus(CLOCK_SKEW)))
@@ -83,21 +99,24 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	}
 
 	/**
-	 * Whose the things are that this caller makes.
-	 * @return the principal; empty where nobody is asked for credentials, so that they
-	 * are anyone's
+	 * Returns the principal that owns the resources that this caller creates.
+	 * @return the name, or empty for the anonymous caller, whose resources have no owner
 	 */
 	public Optional<String> principal() {
 		return Optional.of(this.name).filter((known) -> !known.equals(ANONYMOUS));
 	}
 
+	/**
+	 * Returns the caller of an open service, which has the operator role.
+	 */
 	static Caller anonymous() {
 		return new Caller(ANONYMOUS, Role.OPERATOR, null, null);
 	}
 
 	/**
-	 * Whether somebody who has shown credentials may have a name. It is written to znodes
-	 * and to logs.
+	 * Returns whether a name is valid for an authenticated caller. Names are written to
+	 * znodes and logs, and must not be blank, be too long, equal {@link #ANONYMOUS} or
+	 * contain control characters.
 	 */
 	static boolean isName(@Nullable String name) {
 		return name != null && !name.isBlank() && name.length() <= MAX_NAME_CHARS && !name.equals(ANONYMOUS)

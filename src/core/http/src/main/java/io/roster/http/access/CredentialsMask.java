@@ -17,25 +17,33 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Keeps keys, sessions and tokens out of the log. Tomcat and Spring write whole requests
- * and bodies at the levels DEBUG and TRACE, and a malformed header in an exception. Such
- * a line is logged again, with a mask in place of the credentials.
+ * Logback filter that keeps API keys, session tokens and other tokens out of the log.
+ * <p>
+ * Tomcat and Spring log whole requests and bodies at DEBUG and TRACE level, and include a
+ * malformed header in an exception. Such a line is suppressed and logged again with the
+ * credentials masked.
  */
 final class CredentialsMask extends TurboFilter implements AutoCloseable {
 
-	/** Group 1 stays. The rest is a key, a session, a JWT, or what follows its name. */
+	/**
+	 * Matches an API key, a session token, a JWT, or the value after the name of a
+	 * credential. Group 1 is the prefix that remains visible.
+	 */
 	private static final Pattern CREDENTIALS = Pattern.compile("(\\br[ks]_(?=[\\w.~+/=%-]{8})|eyJ(?=[\\w.-]{16})|"
 			+ "(?i:(?:bearer|basic) +|(?:_token|-token|[?&]token|secret)\"?[=:] ?[\"\\[]?)(?=[\\w.~+/=%*!$-]{16}))"
 			+ "[\\w.~+/=%*!$-]+");
 
 	/**
-	 * They trace the bytes of a connection in pieces, which may begin inside of a key.
+	 * The prefixes of the loggers whose TRACE output is dropped. They log the bytes of a
+	 * connection in chunks, which may begin in the middle of a key.
 	 */
 	private static final List<String> RAW_BYTES = List.of("org.apache.coyote.", "org.apache.tomcat.");
 
 	private final LoggerContext logback = (LoggerContext) LoggerFactory.getILoggerFactory();
 
-	/** Masks from now on, until it is closed. */
+	/**
+	 * Creates the filter and registers it with Logback until it is closed.
+	 */
 	CredentialsMask() {
 		start();
 		this.logback.addTurboFilter(this);
@@ -60,7 +68,10 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 		return FilterReply.DENY;
 	}
 
-	/** Audit lines have no credentials, and a lock may have a name like a key. */
+	/**
+	 * Returns whether the logger is an audit logger. Audit lines are not masked, because
+	 * they contain no credentials and a lock name may look like a key.
+	 */
 	private static boolean isAudit(Logger logger) {
 		return logger.getName().startsWith("io.roster.audit") || logger.getName().startsWith("io.roster.locks.audit");
 	}

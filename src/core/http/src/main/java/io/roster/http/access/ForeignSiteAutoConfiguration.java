@@ -14,9 +14,10 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} of an application that never asks for
- * credentials, because it has no Spring Security: pages of other sites are kept out all
- * the same.
+ * {@link AutoConfiguration Auto-configuration} that registers the
+ * {@link ForeignSiteFilter} in an application without Spring Security. Such an
+ * application never requires credentials, but must still be protected from pages of other
+ * sites.
  */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)

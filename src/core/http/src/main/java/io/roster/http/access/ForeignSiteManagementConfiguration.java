@@ -13,8 +13,8 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 
 /**
- * The filter of {@link ForeignSiteAutoConfiguration} on a management port of its own,
- * which has a context and filters of its own.
+ * Registers the filter of {@link ForeignSiteAutoConfiguration} on a separate management
+ * port, which has its own context and filters.
  */
 @ManagementContextConfiguration(value = ManagementContextType.CHILD, proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)

@@ -15,8 +15,8 @@ import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 
 /**
- * Who has a JSON Web Token. Its signature, its times, its issuer and its audience are the
- * decoder's to check.
+ * Resolves a JSON Web Token to its {@link Caller}. The decoder validates the signature,
+ * timestamps, issuer and audience.
  */
 final class JwtCallers {
 
@@ -30,12 +30,13 @@ final class JwtCallers {
 	}
 
 	/**
-	 * Reads a token. Blocks while the issuer's keys are fetched, which is done when they
-	 * are first needed, and again now and then.
-	 * @param token the token
-	 * @return who has it
-	 * @throws InvalidBearerTokenException if it is not valid
-	 * @throws IssuerUnreachableException if the issuer's keys cannot be had
+	 * Validates a token and returns its caller. Blocks while the issuer's keys are
+	 * fetched, which happens on first use and occasionally afterwards.
+	 * @param token the encoded token
+	 * @return the caller
+	 * @throws InvalidBearerTokenException if the token is invalid, has no valid subject,
+	 * is bound to a key, or is an ID token
+	 * @throws IssuerUnreachableException if the issuer's keys cannot be fetched
 	 */
 	Caller read(String token) {
 		Jwt jwt = decode(token);
@@ -44,8 +45,8 @@ final class JwtCallers {
 			throw new InvalidBearerTokenException("The token's sub does not name anybody");
 		}
 		if (jwt.hasClaim("cnf")) {
-			// RFC 7800: the sender must prove that it has a key.
-			// This service asks for no such proof.
+			// RFC 7800 requires proof that the sender has the key, which this service
+			// does not verify.
 			throw new InvalidBearerTokenException("The token is bound to a key (cnf), and is no bearer token");
 		}
 		if (isIdToken(jwt)) {
@@ -55,9 +56,12 @@ final class JwtCallers {
 	}
 
 	/**
-	 * An ID token has the audience of the API if the console's client has the same name.
-	 * Keycloak and Cognito name the kind in a claim. With other issuers, it has the nonce
-	 * of the sign-in, and nothing that only an access token has.
+	 * Returns whether the token is an ID token rather than an access token. The audience
+	 * check is not sufficient, because the console's client may have the same name as the
+	 * API's audience.
+	 * <p>
+	 * Keycloak and Cognito state the kind of token in a claim. For other issuers, an ID
+	 * token is one that has a nonce and no feature specific to access tokens.
 	 */
 	private static boolean isIdToken(Jwt jwt) {
 		String kind = Objects.toString(jwt.getClaims().getOrDefault("typ", jwt.getClaims().get("token_use")), "");
@@ -66,6 +70,11 @@ final class JwtCallers {
 		return kind.equalsIgnoreCase("ID") || (jwt.hasClaim("nonce") && !isAccessToken);
 	}
 
+	/**
+	 * Decodes and validates a token. Failures are translated into an
+	 * {@link InvalidBearerTokenException} if the token is at fault, and otherwise into an
+	 * {@link IssuerUnreachableException}.
+	 */
 	private Jwt decode(String token) {
 		try {
 			return this.decoder.decode(token);

@@ -12,8 +12,8 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 
 /**
- * Opens a port without TLS beside the port with TLS, while callers change to HTTPS. Both
- * ports have the same address, rules and limits.
+ * Opens a plain HTTP port in addition to the TLS port, for use while callers migrate to
+ * HTTPS. Both ports have the same address, rules and limits.
  */
 public final class PlainPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
@@ -23,6 +23,10 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 		this.port = port;
 	}
 
+	/**
+	 * Adds the plain port if one is configured. Fails if the port number is invalid or
+	 * the main port does not use TLS.
+	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		Integer wanted = this.port;
@@ -33,7 +37,7 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 			throw new InvalidConfigurationPropertyValueException("roster.access.plain-port", wanted,
 					"It must be a port from 1 to 65535 other than server.port, and server.ssl must be set.");
 		}
-		// The factory has all its settings only when it makes the port with TLS.
+		// The factory is not fully configured until it creates the TLS connector.
 		factory.addConnectorCustomizers((connector) -> {
 			if (connector.getSecure()) {
 				open(factory, wanted);
@@ -42,9 +46,10 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 	}
 
 	/**
-	 * Adds a port without TLS, with the address and the limits of the first port.
-	 * @param factory has all its settings
-	 * @param port the number
+	 * Adds a connector without TLS that has the same address and limits as the main
+	 * connector.
+	 * @param factory the fully configured factory
+	 * @param port the port number
 	 */
 	public static void open(TomcatServletWebServerFactory factory, int port) {
 		Connector connector = new Connector(factory.getProtocol());
@@ -59,7 +64,10 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 		factory.addAdditionalConnectors(connector);
 	}
 
-	/** Both ports have the same kind of handler. */
+	/**
+	 * Applies a customizer to the handler. The cast is safe because both ports use the
+	 * same type of handler.
+	 */
 	@SuppressWarnings("unchecked")
 	private static <T extends ProtocolHandler> void apply(TomcatProtocolHandlerCustomizer<T> customizer,
 			ProtocolHandler handler) {

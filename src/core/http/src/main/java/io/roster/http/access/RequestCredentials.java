@@ -16,16 +16,16 @@ import org.springframework.security.oauth2.server.resource.web.authentication.Be
 import org.springframework.security.web.authentication.AuthenticationConverter;
 
 /**
- * Finds the token in a request: a bearer token, or the password of Basic credentials.
- * Clients that were written for another service can send nothing else, as a part of their
- * URL. The user's name is not looked at.
+ * Extracts the token from a request: either a bearer token or the password of Basic
+ * credentials, whose username is ignored. Basic credentials are supported because clients
+ * written for other services can only send credentials as part of their URL.
  * <p>
- * A browser keeps Basic credentials and sends them by itself, also for pages of other
- * sites. In a request for such a page, Basic credentials are ignored.
+ * Basic credentials are ignored in cross-site requests, because a browser caches them and
+ * sends them automatically, even for pages of other sites.
  * <p>
- * Clients of Consul send a token in a parameter or in a header of their own, and an empty
- * one if they have none. As in Consul, this token comes before all other credentials:
- * those can be for a proxy.
+ * Consul clients send their token in a parameter or in a dedicated header, and send an
+ * empty token if they have none. As in Consul, this token takes precedence over other
+ * credentials, which may be intended for a proxy.
  */
 final class RequestCredentials implements AuthenticationConverter {
 

@@ -9,25 +9,34 @@ import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 
 /**
- * What a caller may do. Each role includes those before it, also for
- * {@code HttpServletRequest.isUserInRole}, which takes the {@link #text() text}.
+ * The permission level of a caller. Each role includes the roles declared before it. This
+ * also applies to {@code HttpServletRequest.isUserInRole}, which takes the role's
+ * {@link #text() text}.
  */
 public enum Role {
 
-	/** Looks, and changes nothing. */
+	/**
+	 * Has read-only access.
+	 */
 	VIEWER,
 
-	/** Takes leases and registers instances, and changes its own ones. */
+	/**
+	 * May acquire leases, register instances, and change its own leases and instances.
+	 */
 	CLIENT,
 
-	/** Changes what others have made. */
+	/**
+	 * May also change resources that other principals have created.
+	 */
 	OPERATOR;
 
-	/** What Spring Security puts before a role to make an authority of it. */
+	/**
+	 * The prefix with which Spring Security turns a role name into an authority.
+	 */
 	private static final String AUTHORITY_PREFIX = "ROLE_";
 
 	/**
-	 * The role as it is written in configurations and tokens.
+	 * Returns the name of the role as it is written in configuration and tokens.
 	 * @return the name in lower case
 	 */
 	public String text() {
@@ -35,9 +44,9 @@ public enum Role {
 	}
 
 	/**
-	 * Whether whoever has this role may do what another role may.
-	 * @param other the role that is needed
-	 * @return whether this is enough
+	 * Returns whether this role has all permissions of another role.
+	 * @param other the required role
+	 * @return {@code true} if this role is the same or higher
 	 */
 	public boolean includes(Role other) {
 		return compareTo(other) >= 0;
@@ -52,6 +61,10 @@ public enum Role {
 		return Arrays.stream(values()).filter((role) -> role.text().equals(text)).findFirst();
 	}
 
+	/**
+	 * Returns the Spring Security authorities for this role and all roles that it
+	 * includes.
+	 */
 	List<GrantedAuthority> authorities() {
 		return Arrays.stream(values())
 			.filter(this::includes)

@@ -14,12 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the role of somebody in what an issuer says of him: the names of groups to which
- * the configuration gives a role. If it names none, the names of the roles themselves.
+ * Determines a user's {@link Role} from the claims of a token. The values of the roles
+ * claim are matched against the configured groups or, if no groups are configured,
+ * against the role names.
  */
 final class RoleClaims {
 
-	/** RFC 6749 puts spaces between scopes. The name of a group may have spaces. */
+	/**
+	 * The scope claims, whose values RFC 6749 separates with spaces. A group name, in
+	 * contrast, may contain spaces.
+	 */
 	private static final Set<String> SCOPES = Set.of("scope", "scp");
 
 	private static final Pattern OF_GROUPS = Pattern.compile("(?i)group|memberOf");
@@ -32,7 +36,10 @@ final class RoleClaims {
 
 	private final AccessProperties.Jwt properties;
 
-	/** By the name of a group, its highest role. Empty if no groups are configured. */
+	/**
+	 * Map from group name to the highest role of the group. Empty if no groups are
+	 * configured.
+	 */
 	private final Map<String, Role> groups = new HashMap<>();
 
 	RoleClaims(AccessProperties.Jwt properties) {
@@ -43,8 +50,9 @@ final class RoleClaims {
 	}
 
 	/**
-	 * Spring Boot splits a list at its commas, and so a name such as
-	 * CN=readers,DC=example.
+	 * Returns the configured group names with LDAP distinguished names reassembled.
+	 * Spring Boot splits a list at its commas, which also splits a name such as
+	 * {@code CN=readers,DC=example}.
 	 */
 	private static List<String> joined(List<String> configured) {
 		List<String> names = new ArrayList<>();
@@ -67,24 +75,27 @@ final class RoleClaims {
 		return names;
 	}
 
-	/** Spring Boot drops the spaces after the commas. */
+	/**
+	 * Removes the space after each comma of an LDAP name, as Spring Boot does with
+	 * configured names. Other names are returned unchanged.
+	 */
 	private static String normal(String name) {
 		return LDAP_PART.matcher(name).matches() ? name.replace(", ", ",") : name;
 	}
 
 	/**
-	 * Finds a role.
+	 * Returns the highest role that the claims grant.
 	 * @param claims the claims of a token
-	 * @return the highest role that they name; {@code null} if they name none
+	 * @return the role, or {@code null} if the claims grant none
 	 */
 	@Nullable Role find(Map<String, Object> claims) {
 		return names(claims).flatMap(this::roles).max(Comparator.naturalOrder()).orElse(null);
 	}
 
 	/**
-	 * Says why somebody has no role.
-	 * @param claims the claims of a token that names none
-	 * @return the end of a sentence
+	 * Explains why the claims grant no role.
+	 * @param claims the claims of a token without a role
+	 * @return a clause to append to an error message
 	 */
 	String explain(Map<String, Object> claims) {
 		String name = this.properties.rolesClaim();
@@ -92,7 +103,7 @@ final class RoleClaims {
 			return "the claim '" + name + "' has " + shown(names(claims).toList())
 					+ ". Add one of them, as it is written here, to roster.access.jwt.groups.viewer, .client or .operator";
 		}
-		// Entra ID sends one of these in place of more than 200 groups.
+		// Entra ID sends one of these claims instead of a list of more than 200 groups.
 		if (claims.containsKey("hasgroups")
 				|| (claims.get("_claim_names") instanceof Map<?, ?> others && others.containsKey(name))) {
 			return "the issuer leaves out the claim '" + name + "', because the person has too many groups. "
@@ -102,6 +113,10 @@ final class RoleClaims {
 				+ shown(claims.keySet().stream().sorted().toList());
 	}
 
+	/**
+	 * Formats names for an error message as a quoted, comma-separated list, which is
+	 * shortened if it is long.
+	 */
 	private static String shown(List<String> names) {
 		if (names.isEmpty()) {
 			return "nothing";
@@ -117,12 +132,20 @@ final class RoleClaims {
 		return claim(claims) != null;
 	}
 
+	/**
+	 * Returns the role that one value of the roles claim grants, or an empty stream.
+	 */
 	private Stream<Role> roles(String name) {
 		return this.groups.isEmpty() ? Role.find(name).stream() : Stream.ofNullable(this.groups.get(normal(name)));
 	}
 
+	/**
+	 * Returns the value of the roles claim, or {@code null} if it is absent. The
+	 * configured name is tried literally first, and then as a dotted path to a nested
+	 * claim.
+	 */
 	private @Nullable Object claim(Map<String, Object> claims) {
-		// The names of claims may have dots themselves: https://example.org/roles.
+		// A claim name may itself contain dots, as in https://example.org/roles.
 		Object claim = claims.get(this.properties.rolesClaim());
 		if (claim != null) {
 			return claim;
@@ -135,8 +158,8 @@ final class RoleClaims {
 	}
 
 	/**
-	 * A text is the name of one group. Scopes, and the names of roles, are separated by
-	 * spaces.
+	 * Returns the individual values of the roles claim. A string is split at spaces if it
+	 * holds scopes or role names, and is otherwise treated as a single group name.
 	 */
 	private Stream<String> names(Map<String, Object> claims) {
 		Object claim = claim(claims);

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * The time from a person's sign-in to the sign-out.
+ * The session of a user, from sign-in to sign-out.
  *
- * @param id the second of the end, a hyphen, and a random text. So the id of a session
- * that was signed out says when it can be forgotten
+ * @param id the session's end in epoch seconds, a hyphen and a random string. The id
+ * alone therefore shows when the record of a sign-out can be deleted
  * @param name the principal
  * @param role the role
  */
@@ -17,18 +17,23 @@ public record Session(String id, String name, Role role) {
 		return end.getEpochSecond() + "-" + random;
 	}
 
-	/** A text that is no id has ended long ago. */
+	/**
+	 * Returns the end time encoded in a session id, or the epoch if the id is malformed.
+	 */
 	static Instant endOf(String id) {
 		return id.matches("\\d{1,12}-.*") ? Instant.ofEpochSecond(Long.parseLong(id.substring(0, id.indexOf('-'))))
 				: Instant.EPOCH;
 	}
 
+	/**
+	 * Returns the time at which this session expires.
+	 */
 	Instant end() {
 		return endOf(this.id);
 	}
 
 	/**
-	 * The person, for the audit log.
+	 * Returns the user of this session as a caller, for the audit log.
 	 * @return the caller
 	 */
 	public Caller caller() {

@@ -37,12 +37,15 @@ import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 
 /**
- * Writes and reads the two texts of a session: the signed bearer token, and the encrypted
- * renewal. Replicas of earlier releases read the bearer token, too.
+ * Encodes and decodes the two tokens of a session: the signed bearer token and the
+ * encrypted renewal token. The bearer token must remain readable by replicas of earlier
+ * releases.
  */
 final class SessionTokens {
 
-	/** What every bearer token of a session begins with; no API key and no JWT does. */
+	/**
+	 * The prefix of a session's bearer token. No API key or JWT starts with it.
+	 */
 	static final String PREFIX = "rs_";
 
 	private static final int SHORTEST_KEY = 32;
@@ -63,11 +66,15 @@ final class SessionTokens {
 		SecretKey key = key(secret);
 		this.encoder = NimbusJwtEncoder.withSecretKey(key).build();
 		this.decoder = NimbusJwtDecoder.withSecretKey(key).build();
-		// An expired token still names the session that its person signs out of.
+		// Accept expired tokens here, because a user can still sign out with one.
 		this.decoder.setJwtValidator((jwt) -> OAuth2TokenValidatorResult.success());
 		this.renewalKey = derive(key);
 	}
 
+	/**
+	 * Creates the signing key from the configured secret. Fails if the secret is missing
+	 * or too short, and logs a warning if it is easy to guess.
+	 */
 	private static SecretKey key(@Nullable String text) {
 		if (text == null || text.length() < SHORTEST_KEY) {
 			throw new FailureAnalyzedException(
@@ -75,7 +82,7 @@ final class SessionTokens {
 					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
 		}
 		if (Sessions.isGuessable(text)) {
-			// Earlier releases have started with such a key.
+			// Only warn, because earlier releases accepted such a key.
 			log.warn(
 					"roster.access.session.key can be guessed, and with it everybody is an operator. Make one with: openssl rand -hex 32");
 		}
@@ -93,6 +100,9 @@ final class SessionTokens {
 		}
 	}
 
+	/**
+	 * Returns a signed bearer token for the session.
+	 */
 	String sign(Session session, Instant expiresAt) {
 		JwtClaimsSet claims = JwtClaimsSet.builder()
 			.subject(session.name())
@@ -105,7 +115,11 @@ final class SessionTokens {
 					.getTokenValue();
 	}
 
-	/** Returns {@code null} if the token was not signed with this key. */
+	/**
+	 * Verifies the signature of a bearer token and returns its content, without checking
+	 * the expiry. Returns {@code null} if the token was not signed with this key or lacks
+	 * a required claim.
+	 */
 	@Nullable Signed verify(String token) {
 		Jwt jwt;
 		try {
@@ -138,7 +152,10 @@ final class SessionTokens {
 		return sealed.serialize();
 	}
 
-	/** Returns {@code null} if the text was not sealed with this key. */
+	/**
+	 * Decrypts a renewal token. Returns {@code null} if the token is malformed or was not
+	 * encrypted with this key.
+	 */
 	Sessions.@Nullable Renewal open(String text) {
 		try {
 			JWEObject sealed = JWEObject.parse(text);
@@ -151,6 +168,9 @@ final class SessionTokens {
 		}
 	}
 
+	/**
+	 * The content of a bearer token whose signature has been verified.
+	 */
 	record Signed(Session session, Instant expiresAt) {
 	}
 

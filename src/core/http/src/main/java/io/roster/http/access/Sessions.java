@@ -13,17 +13,24 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 
 /**
- * The sessions of people who have signed in at an issuer. The browser sends a signed
- * token of its session. Each service that has the same key reads it, and asks neither
- * another service nor the issuer. The token expires within minutes, and the browser gets
- * the next one only if the issuer still knows the person.
+ * Creates and validates the sessions of users who have signed in at an issuer.
+ * <p>
+ * The browser sends a signed session token, which every service with the same key can
+ * validate without calling another service or the issuer. The token expires within
+ * minutes, and is renewed only if the issuer still accepts the user.
  */
 public final class Sessions {
 
-	/** With the tolerance for clocks, a disabled person loses access in five minutes. */
+	/**
+	 * The lifetime of a renewable token. Including the tolerated clock skew, a disabled
+	 * user loses access within five minutes.
+	 */
 	public static final Duration TOKEN_LIFE = Duration.ofMinutes(4);
 
-	/** Of 32 random hexadecimal digits, about 14 differ. */
+	/**
+	 * The minimum number of distinct characters in a strong key. A key of 32 random
+	 * hexadecimal digits has about 14.
+	 */
 	private static final int FEWEST_DIFFERENT = 8;
 
 	private final SessionTokens tokens;
@@ -37,8 +44,8 @@ public final class Sessions {
 	private final Clock clock;
 
 	/**
-	 * Knows the key and the roles.
-	 * @param signedOut whether the session with an id was ended
+	 * Creates an instance with the configured session key and role mapping.
+	 * @param signedOut tests whether the session with a given id has been signed out
 	 */
 	Sessions(AccessProperties properties, Predicate<String> signedOut, Clock clock) {
 		this.settings = properties.session();
@@ -49,17 +56,18 @@ public final class Sessions {
 	}
 
 	/**
-	 * Whether a session key is too weak.
+	 * Returns whether a session key is too weak.
 	 * @param key the value of {@code roster.access.session.key}
-	 * @return {@code true} if few of its characters differ
+	 * @return {@code true} if the key has too few distinct characters
 	 */
 	public static boolean isGuessable(String key) {
 		return key.chars().distinct().count() < FEWEST_DIFFERENT;
 	}
 
 	/**
-	 * Why a service does not start that lets people sign in, and has no key.
-	 * @return the exception, to be thrown
+	 * Creates the startup failure for a service that has sign-in configured but no
+	 * session key.
+	 * @return the exception to throw
 	 */
 	public static RuntimeException noKey() {
 		return new FailureAnalyzedException(
@@ -68,19 +76,21 @@ public final class Sessions {
 	}
 
 	/**
-	 * Whether the issuer need not be asked for more.
-	 * @param claims those of an ID token
-	 * @return whether they have the name and the roles
+	 * Returns whether the claims are sufficient for a session, so that no user info
+	 * request to the issuer is needed.
+	 * @param claims the claims of an ID token
+	 * @return {@code true} if both the name claim and the roles claim are present
 	 */
 	public boolean hasAllClaims(Map<String, Object> claims) {
 		return claims.containsKey(this.settings.nameClaim()) && this.roles.hasClaim(claims);
 	}
 
 	/**
-	 * Begins a session.
-	 * @param claims what the issuer says of the person
-	 * @return the session
-	 * @throws IllegalArgumentException if the claims have no name, or no role
+	 * Creates a session of the configured length.
+	 * @param claims the user's claims from the issuer
+	 * @return the new session
+	 * @throws IllegalArgumentException if the claims contain no valid name or grant no
+	 * role
 	 */
 	public Session begin(Map<String, Object> claims) {
 		String nameClaim = this.settings.nameClaim();
@@ -93,11 +103,11 @@ public final class Sessions {
 	}
 
 	/**
-	 * Follows a change of the person's groups.
+	 * Updates the role of a session, since the user's groups may have changed.
 	 * @param session the session
-	 * @param claims what the issuer says now
-	 * @return the session with today's role
-	 * @throws IllegalArgumentException if the claims have no role
+	 * @param claims the user's current claims from the issuer
+	 * @return a copy of the session with the current role
+	 * @throws IllegalArgumentException if the claims grant no role
 	 */
 	public Session update(Session session, Map<String, Object> claims) {
 		return new Session(session.id(), session.name(), role(session.name(), claims));
@@ -112,11 +122,13 @@ public final class Sessions {
 	}
 
 	/**
-	 * Makes the bearer token for the next minutes, and what gets the token after it.
+	 * Issues a short-lived bearer token and a renewal token. If the session cannot be
+	 * renewed or is about to end, issues only a bearer token that lasts until the end of
+	 * the session.
 	 * @param session the session
-	 * @param issuerData what is needed to ask the issuer again; the browser cannot read
-	 * it. With {@code null}, the token lasts as long as the session
-	 * @return both
+	 * @param issuerData the data needed to query the issuer again, which the browser
+	 * cannot read, or {@code null} if the session cannot be renewed
+	 * @return the tokens
 	 */
 	public Tokens tokens(Session session, @Nullable Map<String, String> issuerData) {
 		Instant soon = this.clock.instant().plus(TOKEN_LIFE);
@@ -127,10 +139,11 @@ public final class Sessions {
 	}
 
 	/**
-	 * Reads what the browser sends for the next token.
-	 * @param renewal from {@link Tokens#renewal()}
-	 * @return its content
-	 * @throws IllegalArgumentException if the session has ended, or has another key
+	 * Decrypts and validates a renewal token.
+	 * @param renewal the value of {@link Tokens#renewal()}
+	 * @return the content of the token
+	 * @throws IllegalArgumentException if the session has expired or been signed out, or
+	 * the token was not issued with this key
 	 */
 	public Renewal open(String renewal) {
 		Renewal opened = this.tokens.open(renewal);
@@ -142,9 +155,9 @@ public final class Sessions {
 	}
 
 	/**
-	 * Finds the session of a token, also of one that has expired.
+	 * Returns the session of a bearer token, even if the token has expired.
 	 * @param token a bearer token
-	 * @return the session; {@code null} if the token was not made with this key
+	 * @return the session, or {@code null} if the token was not signed with this key
 	 */
 	public @Nullable Session find(String token) {
 		SessionTokens.Signed signed = this.tokens.verify(token);
@@ -152,8 +165,9 @@ public final class Sessions {
 	}
 
 	/**
-	 * Reads a bearer token.
-	 * @throws InvalidBearerTokenException if it has ended, or was not made with this key
+	 * Validates a bearer token and returns its caller.
+	 * @throws InvalidBearerTokenException if the token has expired or was not signed with
+	 * this key, or the user has signed out
 	 */
 	Caller read(String token) {
 		SessionTokens.Signed signed = this.tokens.verify(token);
@@ -169,19 +183,20 @@ public final class Sessions {
 	}
 
 	/**
-	 * What the browser keeps.
+	 * The tokens that the browser stores.
 	 *
 	 * @param token the bearer token
-	 * @param renewal gets the next token; {@code null} if there will be none
+	 * @param renewal the token that obtains the next bearer token, or {@code null} if
+	 * there will be none
 	 */
 	public record Tokens(String token, @Nullable String renewal) {
 	}
 
 	/**
-	 * What gets the next token.
+	 * The content of a renewal token.
 	 *
 	 * @param session the session
-	 * @param issuerData as it was given to {@link #tokens}
+	 * @param issuerData the data that was passed to {@link Sessions#tokens(Session, Map)}
 	 */
 	public record Renewal(Session session, Map<String, String> issuerData) {
 	}

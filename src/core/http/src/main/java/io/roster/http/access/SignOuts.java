@@ -18,16 +18,17 @@ import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 
 /**
- * The sessions that people have signed out of, one znode each, mirrored by all replicas
- * of both services. The sessions that go on have no znodes, so that people can sign in
- * while ZooKeeper is away.
+ * The sessions that users have signed out of. Each is stored as a znode and mirrored by
+ * all replicas of both services. Active sessions have no znodes, so users can sign in
+ * while ZooKeeper is unavailable.
  */
 public final class SignOuts implements AutoCloseable {
 
 	private static final String ROOT = "/roster/sign-outs";
 
 	/**
-	 * How long a sign-out is kept after the end of its session, because clocks differ.
+	 * The time for which a sign-out is retained after its session has expired, to allow
+	 * for clock skew.
 	 */
 	private static final Duration KEPT = Duration.ofHours(1);
 
@@ -35,9 +36,16 @@ public final class SignOuts implements AutoCloseable {
 
 	private final Clock clock;
 
-	/** Signed out at this replica, and not yet written. */
+	/**
+	 * The ids of sessions that were signed out at this replica and are not yet stored in
+	 * ZooKeeper.
+	 */
 	private final Set<String> unwritten = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Starts mirroring the sign-outs, and retries pending writes each time the mirror has
+	 * synchronized.
+	 */
 	SignOuts(Coordination coordination, Clock clock) {
 		this.clock = clock;
 		this.mirror = coordination.mirror(ROOT, MirrorOptions.namesOnly());
@@ -55,10 +63,11 @@ public final class SignOuts implements AutoCloseable {
 	}
 
 	/**
-	 * Ends a session: at this replica at once, and at the others through ZooKeeper.
+	 * Signs a session out: immediately at this replica, and through ZooKeeper at the
+	 * others. Also deletes obsolete sign-outs.
 	 * @param session the session
-	 * @return fails if ZooKeeper has not stored the sign-out. This replica then tries
-	 * again after its next connection
+	 * @return a future that fails if ZooKeeper has not stored the sign-out. In that case,
+	 * this replica retries after it reconnects
 	 */
 	public CompletableFuture<Reply> add(Session session) {
 		this.unwritten.add(session.id());
@@ -66,6 +75,10 @@ public final class SignOuts implements AutoCloseable {
 		return Tasks.bounded(write(session.id()).thenApply(Reply::required));
 	}
 
+	/**
+	 * Creates the znode of a sign-out, and removes the id from the pending ids if the
+	 * mirror then contains the znode.
+	 */
 	private CompletableFuture<Reply> write(String id) {
 		return Znodes.inStepWith(this.mirror).ensure(this.mirror.child(id), ZnodeGrant.PRIVATE).thenApply((reply) -> {
 			if (this.mirror.snapshot().node(this.mirror.child(id)).isPresent()) {
@@ -75,6 +88,10 @@ public final class SignOuts implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Deletes the sign-outs whose retention time has passed, without waiting for
+	 * ZooKeeper.
+	 */
 	private void deleteOld() {
 		Instant old = this.clock.instant().minus(KEPT);
 		this.unwritten.removeIf((id) -> Session.endOf(id).isBefore(old));

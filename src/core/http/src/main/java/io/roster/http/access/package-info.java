@@ -1,11 +1,12 @@
 /**
- * Who may call what of a service over HTTP: bearer tokens, which are API keys or JSON Web
- * Tokens, three roles, the audit log, and the limits that every request has. An
- * application says with {@link io.roster.http.access.AccessRules} which of its calls need
- * which role, and asks its requests, as in any servlet, for
- * {@code getUserPrincipal().getName()} and {@code isUserInRole("operator")}. Nothing in
- * here knows what the calls do. Begin with {@code AccessAutoConfiguration} and
- * {@code AccessRules}.
+ * Access control for HTTP services: bearer tokens (API keys or JSON Web Tokens), three
+ * roles, the audit log, and the limits that apply to every request.
+ * <p>
+ * An application declares the roles that its endpoints require with
+ * {@link io.roster.http.access.AccessRules}. As in any servlet, it identifies the caller
+ * with {@code getUserPrincipal().getName()} and {@code isUserInRole("operator")}. This
+ * package is independent of what the endpoints do. Begin with
+ * {@code AccessAutoConfiguration} and {@code AccessRules}.
  */
 @NullMarked
 package io.roster.http.access;

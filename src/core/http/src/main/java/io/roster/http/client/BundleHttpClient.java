@@ -15,8 +15,9 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslOptions;
 
 /**
- * The HTTP client for one other server, with the newest certificates of its SSL bundle.
- * It follows no redirect, so credentials go only where the configuration says.
+ * Supplies an {@link HttpClient} for one remote server that uses the latest certificates
+ * of an SSL bundle. The client does not follow redirects, so credentials are sent only to
+ * the configured address.
  */
 public final class BundleHttpClient implements Supplier<HttpClient> {
 
@@ -25,11 +26,13 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 	private final Supplier<HttpClient> http;
 
 	/**
-	 * Makes the client, and another one whenever the bundle changes.
-	 * @param setting what names the bundle, for the message if it does not exist
-	 * @param name the name of the bundle; without one, the JVM's certificates are trusted
-	 * @param bundles all bundles
-	 * @param connectTimeout how long a connection may take
+	 * Creates the client, and replaces it whenever the bundle is updated.
+	 * @param setting the property that names the bundle, for the error message if the
+	 * bundle does not exist
+	 * @param name the name of the bundle, or {@code null} or blank to trust the JVM's
+	 * certificates
+	 * @param bundles the available SSL bundles
+	 * @param connectTimeout the timeout for establishing a connection
 	 */
 	public BundleHttpClient(String setting, @Nullable String name, SslBundles bundles, Duration connectTimeout) {
 		this.connectTimeout = connectTimeout;
@@ -53,7 +56,10 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 				: client.build();
 	}
 
-	/** By default, Java's HTTP client follows no redirect. */
+	/**
+	 * Returns a builder for an HTTP/1.1 client with the connect timeout. Redirects are
+	 * disabled by default.
+	 */
 	private HttpClient.Builder client() {
 		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(this.connectTimeout);
 	}

@@ -10,7 +10,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestTemplate;
 
 /**
- * Calls the issuer of tokens, with timeouts and with the certificates of
+ * Provides HTTP clients for the token issuer, with timeouts and with the certificates of
  * {@code roster.access.issuer-ssl-bundle}.
  */
 public final class IssuerConnection {
@@ -29,16 +29,16 @@ public final class IssuerConnection {
 	}
 
 	/**
-	 * Whether the JVM's own certificates are not enough.
-	 * @return whether a bundle is configured
+	 * Returns whether an SSL bundle is configured for the issuer.
+	 * @return {@code false} if the JVM's certificates are used
 	 */
 	public boolean hasBundle() {
 		return this.hasBundle;
 	}
 
 	/**
-	 * Makes requests.
-	 * @return a factory that follows the changes of the bundle
+	 * Returns a factory for requests to the issuer.
+	 * @return a factory that always uses the latest certificates of the bundle
 	 */
 	public ClientHttpRequestFactory requests() {
 		return (uri, method) -> {
@@ -49,7 +49,8 @@ public final class IssuerConnection {
 	}
 
 	/**
-	 * The same as Spring Security takes it, although Spring is about to remove it.
+	 * Creates a {@code RestTemplate} for requests to the issuer. Spring Security requires
+	 * this type, although Spring has deprecated it for removal.
 	 * @return a new client
 	 */
 	@SuppressWarnings("removal")

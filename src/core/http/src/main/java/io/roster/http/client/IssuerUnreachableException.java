@@ -3,7 +3,7 @@ package io.roster.http.client;
 import org.springframework.security.core.AuthenticationException;
 
 /**
- * Whether a token is valid cannot be told, because its issuer's keys cannot be had.
+ * Thrown when a token cannot be validated because the issuer's keys cannot be fetched.
  */
 public final class IssuerUnreachableException extends AuthenticationException {
 

@@ -12,8 +12,9 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 
 /**
- * Why a request does not reach the API. The name is part of the API:
- * {@code urn:roster:problem:unauthenticated} is the type of {@link #UNAUTHENTICATED}.
+ * The reasons for rejecting a request before it reaches the API. The constant names are
+ * part of the API: {@link #UNAUTHENTICATED} has the type
+ * {@code urn:roster:problem:unauthenticated}.
  */
 public enum AccessProblem implements ProblemType {
 
@@ -55,6 +56,10 @@ public enum AccessProblem implements ProblemType {
 		return this.text;
 	}
 
+	/**
+	 * Writes a problem as the response, adding a {@code Retry-After} header for status
+	 * 503. Does nothing if the response is already committed.
+	 */
 	public static void write(HttpServletResponse response, JsonMapper json, ProblemDetail problem) throws IOException {
 		if (response.isCommitted()) {
 			return;

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * The names by which a page may call a process that asks nobody for credentials. Anybody
- * can let a name of his own resolve to 127.0.0.1, and a browser then takes this process
- * for a part of his site (DNS rebinding). He cannot do so with an address, or with
- * {@code localhost}.
+ * The host names under which a web page may call a process that requires no credentials.
+ * <p>
+ * This protects against DNS rebinding: an attacker can resolve their own host name to
+ * 127.0.0.1, and a browser then treats this process as part of the attacker's site. That
+ * is not possible with an IP address or with {@code localhost}.
  *
  * @param names the configured names, in lower case
  */
@@ -27,8 +28,8 @@ public record AllowedHosts(Set<String> names) {
 	private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
 	/**
-	 * The names in a configuration, and the addresses on which the process listens, as
-	 * they are written there.
+	 * Creates an instance that allows the given names and the configured values of
+	 * {@code server.address} and {@code management.server.address}.
 	 */
 	public static AllowedHosts of(List<String> configured, Environment environment) {
 		return new AllowedHosts(Stream
@@ -40,10 +41,11 @@ public record AllowedHosts(Set<String> names) {
 	}
 
 	/**
-	 * Checks the host of a request.
-	 * @param header the header Host; {@code null} where a program has sent none, which no
-	 * browser does
-	 * @param localAddress the address at which the request has arrived
+	 * Returns whether the host of a request is a configured name, {@code localhost} or a
+	 * subdomain of it, a loopback address, or the local address.
+	 * @param header the {@code Host} header. A missing header is allowed, because
+	 * browsers always send one
+	 * @param localAddress the address at which the request arrived
 	 */
 	boolean allow(@Nullable String header, String localAddress) {
 		if (header == null) {
@@ -58,7 +60,10 @@ public record AllowedHosts(Set<String> names) {
 		return address != null && (address.isLoopbackAddress() || address.equals(literal(localAddress)));
 	}
 
-	/** Also without the dot at the end of a full name. */
+	/**
+	 * Returns the host without its port and without the trailing dot of a fully qualified
+	 * name.
+	 */
 	private static String withoutPort(String host) {
 		int end = host.length();
 		while (end > 0 && host.charAt(end - 1) >= '0' && host.charAt(end - 1) <= '9') {
@@ -68,7 +73,10 @@ public record AllowedHosts(Set<String> names) {
 		return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
 	}
 
-	/** An address, without asking any name server; {@code null} for a name. */
+	/**
+	 * Parses an IP address literal. Returns {@code null} for a host name, without
+	 * resolving it.
+	 */
 	private static @Nullable InetAddress literal(String text) {
 		boolean bracketed = text.startsWith("[") && text.endsWith("]");
 		if (!bracketed && text.indexOf(':') < 0 && !IPV4.matcher(text).matches()) {

@@ -17,19 +17,24 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Keeps pages of other sites out of a process that asks nobody for credentials: they run
- * in a browser on a machine that may call it. Also refuses a {@code Host} that is not
- * among the {@link AllowedHosts}, because of DNS rebinding. With credentials this is not
- * needed, because a browser sends no bearer token by itself.
+ * Protects a process that requires no credentials from pages of other sites, which may
+ * run in a browser on a machine that can reach the process.
+ * <p>
+ * Rejects cross-site requests with an unsafe method and, to prevent DNS rebinding, any
+ * {@code Host} that is not among the {@link AllowedHosts}. The filter is not needed when
+ * credentials are required, because a browser never sends a bearer token automatically.
  */
 public final class ForeignSiteFilter extends OncePerRequestFilter {
 
 	/**
-	 * What a browser says of a page of this process, and of an address that was typed.
+	 * The {@code Sec-Fetch-Site} values for a page of this process and for a URL that the
+	 * user has typed.
 	 */
 	private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
 
-	/** RFC 9110, section 9.2.1. */
+	/**
+	 * The safe HTTP methods, as defined in RFC 9110, section 9.2.1.
+	 */
 	private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
 	private final AllowedHosts hosts;
@@ -53,8 +58,12 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 		}
 	}
 
+	/**
+	 * Returns the problem with which the request must be rejected, or {@code null} if it
+	 * is allowed.
+	 */
 	public @Nullable ProblemDetail refusal(HttpServletRequest request) {
-		// Not the server name, which a forwarded header may have set.
+		// Avoid getServerName(), which a forwarded header may have overridden.
 		String host = request.getHeader(HttpHeaders.HOST);
 		if (!this.hosts.allow(host, request.getLocalAddr())) {
 			return AccessProblem.FOREIGN_HOST.because("The header Host names '" + host + "'.");
@@ -64,11 +73,14 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Whether a browser says that it sends the request for a page of another site.
-	 * Without TLS, browsers say so of localhost and of addresses of this machine alone.
-	 * Of any other name they say where the page is from, whenever a request may change
-	 * something. No page can set the headers with which this is compared. Each proxy adds
-	 * its value to X-Forwarded-Host: the first one is what the browser has sent.
+	 * Returns whether a browser has sent the request on behalf of a page of another site.
+	 * <p>
+	 * {@code Sec-Fetch-Site} decides if it is present. Without TLS, browsers send that
+	 * header only to localhost and to addresses of the same machine. To other hosts, they
+	 * send {@code Origin} with every request that may change something. The origin is
+	 * compared with {@code Host} and {@code X-Forwarded-Host}, which a page cannot set.
+	 * Each proxy appends to {@code X-Forwarded-Host}, so its first value is the host that
+	 * the browser sent.
 	 */
 	public static boolean isOfOtherSite(HttpServletRequest request) {
 		String site = request.getHeader("Sec-Fetch-Site");
@@ -82,7 +94,10 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 			.noneMatch((hosts) -> isAt(origin, hosts.replaceFirst(",.*", "").strip()));
 	}
 
-	/** A proxy may leave out the port: nginx does so with its variable $host. */
+	/**
+	 * Returns whether the origin, with or without its port, refers to the given host. A
+	 * proxy may omit the port, as nginx does in its {@code $host} variable.
+	 */
 	private static boolean isAt(String origin, String host) {
 		return Stream.of(origin, origin.replaceFirst(":\\d+$", ""))
 			.anyMatch((page) -> page.equalsIgnoreCase("http://" + host) || page.equalsIgnoreCase("https://" + host));

@@ -15,17 +15,24 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.springframework.http.ProblemDetail;
 
 /**
- * A request whose body can be read up to a limit, and only while there is memory for it:
- * a body is in memory until its request is served, and its sender may take any time. The
- * beginning of a body is not counted, so that ordinary requests are never refused.
- * Closing gives the memory back.
+ * Request wrapper that limits the size of the body and charges it against a shared memory
+ * budget. The budget is needed because a body stays in memory until its request has been
+ * served, and the sender may be arbitrarily slow.
+ * <p>
+ * The beginning of a body is not charged, so ordinary requests are never rejected.
+ * Closing the wrapper returns the memory to the budget.
  */
 public final class LimitedBody extends HttpServletRequestWrapper implements AutoCloseable {
 
-	/** The attribute with the problem, where reading was refused. */
+	/**
+	 * The name of the request attribute that holds the problem if the body was rejected.
+	 */
 	public static final String REFUSED = LimitedBody.class.getName() + ".refused";
 
-	/** More bytes than nearly every request has. */
+	/**
+	 * The number of initial bytes that are not charged against the budget. Nearly all
+	 * requests are smaller.
+	 */
 	public static final int UNCOUNTED = 8 * 1024;
 
 	private final long limit;
@@ -37,10 +44,10 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 	private int taken;
 
 	/**
-	 * Limits a body.
+	 * Wraps the given request.
 	 * @param request the request
-	 * @param limit how many bytes the body may have
-	 * @param memory a permit for each byte that all large bodies together may have
+	 * @param limit the maximum size of the body in bytes
+	 * @param memory the budget shared by all large bodies, with one permit for each byte
 	 */
 	public LimitedBody(HttpServletRequest request, long limit, Semaphore memory) {
 		super(request);
@@ -60,6 +67,10 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 				(encoding != null) ? Charset.forName(encoding) : StandardCharsets.UTF_8));
 	}
 
+	/**
+	 * Accounts for bytes that have just been read.
+	 * @throws IOException if the body exceeds the limit or the memory budget is exhausted
+	 */
 	private void count(int bytes) throws IOException {
 		if (bytes <= 0) {
 			return;
@@ -77,6 +88,9 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		}
 	}
 
+	/**
+	 * Stores the problem in the request and returns the exception to throw.
+	 */
 	private IOException refuse(ProblemDetail problem) {
 		setAttribute(REFUSED, problem);
 		return new IOException(problem.getTitle());

@@ -7,10 +7,12 @@ import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.security.web.firewall.StrictHttpFirewall;
 
 /**
- * The names in paths are anything that ZooKeeper takes, percent-encoded; the API checks
- * them. Rules and API match the same, undecoded path, segment by segment. A bare
- * semicolon is refused: Spring MVC takes what follows it for a parameter of the segment,
- * and {@code pay;eu} for {@code pay}, which is another name.
+ * A {@link StrictHttpFirewall} that allows paths to contain any percent-encoded name that
+ * ZooKeeper accepts. The API validates the names. The access rules and the API both match
+ * the same undecoded path, segment by segment.
+ * <p>
+ * An unencoded semicolon is rejected. Spring MVC treats the text after it as a parameter
+ * of the segment, and would read {@code pay;eu} as the different name {@code pay}.
  */
 public final class PathFirewall extends StrictHttpFirewall {
 
@@ -21,7 +23,7 @@ public final class PathFirewall extends StrictHttpFirewall {
 		setAllowUrlEncodedPeriod(true);
 		setAllowUrlEncodedPercent(true);
 		setAllowBackSlash(true);
-		// After decoding, %00 is three characters of a name.
+		// In a decoded path, a sequence such as %00 is just three characters of a name.
 		getDecodedUrlBlocklist().removeIf((part) -> part.startsWith("%"));
 	}
 
@@ -33,6 +35,9 @@ public final class PathFirewall extends StrictHttpFirewall {
 		return super.getFirewalledRequest(request);
 	}
 
+	/**
+	 * Returns whether the request path contains an unencoded semicolon.
+	 */
 	public static boolean hasParameters(HttpServletRequest request) {
 		return request.getRequestURI().indexOf(';') >= 0;
 	}

@@ -1,6 +1,6 @@
 /**
- * Refuses requests for their site, host, path or size, whoever the caller is. Begin with
- * {@code ForeignSiteFilter}.
+ * Rejects requests based on their origin, host, path or size, regardless of the caller.
+ * Begin with {@code ForeignSiteFilter}.
  */
 @NullMarked
 package io.roster.http.guard;

@@ -35,21 +35,24 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * Completes the description of each operation: its id, its success, its problems, and
- * examples of the parameters that many have. It is called by springdoc, with one document
- * at a time.
+ * Completes the OpenAPI description of each operation with an id, a success response,
+ * problem responses, and examples for common parameters. Called by springdoc for one
+ * document at a time.
  */
 public final class OperationDefaults implements OperationCustomizer, OpenApiCustomizer {
 
 	private static final String PROBLEM = "Problem";
 
-	/** What an operation is about comes first, and in generated methods too. */
+	/**
+	 * The location of path parameters. They identify the resource, so they are listed
+	 * first, also in generated client methods.
+	 */
 	private static final String PATH = ParameterIn.PATH.toString();
 
 	private static final String PROBLEM_JSON = org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
 
 	static {
-		// To its reader a stream is text. springdoc has this setting nowhere else.
+		// Clients see an event stream as text. springdoc offers only this global setting.
 		SpringDocUtils.getConfig().replaceWithSchema(SseEmitter.class, new StringSchema());
 	}
 
@@ -60,12 +63,11 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	private final Map<String, ?> answers;
 
 	/**
-	 * With the examples of a service.
-	 * @param problem a refusal, with all that it may have
-	 * @param parameters parameters that many operations have, each with a name, an
+	 * Creates a customizer with the examples of a service.
+	 * @param problem an example problem that has all possible members
+	 * @param parameters the parameters that many operations share, each with a name, an
 	 * example and a description
-	 * @param answers examples of answers without a type of their own, by the ids of their
-	 * operations
+	 * @param answers examples for responses that have no dedicated type, by operation id
 	 */
 	public OperationDefaults(ProblemDetail problem, List<Parameter> parameters, Map<String, ?> answers) {
 		this.problem = members(problem);
@@ -73,7 +75,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		this.answers = Map.copyOf(answers);
 	}
 
-	/** In the order of RFC 9457. */
+	/**
+	 * Returns the members of a problem in the order of RFC 9457, followed by its
+	 * extension members.
+	 */
 	private static Map<String, Object> members(ProblemDetail problem) {
 		Map<String, Object> members = new LinkedHashMap<>();
 		members.put("type", String.valueOf(problem.getType()));
@@ -107,7 +112,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		return operation;
 	}
 
-	/** What is answered without a type of its own. */
+	/**
+	 * Sets the example that is registered for the operation, if any, on all of its
+	 * response bodies.
+	 */
 	private void exemplify(Operation operation) {
 		Object example = this.answers.get(operation.getOperationId());
 		if (example != null) {
@@ -120,7 +128,11 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		}
 	}
 
-	/** Names of methods alone come twice, and would be numbered in no stable order. */
+	/**
+	 * Returns the operation id from the annotation, or else builds one from the
+	 * controller and method names. Method names alone are not unique, and springdoc would
+	 * number them in an unstable order.
+	 */
 	private static String id(HandlerMethod method) {
 		io.swagger.v3.oas.annotations.Operation annotation = method
 			.getMethodAnnotation(io.swagger.v3.oas.annotations.Operation.class);
@@ -131,6 +143,11 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		return StringUtils.uncapitalize(controller) + StringUtils.capitalize(method.getMethod().getName());
 	}
 
+	/**
+	 * Fills in a missing description and example from the shared parameter of the same
+	 * name. Also removes {@code null} from the parameter's types, and converts a numeric
+	 * example of a string parameter to a string.
+	 */
 	private void complete(Parameter parameter) {
 		Schema<?> schema = parameter.getSchema();
 		if (schema != null && schema.getTypes() != null) {
@@ -145,7 +162,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 			parameter.setExample(known.getExample());
 		}
 		else if (isText(schema) && String.valueOf(parameter.getExample()).matches("\\d+")) {
-			// A revision, which springdoc has read from its annotation as a JSON number.
+			// springdoc has parsed the example, such as a revision, as a JSON number.
 			parameter.setExample(String.valueOf(parameter.getExample()));
 		}
 	}
@@ -156,8 +173,9 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	}
 
 	/**
-	 * Where an annotation names problems alone, what is answered in the good case has
-	 * been put under each of them.
+	 * Adds a success response if the operation has none. When the annotations list only
+	 * errors, springdoc attaches the success content to each error response, so the
+	 * content is taken from there.
 	 */
 	private static void succeed(ApiResponses responses, HandlerMethod method) {
 		if (responses.keySet().stream().anyMatch((status) -> status.startsWith("2"))) {
@@ -176,7 +194,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		responses.put(Integer.toString(status.value()), success);
 	}
 
-	/** Its examples are those of the annotation, if that has some. */
+	/**
+	 * Describes an error response with the problem schema. Problem examples from an
+	 * annotation are kept, and otherwise the default example is used.
+	 */
 	private void refuse(ApiResponse response) {
 		Content described = response.getContent();
 		if (described == null || !described.keySet().equals(Set.of(PROBLEM_JSON))) {
@@ -186,6 +207,9 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		described.values().forEach((type) -> type.setSchema(new Schema<>().$ref("#/components/schemas/" + PROBLEM)));
 	}
 
+	/**
+	 * Adds the shared problem schema to the components of the document.
+	 */
 	@Override
 	public void customise(OpenAPI document) {
 		Schema<?> schema = new ObjectSchema().description(

@@ -11,8 +11,8 @@ import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springframework.http.HttpMethod;
 
 /**
- * Describes the bearer token, and the role that each operation needs. OpenAPI 3.1 lets a
- * security requirement name roles.
+ * Adds the bearer security scheme and the required role of each operation to an OpenAPI
+ * document. OpenAPI 3.1 allows a security requirement to name roles.
  */
 public final class RequiredRoles implements OpenApiCustomizer {
 
@@ -21,8 +21,8 @@ public final class RequiredRoles implements OpenApiCustomizer {
 	private final AccessRules rules;
 
 	/**
-	 * With the rules of a service.
-	 * @param rules which call needs which role
+	 * Creates a customizer for the access rules of a service.
+	 * @param rules the rules that determine the required roles
 	 */
 	public RequiredRoles(AccessRules rules) {
 		this.rules = rules;

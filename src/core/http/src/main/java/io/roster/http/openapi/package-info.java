@@ -1,8 +1,8 @@
 /**
- * What both services' OpenAPI documents have alike: ids of operations, problems, event
- * streams. A service that describes its API makes
- * {@link io.roster.http.openapi.OperationDefaults} a bean; springdoc is the service's own
- * dependency.
+ * Conventions shared by the OpenAPI documents of both services: operation ids, problems
+ * and event streams. A service that documents its API declares an
+ * {@link io.roster.http.openapi.OperationDefaults} bean and its own dependency on
+ * springdoc.
  */
 @NullMarked
 package io.roster.http.openapi;

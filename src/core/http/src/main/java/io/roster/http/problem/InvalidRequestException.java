@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of the request is outside of what is allowed. Nothing has been changed.
+ * Thrown when a part of a request is invalid. The request has not changed anything.
  */
 public final class InvalidRequestException extends RuntimeException {
 
@@ -14,10 +14,9 @@ public final class InvalidRequestException extends RuntimeException {
 	private final String field;
 
 	/**
-	 * Refuses a request.
-	 * @param field the offending field, path variable or parameter, as the client wrote
-	 * it
-	 * @param fact the offending value and what is expected, as a sentence
+	 * Creates an exception for the given part of the request.
+	 * @param field the invalid field, path variable or parameter, as the client wrote it
+	 * @param fact a sentence that states the invalid value and what is expected
 	 */
 	public InvalidRequestException(String field, String fact) {
 		super(fact);
@@ -25,12 +24,13 @@ public final class InvalidRequestException extends RuntimeException {
 	}
 
 	/**
-	 * Makes something of a part of the request.
+	 * Converts a part of the request, reporting a failure as an invalid request.
 	 * @param <T> the type of the result
-	 * @param field the part, as the client wrote it
-	 * @param made makes it, or says why it cannot be
-	 * @return the result
-	 * @throws InvalidRequestException in place of an {@link IllegalArgumentException}
+	 * @param field the name of the part, as the client wrote it
+	 * @param made the conversion to run
+	 * @return the result of the conversion
+	 * @throws InvalidRequestException if the conversion throws an
+	 * {@link IllegalArgumentException}
 	 */
 	public static <T> T checked(String field, Supplier<T> made) {
 		try {
@@ -42,11 +42,12 @@ public final class InvalidRequestException extends RuntimeException {
 	}
 
 	/**
-	 * Requires a number from 1 on.
-	 * @param field the part of the request, as the client wrote it
-	 * @param number the number, {@code null} if it is missing
-	 * @param most the greatest number that is allowed
+	 * Validates that a number is between 1 and the given maximum.
+	 * @param field the name of the part of the request, as the client wrote it
+	 * @param number the number, or {@code null} if it is missing
+	 * @param most the maximum, inclusive
 	 * @return the number
+	 * @throws InvalidRequestException if the number is missing or out of range
 	 */
 	public static int checked(String field, @Nullable Integer number, int most) {
 		if (number == null || number < 1 || number > most) {
@@ -57,16 +58,16 @@ public final class InvalidRequestException extends RuntimeException {
 	}
 
 	/**
-	 * The offending part.
-	 * @return its name
+	 * Returns the name of the invalid part of the request.
+	 * @return the name of the field, path variable or parameter
 	 */
 	public String field() {
 		return this.field;
 	}
 
 	/**
-	 * What is wrong with it.
-	 * @return the offending value and what is expected
+	 * Returns the reason why the request is invalid.
+	 * @return a sentence that states the invalid value and what is expected
 	 */
 	public String fact() {
 		return String.valueOf(getMessage());

@@ -12,9 +12,10 @@ import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 
 /**
- * The base of the advice of an application without a {@link ProblemCatalog}. It answers a
- * {@link ProblemException}, an {@link InvalidRequestException} and the refusals of Spring
- * MVC, and leaves their texts as they are.
+ * Base class for the controller advice of an application without a
+ * {@link ProblemCatalog}. Converts a {@link ProblemException}, an
+ * {@link InvalidRequestException} and Spring MVC's own exceptions into problem responses,
+ * keeping their messages.
  */
 public abstract class PlainProblemAdvice extends ResponseEntityExceptionHandler {
 
@@ -25,7 +26,10 @@ public abstract class PlainProblemAdvice extends ResponseEntityExceptionHandler 
 			.toResponse();
 	}
 
-	/** What Spring MVC itself refuses has a title and a detail, and gets a type. */
+	/**
+	 * Creates the problem response, deriving a missing type from the status. Spring MVC's
+	 * own problems have only a title and a detail.
+	 */
 	@Override
 	protected ResponseEntity<Object> createResponseEntity(@Nullable Object body, HttpHeaders headers,
 			HttpStatusCode status, WebRequest request) {

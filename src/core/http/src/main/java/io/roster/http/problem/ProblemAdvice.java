@@ -18,7 +18,8 @@ import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 
 /**
- * Turns every exception that reaches Spring MVC into a problem.
+ * Converts every exception that reaches Spring MVC into a problem response, using the
+ * application's {@link ProblemCatalog}.
  */
 @RestControllerAdvice
 class ProblemAdvice extends ResponseEntityExceptionHandler {
@@ -41,6 +42,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		return invalid(ex.field(), ex.fact());
 	}
 
+	/**
+	 * Logs an unexpected exception and responds with a generic problem with status 500.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onAnythingElse(Exception ex) {
 		log.error("A request failed", ex);
@@ -69,8 +73,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	}
 
 	/**
-	 * Whatever else Spring MVC refuses comes by here, with a title and a detail that
-	 * speak of Spring MVC.
+	 * Responds to all other Spring MVC errors with the catalog's problem for the status.
+	 * The original body is discarded, because its title and detail refer to Spring MVC.
 	 */
 	@Override
 	protected ResponseEntity<Object> createResponseEntity(@Nullable Object body, HttpHeaders headers,

@@ -11,8 +11,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 /**
- * {@link AutoConfiguration Auto-configuration} of the errors of an application that has a
- * {@link ProblemCatalog}.
+ * {@link AutoConfiguration Auto-configuration} for the error responses of an application
+ * that has a {@link ProblemCatalog}.
  */
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
 @ConditionalOnBean(ProblemCatalog.class)

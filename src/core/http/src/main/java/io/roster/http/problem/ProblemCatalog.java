@@ -6,21 +6,22 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 
 /**
- * The errors of an API for what Spring MVC and the web server refuse.
+ * Strategy interface that provides an API's problems for requests that Spring MVC or the
+ * web server rejects.
  */
 public interface ProblemCatalog {
 
 	/**
-	 * The kind of error that stands for a status.
-	 * @param status an HTTP status from 400 on
-	 * @return the kind, which may have another status
+	 * Returns the problem type that represents an HTTP status.
+	 * @param status an HTTP status of 400 or above
+	 * @return the problem type, whose own status may differ
 	 */
 	ProblemType kindOf(int status);
 
 	/**
-	 * An error of which nothing but the status is known.
-	 * @param status an HTTP status from 400 on
-	 * @return the body of an answer with exactly this status
+	 * Creates the problem for an error of which only the status is known.
+	 * @param status an HTTP status of 400 or above
+	 * @return a problem with exactly this status
 	 */
 	default ProblemDetail ofStatus(int status) {
 		ProblemDetail problem = kindOf(status).detail();
@@ -29,38 +30,39 @@ public interface ProblemCatalog {
 	}
 
 	/**
-	 * A part of the request is invalid.
-	 * @param field the name of the path variable, the parameter or the field
-	 * @param fact what is wrong with it, as a sentence
-	 * @return the body of the answer
+	 * Creates the problem for an invalid part of a request.
+	 * @param field the name of the path variable, parameter or field
+	 * @param fact a sentence that states what is wrong
+	 * @return the response body
 	 */
 	default ProblemDetail invalidRequest(String field, String fact) {
 		return kindOf(HttpStatus.BAD_REQUEST.value()).because(fact, "field", field);
 	}
 
 	/**
-	 * The body of the request cannot be read.
-	 * @param cause what Jackson says about it
-	 * @return the body of the answer, without the words of Jackson, which name classes
+	 * Creates the problem for a request body that cannot be read.
+	 * @param cause the exception thrown by Jackson, if any
+	 * @return the response body, which omits Jackson's message because that exposes class
+	 * names
 	 */
 	default ProblemDetail unreadableBody(@Nullable Throwable cause) {
 		return UnreadableBody.explain(cause, this);
 	}
 
 	/**
-	 * The body of the request is not one JSON object.
-	 * @param cause what Jackson says about it
-	 * @param fact the same as a sentence, with the position
-	 * @return the body of the answer
+	 * Creates the problem for a request body that is not a single JSON object.
+	 * @param cause the exception thrown by Jackson, if any
+	 * @param fact a sentence that describes the error and its position
+	 * @return the response body
 	 */
 	default ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
 		return invalidRequest("body", fact);
 	}
 
 	/**
-	 * Says which type a field must have, after "has the wrong type".
-	 * @param type the type
-	 * @return the rest of the sentence, or nothing
+	 * Describes the expected type of a field, as text to append to "has the wrong type".
+	 * @param type the expected type
+	 * @return the rest of the sentence, which is empty by default
 	 */
 	default String expected(@Nullable Class<?> type) {
 		return "";

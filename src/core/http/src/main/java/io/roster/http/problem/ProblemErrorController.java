@@ -12,7 +12,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * What a filter or the container refuses by {@code sendError}.
+ * Renders errors that a filter or the servlet container reports through {@code sendError}
+ * as problem responses.
  */
 @Hidden
 @RestController
@@ -24,6 +25,10 @@ class ProblemErrorController implements ErrorController {
 		this.catalog = catalog;
 	}
 
+	/**
+	 * Returns the problem for the status of the error, or for status 404 if the error
+	 * path was requested directly.
+	 */
 	@RequestMapping("${spring.web.error.path:/error}")
 	ResponseEntity<Object> error(HttpServletRequest request) {
 		// Asked for by its path, outside of an error, it is no page at all.

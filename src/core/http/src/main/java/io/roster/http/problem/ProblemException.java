@@ -11,31 +11,33 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Ends a call with an error.
+ * Exception that aborts a request with a problem response.
  */
 public final class ProblemException extends ErrorResponseException {
 
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Ends a call.
-	 * @param problem the body of the answer
+	 * Creates an exception for the given problem.
+	 * @param problem the response body
 	 */
 	public ProblemException(ProblemDetail problem) {
 		super(HttpStatusCode.valueOf(problem.getStatus()), problem, null);
 	}
 
 	/**
-	 * Ends a call that may succeed later.
-	 * @param problem the body of the answer
-	 * @param retryAfterSeconds when to repeat the call
+	 * Creates an exception for a request that may succeed if it is retried later.
+	 * @param problem the response body
+	 * @param retryAfterSeconds the value of the {@code Retry-After} header
 	 */
 	public ProblemException(ProblemDetail problem, int retryAfterSeconds) {
 		this(problem);
 		getHeaders().set(HttpHeaders.RETRY_AFTER, Integer.toString(retryAfterSeconds));
 	}
 
-	/** Ends a call with an error that is in no enum of {@link ProblemType}. */
+	/**
+	 * Creates an exception for a problem that has no {@link ProblemType} constant.
+	 */
 	public ProblemException(HttpStatus status, String name, String title, @Nullable String detail) {
 		this(ProblemType.describe(status, name, title, detail));
 	}
@@ -46,7 +48,9 @@ public final class ProblemException extends ErrorResponseException {
 		return this;
 	}
 
-	/** The answer, with its status and headers. */
+	/**
+	 * Returns a response with the status, headers and problem of this exception.
+	 */
 	public ResponseEntity<Object> toResponse() {
 		return response(getStatusCode().value(), getHeaders(), getBody());
 	}
@@ -58,7 +62,10 @@ public final class ProblemException extends ErrorResponseException {
 			.body(body);
 	}
 
-	/** Nobody reads a stack trace of an answer, and it would cost more than the rest. */
+	/**
+	 * Skips capturing the stack trace, which is never read and would cost more than the
+	 * rest of the response.
+	 */
 	@Override
 	public synchronized Throwable fillInStackTrace() {
 		return this;

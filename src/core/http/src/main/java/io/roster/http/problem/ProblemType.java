@@ -9,35 +9,36 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 
 /**
- * One kind of error, a constant of an enum. The name of the constant is part of the API:
- * {@code urn:roster:problem:not-found} is the type of {@code NOT_FOUND}.
+ * A type of error, implemented by an enum constant. The constant's name is part of the
+ * API: {@code NOT_FOUND} has the type {@code urn:roster:problem:not-found}.
  */
 public interface ProblemType {
 
 	/**
-	 * The name, as every constant of an enum has one.
-	 * @return the name in capitals, with underscores
+	 * Returns the name of the enum constant.
+	 * @return the name in upper case, with underscores
 	 */
 	String name();
 
 	/**
-	 * What all errors of this kind have in common.
+	 * Returns the attributes shared by all problems of this type.
 	 * @return the status, the title and the advice
 	 */
 	Text text();
 
 	/**
-	 * This kind of error, with the advice alone.
-	 * @return the body of the answer
+	 * Creates a problem of this type whose detail is only the advice.
+	 * @return the response body
 	 */
 	default ProblemDetail detail() {
 		return describe(text().status(), name(), text().title(), text().advice());
 	}
 
 	/**
-	 * This kind of error, with what is wrong this time before the advice.
-	 * @param fact what is wrong, as a sentence
-	 * @return the body of the answer
+	 * Creates a problem of this type whose detail is the given reason followed by the
+	 * advice.
+	 * @param fact a sentence that states what is wrong
+	 * @return the response body
 	 */
 	default ProblemDetail because(String fact) {
 		return describe(text().status(), name(), text().title(),
@@ -45,11 +46,12 @@ public interface ProblemType {
 	}
 
 	/**
-	 * This kind of error, with a further member for programs.
-	 * @param fact what is wrong, as a sentence
+	 * Creates a problem of this type with the given reason and an additional
+	 * machine-readable member.
+	 * @param fact a sentence that states what is wrong
 	 * @param member the name of the member
-	 * @param value its value
-	 * @return the body of the answer
+	 * @param value the value of the member
+	 * @return the response body
 	 */
 	default ProblemDetail because(String fact, String member, Object value) {
 		ProblemDetail problem = because(fact);
@@ -58,15 +60,17 @@ public interface ProblemType {
 	}
 
 	/**
-	 * Ends a call with this kind of error.
-	 * @param fact what is wrong, as a sentence
-	 * @return the exception, to be thrown
+	 * Creates an exception that aborts the request with a problem of this type.
+	 * @param fact a sentence that states what is wrong
+	 * @return the exception to throw
 	 */
 	default ProblemException exception(String fact) {
 		return new ProblemException(because(fact));
 	}
 
-	/** Makes the body of an answer. The name becomes its {@linkplain #uri type}. */
+	/**
+	 * Creates a problem whose {@linkplain #uri type} is derived from the given name.
+	 */
 	static ProblemDetail describe(HttpStatus status, String name, String title, @Nullable String detail) {
 		ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, detail);
 		problem.setType(uri(name));
@@ -74,17 +78,19 @@ public interface ProblemType {
 		return problem;
 	}
 
-	/** The type for a name such as {@code NOT_FOUND} or {@code not-found}. */
+	/**
+	 * Returns the type URI for a name such as {@code NOT_FOUND} or {@code not-found}.
+	 */
 	static URI uri(String name) {
 		return URI.create("urn:roster:problem:" + name.toLowerCase(Locale.ROOT).replace('_', '-'));
 	}
 
 	/**
-	 * What all errors of one kind have in common.
+	 * The attributes shared by all problems of one type.
 	 *
 	 * @param status the HTTP status
-	 * @param title what is wrong, in a few words
-	 * @param advice what the client can do, as sentences
+	 * @param title a short summary of the problem
+	 * @param advice one or more sentences that explain what the client can do
 	 */
 	record Text(HttpStatus status, String title, String advice) {
 	}

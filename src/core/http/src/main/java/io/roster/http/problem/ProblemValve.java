@@ -14,8 +14,9 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 
 /**
- * What Tomcat refuses before a request reaches a servlet, such as a path that cannot be
- * decoded, in place of Tomcat's HTML page.
+ * Replaces Tomcat's HTML error page with a problem response. Applies to requests that
+ * Tomcat rejects before they reach a servlet, such as those with a path that cannot be
+ * decoded.
  */
 final class ProblemValve extends ErrorReportValve {
 

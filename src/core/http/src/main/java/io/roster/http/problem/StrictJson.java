@@ -10,9 +10,9 @@ import tools.jackson.databind.type.LogicalType;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 
 /**
- * A number or a boolean is not taken for a string, nor a string or a fraction for a whole
- * number: {@code "data": 30} is refused and not guessed at, and so is
- * {@code "port": "30"}. The rest of what is strict is set in application.yaml.
+ * Disables Jackson's coercion of other scalar values to strings, integers and booleans.
+ * For example, {@code "data": 30} is rejected for a string, and {@code "port": "30"} for
+ * an integer. The other strictness settings are in {@code application.yaml}.
  */
 public final class StrictJson implements JsonMapperBuilderCustomizer {
 

@@ -13,14 +13,18 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import org.springframework.http.ProblemDetail;
 
 /**
- * Tells what is wrong with a body that Jackson could not read, without a word of
- * Jackson's own messages, which name classes.
+ * Explains why Jackson could not read a request body. Jackson's own messages are not
+ * used, because they expose class names.
  */
 final class UnreadableBody {
 
 	private UnreadableBody() {
 	}
 
+	/**
+	 * Returns the problem for an unknown field, a value of the wrong type, a number out
+	 * of range or, for any other cause, a malformed body.
+	 */
 	static ProblemDetail explain(@Nullable Throwable cause, ProblemCatalog catalog) {
 		if (cause instanceof UnrecognizedPropertyException unknown) {
 			return catalog.invalidRequest(field(unknown),
@@ -46,6 +50,10 @@ final class UnreadableBody {
 				"The body could not be read as one JSON object%s.".formatted(position(cause)));
 	}
 
+	/**
+	 * Returns the dotted path of the invalid field, with {@code []} for an array element,
+	 * or {@code body} for an error at the top level.
+	 */
 	private static String field(JacksonException cause) {
 		String path = cause.getPath()
 			.stream()
@@ -55,6 +63,10 @@ final class UnreadableBody {
 		return path.isEmpty() ? "body" : path;
 	}
 
+	/**
+	 * Returns the line and column of the error as a message suffix, or an empty string if
+	 * they are unknown.
+	 */
 	private static String position(@Nullable Throwable cause) {
 		TokenStreamLocation location = (cause instanceof JacksonException jackson) ? jackson.getLocation() : null;
 		return (location != null) ? " (line %d, column %d)".formatted(location.getLineNr(), location.getColumnNr())

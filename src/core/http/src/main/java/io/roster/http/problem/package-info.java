@@ -1,7 +1,7 @@
 /**
- * Every error as RFC 9457 {@code application/problem+json}: what an API refuses, what
- * Spring MVC refuses, and what the web server refuses before Spring sees it. An
- * application makes an {@link io.roster.http.problem.ProblemCatalog} a bean, and throws
+ * Renders every error as RFC 9457 {@code application/problem+json}, whether it comes from
+ * the API, from Spring MVC, or from the web server before the request reaches Spring. An
+ * application declares a {@link io.roster.http.problem.ProblemCatalog} bean, and throws
  * {@link io.roster.http.problem.ProblemException} and
  * {@link io.roster.http.problem.InvalidRequestException}. Begin with {@code ProblemType}
  * and {@code ProblemCatalog}.

@@ -11,18 +11,18 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Lets another thread write the answer to a request when the request has gone back
- * through all other filters. Spring Security's set headers on that way, and Tomcat's
- * headers are not thread-safe.
+ * Outermost filter that runs an action after all other filters have returned. Only then
+ * may another thread write the response, because Spring Security's filters set headers as
+ * they return, and Tomcat's headers are not thread-safe.
  */
 final class AfterFilters extends OncePerRequestFilter {
 
 	private static final String ACTION = AfterFilters.class.getName();
 
 	/**
-	 * Says what comes after the filters.
-	 * @param request the request, whose answer comes later
-	 * @param action runs on the thread of the request, and must not block
+	 * Registers the action to run after all other filters have returned.
+	 * @param request the asynchronous request
+	 * @param action the action, which runs on the request thread and must not block
 	 */
 	static void run(ServletRequest request, Runnable action) {
 		request.setAttribute(ACTION, action);

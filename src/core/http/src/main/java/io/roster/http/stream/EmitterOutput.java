@@ -10,9 +10,10 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * Writes the events with Spring MVC. The request stays open, with all its objects.
+ * A {@link StreamOutput} that writes events through Spring MVC. The request stays open
+ * and retains all its objects.
  *
- * @param emitter writes to the reader
+ * @param emitter the emitter that writes to the client
  */
 record EmitterOutput(SseEmitter emitter) implements StreamOutput {
 

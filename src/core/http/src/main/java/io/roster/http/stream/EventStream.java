@@ -14,42 +14,56 @@ import org.slf4j.LoggerFactory;
 import org.springframework.http.ProblemDetail;
 
 /**
- * The events on their way to one reader. They are taken by any thread, which is never
- * kept waiting, and written by one of the writer's threads at a time.
+ * The queue of server-sent events for one client. Any thread can add events without
+ * blocking. The events are written on an executor, by one thread at a time.
  */
 final class EventStream {
 
 	private static final Logger log = LoggerFactory.getLogger(EventStream.class);
 
-	/** How many events of one stream are written before it is another one's turn. */
+	/**
+	 * The number of events that a stream writes before it yields to other streams.
+	 */
 	private static final int TURN = 32;
 
 	private final Executor writer;
 
-	/** How many may wait, besides those with which the stream begins. */
+	/**
+	 * The maximum number of queued events, in addition to the initial backlog.
+	 */
 	private final int capacity;
 
 	private final CompletableFuture<Void> ended;
 
 	private final Queue<StreamEvent> waiting = new ArrayDeque<>();
 
-	/** Also before it begins, when nothing may be written yet. */
+	/**
+	 * Whether a write task is scheduled or running. Initially {@code true}, to prevent
+	 * writes before the stream has begun.
+	 */
 	private boolean writing = true;
 
-	/** Set when it begins. */
+	/**
+	 * The destination of the events, or {@code null} until the stream has begun.
+	 */
 	private volatile @Nullable StreamOutput output;
 
-	/** How many waited when it began: as many as there are services, for example. */
+	/**
+	 * The number of events that were queued when the stream began, for example one for
+	 * each service. Unlimited until then.
+	 */
 	private int beginning = Integer.MAX_VALUE;
 
-	/** No more events are taken; the stream ends with those that wait. */
+	/**
+	 * Whether the stream accepts no more events, and ends once the queue is empty.
+	 */
 	private boolean ending;
 
 	/**
-	 * A stream that takes events, and does not write before {@link #begin}.
-	 * @param writer has the threads that write
-	 * @param capacity how many events may wait
-	 * @param ended is completed when the reader is gone
+	 * Creates a stream that queues events until {@link #begin} is called.
+	 * @param writer the executor that writes the events
+	 * @param capacity the maximum number of queued events
+	 * @param ended the future to complete when the client has disconnected
 	 */
 	EventStream(Executor writer, int capacity, CompletableFuture<Void> ended) {
 		this.writer = writer;
@@ -58,8 +72,8 @@ final class EventStream {
 	}
 
 	/**
-	 * Writes from now on.
-	 * @param to writes to the reader
+	 * Starts writing the queued events and all later ones.
+	 * @param to the destination of the events
 	 */
 	void begin(StreamOutput to) {
 		synchronized (this) {
@@ -74,8 +88,9 @@ final class EventStream {
 	}
 
 	/**
-	 * Takes an event. If too many wait already, once it has begun, they are dropped, and
-	 * the stream ends with a problem in their place.
+	 * Queues an event for writing, unless the stream is ending. If the stream has begun
+	 * and the queue is full, all queued events are dropped and the stream ends with an
+	 * {@code overflow} event.
 	 * @param event the event
 	 */
 	void send(StreamEvent event) {
@@ -96,7 +111,8 @@ final class EventStream {
 	}
 
 	/**
-	 * Takes an event that is of no use behind others.
+	 * Sends an event, such as a heartbeat, only if the stream is open and no other event
+	 * is queued or being written.
 	 * @param event the event
 	 */
 	void sendIfIdle(StreamEvent event) {
@@ -110,7 +126,7 @@ final class EventStream {
 	}
 
 	/**
-	 * Ends the stream after the events that wait. The reader may connect again.
+	 * Ends the stream once the queued events have been written. The client may reconnect.
 	 */
 	void end() {
 		synchronized (this) {
@@ -123,7 +139,8 @@ final class EventStream {
 	}
 
 	/**
-	 * Forgets what waits, because nobody reads it any more.
+	 * Discards the queued events and ignores further ones, because the client will not
+	 * read them.
 	 */
 	synchronized void abandon() {
 		this.ending = true;
@@ -135,13 +152,16 @@ final class EventStream {
 	}
 
 	/**
-	 * The end of the stream.
-	 * @return completes when the reader is gone
+	 * Returns the future that signals the end of the stream.
+	 * @return a future that completes when the client has disconnected
 	 */
 	CompletableFuture<Void> ended() {
 		return this.ended;
 	}
 
+	/**
+	 * Submits a write task, unless one is already active or the stream has not begun.
+	 */
 	private void write() {
 		synchronized (this) {
 			if (this.writing) {
@@ -152,6 +172,11 @@ final class EventStream {
 		this.writer.execute(this::writeAll);
 	}
 
+	/**
+	 * Writes the queued events, resubmitting itself after a full batch so that other
+	 * streams can write. An I/O error marks the stream as ended. Any other error discards
+	 * the queue and fails the output.
+	 */
 	private void writeAll() {
 		StreamOutput to = Objects.requireNonNull(this.output);
 		try {
@@ -177,6 +202,11 @@ final class EventStream {
 		}
 	}
 
+	/**
+	 * Removes and returns the next queued event. If the queue is empty, marks the write
+	 * task as finished, ends the output if the stream is ending, and returns
+	 * {@code null}.
+	 */
 	private @Nullable StreamEvent next(StreamOutput to) {
 		synchronized (this) {
 			StreamEvent event = this.waiting.poll();

@@ -30,32 +30,36 @@ import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * The streams that are open. One that is idle holds no thread. When the application stops
- * they end, before the web server's graceful shutdown would wait for them. Thread-safe.
+ * Opens and tracks streams of server-sent events. An idle stream does not occupy a
+ * thread. When the application stops, all streams are ended before the web server's
+ * graceful shutdown would wait for them. This class is thread-safe.
  */
 public final class EventStreams extends GracefulLifecycle implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(EventStreams.class);
 
 	/**
-	 * A stream ends so long before its credentials are refused, because its source may
-	 * call another service with them.
+	 * The margin by which a stream ends before its credentials expire, because its source
+	 * may use them to call another service.
 	 */
 	private static final Duration BEFORE_REFUSAL = Duration.ofSeconds(15);
 
-	/** For Spring MVC. */
+	/**
+	 * The value that disables the timeout of an {@link SseEmitter}.
+	 */
 	private static final long UNBOUNDED = 0;
 
 	/**
-	 * A stream begins to write when Tomcat has ended the request's own part, for which
-	 * there is no event. If a write fails before that, because the reader has left,
-	 * Tomcat never completes the request, and a graceful shutdown waits for it.
+	 * Executor that delays the first write until Tomcat has finished the initial dispatch
+	 * of the request, for which there is no callback. If a write fails earlier because
+	 * the client has disconnected, Tomcat never completes the request, and a graceful
+	 * shutdown waits for it.
 	 */
 	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
 	/**
-	 * Tells a reader after how many milliseconds of silence the next heartbeat comes, so
-	 * that it can tell a quiet stream from a dead connection.
+	 * The response header with the heartbeat interval in milliseconds, which lets a
+	 * client distinguish an idle stream from a dead connection.
 	 */
 	private static final String HEARTBEAT_HEADER = "Roster-Heartbeat-Ms";
 
@@ -63,10 +67,14 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 
 	private final OpenRequestLimit limit;
 
-	/** The request that is served just now: a proxy of Spring's. */
+	/**
+	 * Spring's proxy for the current request.
+	 */
 	private final HttpServletRequest request;
 
-	/** Its response, likewise. */
+	/**
+	 * Spring's proxy for the current response.
+	 */
 	private final HttpServletResponse response;
 
 	private final WriterThreads threads;
@@ -93,17 +101,18 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Opens a stream for whoever makes the request that is served just now. It ends when
-	 * its reader goes, when its reader is too slow, when its reader's credentials expire,
-	 * and when the application stops.
-	 * @param source what it tells; not asked before there is room for the stream
-	 * @return what the controller returns: for Spring MVC to write to, or {@code null} if
-	 * the response has begun
-	 * @throws ProblemException if there are as many as may be
+	 * Opens a stream for the current request. The stream ends when the client disconnects
+	 * or reads too slowly, when its credentials expire, or when the application stops. A
+	 * HEAD request receives only the headers.
+	 * @param source the source of the events, which is not called until the stream has
+	 * been admitted
+	 * @return the value for the controller to return: an emitter, or {@code null} if the
+	 * response has already been committed
+	 * @throws ProblemException if the limit of open requests has been reached
 	 */
 	public @Nullable SseEmitter open(StreamSource source) {
 		this.response.setHeader(HEARTBEAT_HEADER, Long.toString(this.properties.heartbeat().toMillis()));
-		// Without it, nginx keeps the events until it has 4 KB of them.
+		// Without this header, nginx buffers the events until it has 4 KB.
 		this.response.setHeader("X-Accel-Buffering", "no");
 		if (HttpMethod.HEAD.matches(this.request.getMethod())) {
 			SseEmitter headers = new SseEmitter();
@@ -117,7 +126,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 					() -> ended);
 		}
 		catch (ProblemException ex) {
-			// The reader has opened the connection for this stream alone.
+			// The client opened the connection only for this stream.
 			ex.getHeaders().set(HttpHeaders.CONNECTION, "close");
 			throw ex;
 		}
@@ -135,6 +144,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		}
 	}
 
+	/**
+	 * Starts an admitted stream. Takes over the connection and returns {@code null} if
+	 * the stream has the connection to itself, and otherwise returns an emitter.
+	 */
 	private @Nullable SseEmitter open(Reader reader, CompletableFuture<Void> ended) throws IOException {
 		if (hasOwnConnection()) {
 			takeConnection(follow(reader, this.writers, ended), ended);
@@ -142,16 +155,22 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		}
 		SseEmitter emitter = new SseEmitter(UNBOUNDED);
 		emitter.onCompletion(() -> ended.complete(null));
-		// Not the few writers: a reader that does not read keeps its thread.
+		// Bypass the limited StreamWriters, because here a stalled client blocks its
+		// thread.
 		EventStream stream = follow(reader, this.threads::execute, ended);
 		AfterFilters.run(this.request, () -> SOON.execute(() -> stream.begin(new EmitterOutput(emitter))));
 		return emitter;
 	}
 
+	/**
+	 * Creates a stream, subscribes it to the source and tracks it until the given future
+	 * completes. The stream is ended immediately if the application is stopping.
+	 */
 	private EventStream follow(Reader reader, Executor writer, CompletableFuture<Void> ended) {
 		StreamSource source = reader.source();
 		EventStream stream = new EventStream(writer, this.properties.buffer(), ended);
-		// So that the reader has an answer even where there is nothing to tell yet.
+		// The first heartbeat gives the client a response even if there are no events
+		// yet.
 		if (source.beginsWithHeartbeat()) {
 			stream.send(source.heartbeat());
 		}
@@ -168,7 +187,11 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		return stream;
 	}
 
-	/** The response has no length, so the end of the connection is its end. */
+	/**
+	 * Sends the response headers and hands the connection over to a
+	 * {@link StreamConnection}. The response has no content length, so it ends when the
+	 * connection is closed.
+	 */
 	private void takeConnection(EventStream stream, CompletableFuture<Void> ended) throws IOException {
 		this.response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
 		this.response.setHeader(HttpHeaders.CONNECTION, "close");
@@ -184,14 +207,19 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Whether nothing but the stream uses the connection. HTTP/2 has many requests on
-	 * one, and Tomcat reads the rest of a body after the response.
+	 * Returns whether the stream has the connection to itself, which is the case for an
+	 * HTTP/1.x request without a body. HTTP/2 multiplexes requests, and Tomcat reads the
+	 * rest of a body after the response.
 	 */
 	private boolean hasOwnConnection() {
 		return this.request.getProtocol().startsWith("HTTP/1.") && this.request.getContentLengthLong() <= 0
 				&& this.request.getHeader(HttpHeaders.TRANSFER_ENCODING) == null;
 	}
 
+	/**
+	 * Ends the streams whose credentials are about to expire or have been signed out, and
+	 * sends a heartbeat on all other idle streams.
+	 */
 	private void beat() {
 		Instant soon = Instant.now().plus(BEFORE_REFUSAL);
 		this.streams.forEach((stream, reader) -> {
@@ -209,6 +237,9 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		});
 	}
 
+	/**
+	 * Stops the heartbeat thread.
+	 */
 	@Override
 	public void close() {
 		this.heartbeats.close();

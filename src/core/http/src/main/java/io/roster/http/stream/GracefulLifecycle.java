@@ -8,9 +8,10 @@ import java.util.stream.Stream;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The lifecycle of a bean that keeps requests open. A stop ends them, and waits up to
- * five seconds for their end. By default this comes before the web server's graceful
- * shutdown, which would wait for them. Thread-safe.
+ * Base class for beans that keep requests open. Stopping the bean ends the requests and
+ * waits up to five seconds for them to complete. By default, this happens before the web
+ * server's graceful shutdown, which would otherwise wait for them. This class is
+ * thread-safe.
  */
 public abstract class GracefulLifecycle implements SmartLifecycle {
 
@@ -26,7 +27,10 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 	 */
 	protected abstract Stream<CompletableFuture<?>> endAll();
 
-	/** Whether a stop has begun. A request that opens now must end by itself. */
+	/**
+	 * Returns whether the bean has been asked to stop. If so, the subclass must end any
+	 * newly opened request itself.
+	 */
 	protected boolean isStopping() {
 		return this.stopping;
 	}

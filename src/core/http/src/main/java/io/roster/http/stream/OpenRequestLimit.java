@@ -17,9 +17,10 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 
 /**
- * How many requests stay open at this replica: streams, and calls that wait. Each takes
- * memory for as long as it is open, and a client that does not close its requests would
- * leave none for the others. Thread-safe.
+ * Limits the number of streams and waiting calls that are open at this replica, in total
+ * and for each principal. Every open request occupies memory, so a client that never
+ * closes its requests could otherwise leave none for other clients. This class is
+ * thread-safe.
  */
 public final class OpenRequestLimit {
 
@@ -27,7 +28,10 @@ public final class OpenRequestLimit {
 
 	private static final int RETRY_AFTER_SECONDS = 5;
 
-	/** Bytes: a connection with TLS has four buffers of a record each, and its engine. */
+	/**
+	 * The additional bytes that a TLS connection needs for its engine and four
+	 * record-sized buffers.
+	 */
 	private static final int TLS_BUFFERS = 128 * 1024;
 
 	private final int maxPerPrincipal;
@@ -40,17 +44,20 @@ public final class OpenRequestLimit {
 
 	private final AtomicInteger all = new AtomicInteger();
 
-	/** Whether a request was refused since fewer than three quarters were open. */
+	/**
+	 * Whether the total limit has been hit since usage was last below three quarters of
+	 * it. Prevents repeated warnings.
+	 */
 	private final AtomicBoolean full = new AtomicBoolean();
 
 	private final ConcurrentMap<String, Integer> principals = new ConcurrentHashMap<>();
 
 	/**
-	 * Counts requests from now on.
-	 * @param maxPerPrincipal how many of one principal may be open at once
-	 * @param max how many may be open at once in all
-	 * @param tooMany answers a principal that has as many open as it may
-	 * @param tooManyInAll answers whoever comes when as many are open as may
+	 * Creates a limit with no open requests.
+	 * @param maxPerPrincipal the maximum number of open requests for one principal
+	 * @param max the maximum total number of open requests
+	 * @param tooMany the problem to report when a principal exceeds its limit
+	 * @param tooManyInAll the problem to report when the total limit is exceeded
 	 */
 	public OpenRequestLimit(int maxPerPrincipal, int max, ProblemType tooMany, ProblemType tooManyInAll) {
 		this.maxPerPrincipal = maxPerPrincipal;
@@ -60,28 +67,29 @@ public final class OpenRequestLimit {
 	}
 
 	/**
-	 * How many requests fit into half of the heap of this process.
-	 * @param bytes what one request takes, with its connection
-	 * @return their number
+	 * Returns the number of requests that fit into half of the maximum heap.
+	 * @param bytes the memory used by one request, including its connection
+	 * @return the number of requests, at least 1
 	 */
 	public static int inHalfOfTheHeap(int bytes) {
 		return (int) Math.max(1, Math.min(Runtime.getRuntime().maxMemory() / 2 / bytes, Integer.MAX_VALUE));
 	}
 
 	/**
-	 * The same for requests that each have a connection to a port.
-	 * @param bytes what one request takes without TLS
-	 * @param server says whether the port has TLS
-	 * @return their number
+	 * Returns the number of requests that fit into half of the maximum heap if each has
+	 * its own connection, allowing for the overhead of TLS.
+	 * @param bytes the memory used by one request without TLS
+	 * @param server the properties that determine whether the port uses TLS
+	 * @return the number of requests, at least 1
 	 */
 	public static int inHalfOfTheHeap(int bytes, ServerProperties server) {
 		return inHalfOfTheHeap(Ssl.isEnabled(server.getSsl()) ? bytes + TLS_BUFFERS : bytes);
 	}
 
 	/**
-	 * A limit for requests of another kind, which are counted apart.
-	 * @param share by how much fewer may be open at once, of one principal and in all
-	 * @return a limit that has counted nothing yet
+	 * Creates a smaller, independent limit for another kind of request.
+	 * @param share the number by which both maximums are divided
+	 * @return a new limit with no open requests
 	 */
 	public OpenRequestLimit part(int share) {
 		return new OpenRequestLimit(Math.max(1, this.maxPerPrincipal / share), Math.max(1, this.max / share),
@@ -89,20 +97,21 @@ public final class OpenRequestLimit {
 	}
 
 	/**
-	 * How many requests may be open at once in all.
-	 * @return the limit
+	 * Returns the maximum total number of open requests.
 	 */
 	int max() {
 		return this.max;
 	}
 
 	/**
-	 * Begins a request, unless too many are open. Counts it until its outcome is there.
-	 * @param principal whose it is; {@code null} where nobody is asked for credentials,
-	 * so that nobody is told from others
-	 * @param request begins it
-	 * @return its outcome
-	 * @throws ProblemException if as many are open as may; the request was not begun then
+	 * Starts a request if the limits allow it, and counts it as open until its future
+	 * completes.
+	 * @param principal the caller, or {@code null} if the service requires no
+	 * credentials, in which case only the total limit applies
+	 * @param request the callback that starts the request
+	 * @return the future returned by the callback
+	 * @throws ProblemException if a limit has been reached. The request is not started in
+	 * that case
 	 */
 	public <T> CompletableFuture<T> admit(@Nullable String principal, Supplier<CompletableFuture<T>> request) {
 		enter(principal);
@@ -117,6 +126,11 @@ public final class OpenRequestLimit {
 		}
 	}
 
+	/**
+	 * Counts a request as open.
+	 * @throws ProblemException if the total limit or the principal's limit has been
+	 * reached
+	 */
 	private void enter(@Nullable String principal) {
 		if (this.all.incrementAndGet() > this.max) {
 			this.all.decrementAndGet();
@@ -138,6 +152,10 @@ public final class OpenRequestLimit {
 		return new ProblemException(kind.because(fact, "limit", limit), RETRY_AFTER_SECONDS);
 	}
 
+	/**
+	 * Stops counting a request as open, and logs when the replica has recovered from
+	 * reaching the total limit.
+	 */
 	private void leave(@Nullable String principal) {
 		if (this.all.decrementAndGet() < this.max * 3L / 4 && this.full.compareAndSet(true, false)) {
 			log.info("Further calls may wait here again");

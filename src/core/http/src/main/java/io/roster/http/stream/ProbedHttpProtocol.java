@@ -34,28 +34,36 @@ import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 
 /**
- * Tomcat's HTTP/1.1, with or without TLS, whose connections can be asked whether their
- * client is still there. Made by Tomcat, by its name.
+ * Extension of Tomcat's HTTP/1.1 protocol, with or without TLS, whose connections can be
+ * probed for a disconnected client. Tomcat instantiates this class by name.
  * <p>
- * Tomcat has one limit for all connections, and closes none to make room. But a
- * connection with a request takes ten times the memory of an idle one. So requests have a
- * limit of their own here. Near each limit, the connections that have waited longest for
- * their clients are closed.
+ * Tomcat has a single limit for all connections and never closes one to make room.
+ * However, a connection with a request uses ten times the memory of an idle connection,
+ * so this class limits requests separately. When either limit is approached, the
+ * connections that have waited longest for their clients are closed.
  */
 public final class ProbedHttpProtocol extends Http11NioProtocol {
 
 	private static final Logger log = LoggerFactory.getLogger(ProbedHttpProtocol.class);
 
-	/** Bytes; as many as Tomcat reads of a WebSocket at once. */
+	/**
+	 * The buffer size for a WebSocket in bytes, which matches the amount that Tomcat
+	 * reads at once.
+	 */
 	private static final int WEB_SOCKET_BUFFER = 8 * 1024;
 
-	/** How often room is made. */
+	/**
+	 * The interval at which {@link #makeRoom()} runs.
+	 */
 	private static final Duration ROOM_INTERVAL = Duration.ofMillis(100);
 
 	/** The connections with a request, a stream or a WebSocket. */
 	private final Set<SocketWrapperBase<NioChannel>> busy = ConcurrentHashMap.newKeySet();
 
-	/** The connections whose requests wait for room. They cost as little as idle ones. */
+	/**
+	 * The connections whose requests are deferred by the request limit. They use as
+	 * little memory as idle connections.
+	 */
 	private final Queue<SocketWrapperBase<NioChannel>> unread = new ConcurrentLinkedQueue<>();
 
 	private volatile int maxRequests = Integer.MAX_VALUE;
@@ -70,19 +78,26 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * How many connections may have a request, a stream or a WebSocket.
+	 * Returns the maximum number of connections that may have a request, a stream or a
+	 * WebSocket.
 	 * @return the limit
 	 */
 	public int getMaxRequests() {
 		return this.maxRequests;
 	}
 
-	/** A request beyond this number waits before it is read. */
+	/**
+	 * Sets the maximum number of concurrent requests. Additional requests are not read
+	 * until there is room.
+	 */
 	void setMaxRequests(int maxRequests) {
 		this.maxRequests = maxRequests;
 	}
 
-	/** Limits the idle connections also where the limit of connections is far. */
+	/**
+	 * Sets the maximum number of idle connections, which applies even far below the total
+	 * connection limit.
+	 */
 	void setMaxIdle(int maxIdle) {
 		this.maxIdle = maxIdle;
 	}
@@ -102,6 +117,11 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		super.stop();
 	}
 
+	/**
+	 * Resumes as many deferred requests as the request limit allows. Then closes the
+	 * least recently active connections if too many have an incomplete request or are
+	 * idle.
+	 */
 	private void makeRoom() {
 		try {
 			int connections = (getMaxConnections() > 0) ? getMaxConnections() : Integer.MAX_VALUE;
@@ -123,7 +143,10 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 	}
 
-	/** Streams, WebSockets and calls that wait for their answers are not among them. */
+	/**
+	 * Returns the connections that are waiting for data from their clients, excluding
+	 * streams, WebSockets and asynchronous requests.
+	 */
 	private static List<NioSocketWrapper> awaitingClient(Stream<SocketWrapperBase<NioChannel>> connections) {
 		return connections.map(NioSocketWrapper.class::cast)
 			.filter((each) -> each.interestOpsHas(SelectionKey.OP_READ))
@@ -132,6 +155,9 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 			.toList();
 	}
 
+	/**
+	 * Keeps the given number of most recently active connections and closes the rest.
+	 */
 	private static void closeOldest(List<NioSocketWrapper> connections, int kept) {
 		if (connections.size() > kept) {
 			connections.stream()
@@ -144,13 +170,14 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Tomcat then closes the connection as if the client had left. A request that has
-	 * just been read is still answered.
+	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had
+	 * disconnected. A request that has just been read still gets its response.
 	 */
 	private static void endInput(NioSocketWrapper connection) {
 		SocketChannel channel = connection.getSocket().getIOChannel();
 		try {
-			// The buffers of a closed connection may have another channel already.
+			// The buffers of a closed connection may already be reused for another
+			// channel.
 			if (channel != null && !connection.isClosed()) {
 				channel.shutdownInput();
 			}
@@ -161,7 +188,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * For each response, in bytes and in characters: as much as its connection has.
+	 * Returns the size of the connection's write buffer, to be used for the byte and
+	 * character buffers of each response.
 	 */
 	@Override
 	public int getDesiredBufferSize() {
@@ -169,7 +197,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * A compressed stream would end with its headers: see {@link StreamConnection}.
+	 * Disables compression for event streams, because a compressed stream would end after
+	 * its headers. See {@link StreamConnection}.
 	 */
 	@Override
 	public boolean useCompression(Request request, Response response) {
@@ -179,14 +208,16 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Many calls share a WebSocket, and a message that is larger than the buffer takes a
-	 * write to the connection for each part.
+	 * Creates the processor for an upgraded connection. An event stream gets a write
+	 * timeout. A WebSocket gets larger buffers, because many calls share it and a message
+	 * that exceeds the buffer needs several writes.
 	 */
 	@Override
 	protected Processor createUpgradeProcessor(SocketWrapperBase<?> connection, UpgradeToken token) {
 		if (token.httpUpgradeHandler() instanceof StreamConnection) {
 			Processor stream = super.createUpgradeProcessor(connection, token);
-			// As for any other response that its reader does not read.
+			// Apply the same timeout as for any other response that the client does not
+			// read.
 			connection.setWriteTimeout(getConnectionTimeout());
 			return stream;
 		}
@@ -195,22 +226,24 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * The connections that are open now.
-	 * @return a copy
+	 * Returns a snapshot of the open connections.
 	 */
 	Collection<SocketWrapperBase<NioChannel>> connections() {
 		return getEndpoint().getConnections();
 	}
 
 	/**
-	 * Looks whether a client has closed a connection whose request waits. Never blocks: a
-	 * read that finds nothing returns at once, and what it finds, a request that the
-	 * client has sent ahead, stays in the connection's own buffer, where Tomcat finds it
-	 * after the answer. (Behind such a request a close cannot be seen.) A connection that
-	 * somebody works on is left alone: the work is done under its lock.
-	 * @param connection a connection
-	 * @param waits tells by a connection's id whether a call waits there
-	 * @return the id of a connection that was closed, else an empty text
+	 * Checks, without blocking, whether the client has closed a connection that has a
+	 * waiting call.
+	 * <p>
+	 * The check is a read that returns immediately if there is no data. If it finds a
+	 * pipelined request, that request stays in the connection's buffer, where Tomcat
+	 * finds it after the response. A close that follows such a request cannot be
+	 * detected. A connection that another thread is processing is skipped, because that
+	 * thread holds its lock.
+	 * @param connection the connection to check
+	 * @param waits tests whether the connection with a given id has a waiting call
+	 * @return the id of the connection if it has been closed, otherwise an empty string
 	 */
 	static String findClosed(SocketWrapperBase<?> connection, Predicate<String> waits) {
 		if (!connection.getLock().tryLock()) {
@@ -228,6 +261,10 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 	}
 
+	/**
+	 * Probes the connection with a non-blocking read. Returns {@code true} if it is
+	 * closed or the read fails.
+	 */
 	private static boolean isClosed(SocketWrapperBase<?> connection) {
 		try {
 			connection.isReadyForRead();
@@ -239,7 +276,10 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 	}
 
-	/** Counts a connection for as long as it has a processor, with its buffers. */
+	/**
+	 * Connection handler that defers new requests beyond the request limit. A connection
+	 * counts as busy for as long as it holds a processor and its buffers.
+	 */
 	private final class RequestLimit extends ConnectionHandler<NioChannel> {
 
 		RequestLimit() {

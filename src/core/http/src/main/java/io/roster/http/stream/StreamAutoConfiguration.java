@@ -16,8 +16,8 @@ import org.springframework.core.Ordered;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 
 /**
- * {@link AutoConfiguration Auto-configuration} of the streams. They need Spring Security,
- * because a stream ends with the credentials of its reader.
+ * {@link AutoConfiguration Auto-configuration} for event streams. Requires Spring
+ * Security, because a stream ends when the credentials of its client expire.
  */
 @AutoConfiguration
 @ConditionalOnClass(HttpSecurity.class)
@@ -35,8 +35,9 @@ public final class StreamAutoConfiguration {
 	}
 
 	/**
-	 * Jackson keeps the buffers of each reader for the next one, up to 300 KB. By default
-	 * it keeps those of as many readers as ever worked at the same time.
+	 * Bounds Jackson's buffer pool. Jackson recycles up to 300 KB of buffers for each
+	 * parser, and by default retains them for as many parsers as have ever run
+	 * concurrently.
 	 */
 	@Bean
 	JsonFactoryBuilderCustomizer jsonBufferLimit() {

@@ -20,9 +20,11 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The connection of a stream after the headers of its response. For Tomcat, the request
- * ends there, as if the connection went on with another protocol. So the objects and
- * buffers of the request serve other requests while the stream is open. Made by Tomcat.
+ * A {@link StreamOutput} that writes directly to the socket once the response headers
+ * have been sent. Instantiated by Tomcat.
+ * <p>
+ * Tomcat treats the handover as a protocol upgrade and completes the request. The
+ * request's objects and buffers can therefore be reused while the stream is open.
  */
 public final class StreamConnection implements InternalHttpUpgradeHandler, StreamOutput {
 
@@ -35,8 +37,9 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 	private @Nullable Setup setup;
 
 	/**
-	 * Called by the thread of the request, before Tomcat hands over the connection.
-	 * @param setup what the stream needs
+	 * Supplies the collaborators of this connection. Called on the request thread, before
+	 * Tomcat hands over the socket.
+	 * @param setup the collaborators and callbacks
 	 */
 	void prepare(Setup setup) {
 		this.setup = setup;
@@ -55,6 +58,9 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		this.socket = wrapper;
 	}
 
+	/**
+	 * Notifies the stream that events can now be written to this connection.
+	 */
 	@Override
 	public void init(WebConnection connection) {
 		setup().begin().accept(this);
@@ -86,7 +92,11 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		end();
 	}
 
-	/** The reader sends nothing more, so what there is to read is the end. */
+	/**
+	 * Discards any input, and reports the socket as closed at the end of the input, on an
+	 * error, or for any event other than a read. The client sends no further data, so a
+	 * readable socket normally means that it has disconnected.
+	 */
 	@Override
 	public SocketState upgradeDispatch(SocketEvent event) {
 		if (event != SocketEvent.OPEN_READ) {
@@ -106,7 +116,10 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		}
 	}
 
-	/** Tomcat has closed the connection, or is about to. */
+	/**
+	 * Reports the end of the stream. Called when Tomcat has closed the connection or is
+	 * about to.
+	 */
 	@Override
 	public void destroy() {
 		setup().ended().run();
@@ -114,31 +127,36 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 
 	@Override
 	public void timeoutAsync(long now) {
-		// Heartbeats find out whether the reader is there.
+		// No timeout is needed, because heartbeats detect a disconnected client.
 	}
 
 	@Override
 	public void setSslSupport(SSLSupport sslSupport) {
-		// Nobody asks for certificates any more.
+		// The certificates are no longer needed at this point.
 	}
 
 	@Override
 	public void pause() {
-		// EventStreams ends all streams before.
+		// EventStreams has already ended all streams by now.
 	}
 
 	/**
-	 * What a stream needs.
+	 * The collaborators and callbacks of a connection.
 	 *
-	 * @param json writes the data of events
-	 * @param writers lets other streams write while this one waits for its reader
-	 * @param begin takes this connection when events may be written
-	 * @param ended called when the reader is gone; perhaps several times
+	 * @param json the mapper that serializes event data
+	 * @param writers the executor that lets other streams write while this stream waits
+	 * for its client
+	 * @param begin the callback that receives this connection once events can be written
+	 * @param ended the callback for a disconnected client, which may be invoked more than
+	 * once
 	 */
 	record Setup(JsonMapper json, StreamWriters writers, Consumer<StreamOutput> begin, Runnable ended) {
 	}
 
-	/** Writes into the buffer of the connection, and sends it when it is full. */
+	/**
+	 * Output stream that writes into the connection's buffer and flushes it when it is
+	 * full.
+	 */
 	private final class SocketOutput extends OutputStream {
 
 		private final int capacity = socket().getSocketBufferHandler().getWriteBuffer().capacity();
@@ -153,7 +171,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		@Override
 		public void write(byte[] bytes, int offset, int length) throws IOException {
 			if (this.capacity == 0) {
-				// Tomcat takes the buffers away when it closes a connection.
+				// Tomcat releases the buffers when it closes a connection.
 				throw new IOException("The connection is closed");
 			}
 			int written = 0;
@@ -168,6 +186,10 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 			}
 		}
 
+		/**
+		 * Flushes the buffer to the socket. If the client is not ready for all data,
+		 * blocks and lets another stream write in the meantime.
+		 */
 		void send() throws IOException {
 			this.buffered = 0;
 			if (socket().flush(false)) {

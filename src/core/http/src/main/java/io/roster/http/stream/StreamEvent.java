@@ -5,21 +5,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server-sent event.
+ * A server-sent event.
  *
- * @param name its {@code event:}
- * @param id its {@code id:}, with which a reader that comes back says what it has seen;
- * {@code null} for an event that changes nothing
- * @param data its {@code data:}, made when it is about to be written, as JSON
+ * @param name the value of the {@code event:} field
+ * @param id the value of the {@code id:} field, which a reconnecting client sends to
+ * identify the last event it received, or {@code null} for an event that changes nothing
+ * @param data the supplier of the {@code data:} field, which is invoked and serialized as
+ * JSON just before the event is written
  */
 public record StreamEvent(String name, @Nullable String id, Supplier<?> data) {
 
-	/** What follows the data. */
+	/**
+	 * The terminator that follows the data of an event.
+	 */
 	static final String END = "\n\n";
 
 	/**
-	 * What stands before the data. Spring 7.1 writes a space behind {@code data:}.
-	 * Readers of earlier releases expect none, and so the event is put together here.
+	 * Returns the text of the event up to and including {@code data:}. The event is
+	 * formatted here because Spring 7.1 writes a space after {@code data:}, which clients
+	 * of earlier releases do not expect.
 	 */
 	String beginning() {
 		String line = (this.id != null) ? "id:" + this.id + "\n" : "";

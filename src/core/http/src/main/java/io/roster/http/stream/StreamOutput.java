@@ -3,14 +3,14 @@ package io.roster.http.stream;
 import java.io.IOException;
 
 /**
- * Where the events of one stream go. Called by one thread at a time.
+ * The destination for the events of one stream. Called by one thread at a time.
  */
 interface StreamOutput {
 
 	/**
-	 * Writes an event. Blocks while the reader does not read.
+	 * Writes an event, blocking while the client is not reading.
 	 * @param event the event
-	 * @throws IOException if the reader is gone
+	 * @throws IOException if the client has disconnected
 	 */
 	void write(StreamEvent event) throws IOException;
 
@@ -18,8 +18,8 @@ interface StreamOutput {
 	void end();
 
 	/**
-	 * Ends the stream because an event could not be made.
-	 * @param cause why
+	 * Ends the stream because an event could not be created.
+	 * @param cause the failure
 	 */
 	void fail(Throwable cause);
 

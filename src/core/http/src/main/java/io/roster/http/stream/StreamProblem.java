@@ -5,15 +5,19 @@ import io.roster.http.problem.ProblemType;
 import org.springframework.http.HttpStatus;
 
 /**
- * Why a stream or a waiting call ends, or does not begin.
+ * The reasons for rejecting or ending a stream or a waiting call.
  */
 enum StreamProblem implements ProblemType {
 
-	/** As many streams and waiting calls of the principal are open as may. */
+	/**
+	 * The principal has reached its limit of open streams and waiting calls.
+	 */
 	TOO_MANY_WAITS(HttpStatus.TOO_MANY_REQUESTS, "Too many of your calls wait",
 			"Close some of them, or raise roster.stream.max-open-per-principal."),
 
-	/** As many streams and waiting calls are open as the memory holds. */
+	/**
+	 * The replica has reached its total limit of open streams and waiting calls.
+	 */
 	TOO_MANY_WAITS_IN_ALL(HttpStatus.SERVICE_UNAVAILABLE, "Too many calls wait here",
 			"Ask again after the time in the header Retry-After, or at another replica; roster.stream.max-open is the "
 					+ "limit."),

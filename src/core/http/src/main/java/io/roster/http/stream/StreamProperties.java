@@ -23,8 +23,8 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 		@DefaultValue("0") int maxOpen, @DefaultValue("0") int maxOpenPerPrincipal) {
 
 	/**
-	 * A waiting call takes some 95 KB, its connection included. A stream takes a quarter
-	 * of that.
+	 * The bytes budgeted for each open request. A waiting call uses about 95 KB including
+	 * its connection, and a stream uses a quarter of that.
 	 */
 	private static final int WAITING_CALL = 128 * 1024;
 
@@ -42,6 +42,10 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 		}
 	}
 
+	/**
+	 * Creates the limit of open requests, replacing each setting of 0 with its computed
+	 * default.
+	 */
 	OpenRequestLimit toLimit(ServerProperties server) {
 		int max = (this.maxOpen > 0) ? this.maxOpen : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
 		return new OpenRequestLimit((this.maxOpenPerPrincipal > 0) ? this.maxOpenPerPrincipal : Math.max(1, max / 2),

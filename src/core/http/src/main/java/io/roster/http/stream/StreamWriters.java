@@ -10,9 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a few streams write at the same time. An event for thousands of readers would
- * otherwise wake thousands of threads, and all other calls would wait for the processors
- * behind them. A stream whose reader does not read holds up no other stream.
+ * An {@link Executor} that limits how many streams write concurrently. Otherwise, an
+ * event for thousands of clients would wake thousands of threads, and all other requests
+ * would have to wait for the CPU. A stream whose client is not reading does not delay
+ * other streams.
  */
 final class StreamWriters implements Executor {
 
@@ -24,20 +25,25 @@ final class StreamWriters implements Executor {
 
 	private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-	/** The threads that write, without those that wait for a reader. */
+	/**
+	 * The number of worker threads, excluding those that are waiting for a client.
+	 */
 	private int working;
 
 	/**
-	 * Writes nothing yet.
-	 * @param threads runs tasks that may block, each at once
-	 * @param max how many streams may write at the same time
+	 * Creates an executor with the given concurrency limit.
+	 * @param threads the underlying executor, which must start each task immediately and
+	 * allow it to block
+	 * @param max the maximum number of streams that write concurrently
 	 */
 	StreamWriters(Executor threads, int max) {
 		this.threads = threads;
 		this.max = max;
 	}
 
-	/** Runs a task of a stream when it is its turn. */
+	/**
+	 * Queues the task of a stream, and starts a worker if the limit allows it.
+	 */
 	@Override
 	public void execute(Runnable task) {
 		synchronized (this) {
@@ -47,8 +53,10 @@ final class StreamWriters implements Executor {
 	}
 
 	/**
-	 * Waits for a reader. Meanwhile, another stream may write. To be called by a task.
-	 * @param write blocks until the reader has read
+	 * Runs a blocking write without counting the calling thread against the limit, so
+	 * another stream can write in the meantime. Must be called from a task of this
+	 * executor.
+	 * @param write the write, which blocks until the client has read the data
 	 */
 	void await(BlockingWrite write) throws IOException {
 		addWorking(-1);
@@ -61,6 +69,9 @@ final class StreamWriters implements Executor {
 		}
 	}
 
+	/**
+	 * Starts a worker if tasks are queued and the limit has not been reached.
+	 */
 	private void startThread() {
 		synchronized (this) {
 			if (this.waiting.isEmpty() || this.working >= this.max) {
@@ -87,7 +98,7 @@ final class StreamWriters implements Executor {
 			catch (RuntimeException | Error ex) {
 				log.error("A stream could not be written", ex);
 			}
-			// A virtual thread that never blocks would keep its processor.
+			// A virtual thread that never blocks would monopolize its carrier thread.
 			Thread.yield();
 		}
 	}
@@ -96,8 +107,12 @@ final class StreamWriters implements Executor {
 		this.working += count;
 	}
 
+	/**
+	 * Removes and returns the next task. If the queue is empty or there are too many
+	 * workers, stops counting the calling worker and returns {@code null}.
+	 */
 	private synchronized @Nullable Runnable next() {
-		// More than allowed work after a reader that was waited for has read.
+		// The limit can be exceeded when a worker returns from a blocking write.
 		Runnable task = (this.working <= this.max) ? this.waiting.poll() : null;
 		if (task == null) {
 			this.working--;

@@ -18,10 +18,11 @@ import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 
 /**
- * Notices clients that close their connection while a call of theirs waits. Tomcat does
- * not read a connection while its call waits, so this class looks at these connections
- * once a second. If the machine of a client has died, or is cut off, the client closes
- * nothing: its call waits to its end. Thread-safe.
+ * Detects clients that close their connection while a call is waiting for its response.
+ * Tomcat does not read from such connections, so this class probes them once a second.
+ * <p>
+ * A client whose machine has crashed or lost the network does not close its connection,
+ * so its call waits for the full time. This class is thread-safe.
  */
 public final class WaitingConnections
 		implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, AutoCloseable {
@@ -30,10 +31,14 @@ public final class WaitingConnections
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-	/** What to do when a client has left, by the id of its connection. */
+	/**
+	 * Map from connection id to the callback to run when the client disconnects.
+	 */
 	private final Map<String, Runnable> calls = new ConcurrentHashMap<>();
 
-	/** One for each port. */
+	/**
+	 * The protocol handlers, one for each port.
+	 */
 	private final List<ProbedHttpProtocol> protocols = new CopyOnWriteArrayList<>();
 
 	private final TaskThread timer = new TaskThread("waiting-connections");
@@ -49,6 +54,10 @@ public final class WaitingConnections
 		factory.addConnectorCustomizers(this::follow);
 	}
 
+	/**
+	 * Includes the connector's connections in the probes if it uses
+	 * {@link ProbedHttpProtocol}.
+	 */
 	private void follow(Connector connector) {
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol probed) {
 			this.protocols.add(probed);
@@ -56,12 +65,12 @@ public final class WaitingConnections
 	}
 
 	/**
-	 * Looks at the connection of a call from now on.
-	 * @param call a call that waits for its answer
-	 * @param clientLeft called when the client has closed the connection, or at least its
-	 * side of it: nobody reads the answer, or it is the last one that anybody reads. May
-	 * be called again until the call is answered, and must not block
-	 * @return ends the looks, to be called when the call is answered
+	 * Starts monitoring the connection of a call.
+	 * @param call a call that is waiting for its response
+	 * @param clientLeft the callback to run when the client has closed or half-closed the
+	 * connection, so that it will read at most this one response. May be invoked
+	 * repeatedly until the call completes, and must not block
+	 * @return an action that stops the monitoring, to be run when the call completes
 	 */
 	public Runnable add(ServletRequest call, Runnable clientLeft) {
 		String connection = call.getServletConnection().getConnectionId();
@@ -71,13 +80,17 @@ public final class WaitingConnections
 	}
 
 	/**
-	 * Counts the looks at all connections.
-	 * @return how often all have been looked at
+	 * Returns how many times the connections have been probed.
+	 * @return the number of completed rounds
 	 */
 	public long rounds() {
 		return this.rounds.get();
 	}
 
+	/**
+	 * Runs and counts one round of probes, notifying the calls whose clients have
+	 * disconnected. Failures are logged.
+	 */
 	private void look() {
 		try {
 			if (!this.calls.isEmpty()) {

@@ -12,33 +12,45 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
- * Limits requests and connections to what the memory holds, and ends idle threads soon. A
- * request takes memory from its first byte on, and nobody needs credentials to send one:
- * at Tomcat's own limit of 8,192 connections, half requests fill a heap of 256 MB. A
- * configured limit of connections stays.
+ * Limits Tomcat's requests and connections to what fits into the heap, and shortens the
+ * lifetime of idle threads. An explicitly configured connection limit is respected.
+ * <p>
+ * A request uses memory from its first byte, and can be sent without credentials. At
+ * Tomcat's default limit of 8,192 connections, incomplete requests fill a heap of 256 MB.
  */
 final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
 
-	/** Even where few requests may stay open. */
+	/**
+	 * The minimum number of ordinary requests that are allowed in addition to the
+	 * {@link OpenRequestLimit}, however low that is.
+	 */
 	private static final long LEAST_OTHERS = 500;
 
 	/**
-	 * Requests take the idle threads in turn. With Tomcat's minute, two requests in a
-	 * second keep a hundred threads alive.
+	 * The time after which an idle thread ends. Idle threads are used in turn, so with
+	 * Tomcat's default of one minute, two requests a second keep a hundred threads alive.
 	 */
 	private static final Duration IDLE_THREAD = Duration.ofSeconds(5);
 
-	/** Bytes of the heap for each idle connection, which takes a quarter of them. */
+	/**
+	 * The bytes of heap budgeted for each idle connection, which actually uses a quarter
+	 * of that.
+	 */
 	private static final int HEAP_PER_IDLE = 24 * 1024;
 
-	/** The same with TLS, whose four buffers each hold a record of 16 KB. */
+	/**
+	 * The bytes of heap budgeted for each idle TLS connection, whose four buffers each
+	 * hold a record of 16 KB.
+	 */
 	private static final int HEAP_PER_IDLE_TLS = 320 * 1024;
 
 	private final OpenRequestLimit open;
 
 	private final TomcatServerProperties tomcat;
 
-	/** Whether the limit of connections is configured. */
+	/**
+	 * Whether {@code server.tomcat.max-connections} is set explicitly.
+	 */
 	private final boolean isConfigured;
 
 	WebServerLimits(OpenRequestLimit open, TomcatServerProperties tomcat, Environment environment) {
@@ -52,14 +64,20 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		factory.setProtocol(ProbedHttpProtocol.class.getName());
 		factory.addConnectorCustomizers(this::limit);
 		if (!this.isConfigured) {
-			// For the port of the management, which gets nothing but the properties.
+			// The management port is configured only through the properties.
 			this.tomcat.setMaxConnections(maxRequests());
 		}
 	}
 
+	/**
+	 * Sets the thread idle timeout, buffer sizes and request limit of a connector. Unless
+	 * a connection limit is configured, also limits idle connections just before the
+	 * connector starts.
+	 */
 	private void limit(Connector connector) {
 		connector.setProperty("threadsMaxIdleTime", Long.toString(IDLE_THREAD.toMillis()));
-		// An idle connection keeps both buffers. An answer takes a write for each buffer.
+		// Keep the buffers small, because an idle connection retains both. A response
+		// needs one write for each full buffer.
 		connector.setProperty("socket.appReadBufSize", "1024");
 		connector.setProperty("socket.appWriteBufSize", "4096");
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol protocol) {
@@ -75,6 +93,10 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		}
 	}
 
+	/**
+	 * Limits idle connections according to the heap size: directly on a TLS port, and
+	 * through the total connection limit on a plain port.
+	 */
 	private void limitIdle(ProbedHttpProtocol protocol) {
 		if (protocol.isSSLEnabled()) {
 			protocol.setMaxIdle(inHeap(HEAP_PER_IDLE_TLS));
@@ -84,16 +106,26 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		}
 	}
 
+	/**
+	 * Returns the maximum number of concurrent requests: the limit of open requests, plus
+	 * half as many (at least {@link #LEAST_OTHERS}) for ordinary requests.
+	 */
 	private int maxRequests() {
 		long others = Math.max(this.open.max() / 2, LEAST_OTHERS);
 		return (int) Math.min(this.open.max() + others, Integer.MAX_VALUE);
 	}
 
+	/**
+	 * Returns how many items of the given size fit into the maximum heap.
+	 */
 	private static int inHeap(int bytes) {
 		return (int) Math.min(Runtime.getRuntime().maxMemory() / bytes, Integer.MAX_VALUE);
 	}
 
-	/** Before Spring Boot applies the properties, also to the port of the management. */
+	/**
+	 * Orders this customizer before Spring Boot applies the properties to the main and
+	 * management ports.
+	 */
 	@Override
 	public int getOrder() {
 		return -1;

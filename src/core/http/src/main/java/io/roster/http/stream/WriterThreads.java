@@ -11,9 +11,9 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * The threads that make and write the answers of open requests, so that ZooKeeper's event
- * thread does not. Not an {@link Executor}, because Spring MVC would use a bean of that
- * type for its own tasks.
+ * The threads that build and write the responses of open requests, which keeps that work
+ * off ZooKeeper's event thread. This class does not implement {@link Executor}, because
+ * Spring MVC would use a bean of that type for its own tasks.
  */
 public final class WriterThreads {
 
@@ -26,9 +26,9 @@ public final class WriterThreads {
 	}
 
 	/**
-	 * A thread for each task at work. Their number has no other bound, because a write to
-	 * a reader that does not read blocks for as long as the web server lets it, and must
-	 * not hold up the others.
+	 * Creates an executor with one thread for each running task, using virtual threads if
+	 * they are enabled. The number of threads is unbounded, because a write to a stalled
+	 * client blocks until the web server's timeout and must not delay other writes.
 	 */
 	private static Executor executor(Environment environment) {
 		if (Threading.VIRTUAL.isActive(environment)) {
@@ -40,7 +40,7 @@ public final class WriterThreads {
 	}
 
 	/**
-	 * Runs a task soon, on another thread.
+	 * Runs a task asynchronously on another thread.
 	 * @param task the task, which may block
 	 */
 	public void execute(Runnable task) {

@@ -1,8 +1,8 @@
 /**
- * Requests that stay open: streams of server-sent events, and calls that wait. A slow
- * reader of a stream costs memory up to a bound and a thread that writes, never the
- * thread on which things happen. Nothing in here knows what the events are about. Begin
- * with {@code EventStreams} and {@code WaitingConnections}.
+ * Support for long-lived requests: streams of server-sent events and waiting calls. A
+ * slow client costs a bounded amount of memory and one writer thread, and never blocks
+ * the thread that produces the events. This package is independent of the events'
+ * content. Begin with {@code EventStreams} and {@code WaitingConnections}.
  */
 @NullMarked
 package io.roster.http.stream;
