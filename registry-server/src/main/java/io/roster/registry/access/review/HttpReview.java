@@ -56,10 +56,15 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 			found.add(Finding.warning(NO_AUDIENCE, "Tokens that the issuer made for other services are accepted.",
 					"Set " + JWT + "audiences."));
 		}
-		if (isOnNetwork() && (!Ssl.isEnabled(this.server.getSsl()) || isSet("roster.access.plain-port"))) {
-			found.add(Finding.note("http-plain", "HTTP accepts keys and tokens as plain text.",
-					Ssl.isEnabled(this.server.getSsl()) ? "Remove roster.access.plain-port."
-							: "Set server.ssl.bundle (Helm: tls.mode), unless a proxy encrypts all calls."));
+		if (isOnNetwork()) {
+			String detail = "HTTP accepts keys and tokens as plain text.";
+			if (!Ssl.isEnabled(this.server.getSsl())) {
+				found.add(Finding.note("http-plain", detail,
+						"Set server.ssl.bundle (Helm: tls.mode), unless a proxy encrypts all calls."));
+			}
+			else if (isSet("roster.access.plain-port")) {
+				found.add(Finding.note("http-plain", detail, "Remove roster.access.plain-port."));
+			}
 		}
 		return found;
 	}

@@ -39,10 +39,13 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		}
 		Znodes znodes = Znodes.of(this.coordination);
 		Map<String, State> states = new ConcurrentSkipListMap<>();
-		CompletableFuture<?>[] reads = Stream.concat(Stream.of("/"), this.roots.stream())
-			.map((path) -> read(znodes, path).thenAccept((state) -> states.put(path, state)))
-			.toArray(CompletableFuture[]::new);
-		return CompletableFuture.allOf(reads).thenApply((done) -> findings(states));
+		List<String> paths = Stream.concat(Stream.of("/"), this.roots.stream()).toList();
+		List<CompletableFuture<Void>> reads = new ArrayList<>();
+		for (String path : paths) {
+			reads.add(read(znodes, path).thenAccept((state) -> states.put(path, state)));
+		}
+		return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+			.thenApply((done) -> findings(states));
 	}
 
 	/**
@@ -54,7 +57,12 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return znodes.readAcl(path, acl::addAll).thenApply((reply) -> switch (reply.outcome()) {
 			case LOST -> State.UNKNOWN;
 			case NO_NODE -> State.CLOSED;
-			default -> path.equals("/") ? stateOfTop(acl) : stateOfRoot(acl);
+			default -> {
+				if (path.equals("/")) {
+					yield stateOfTop(acl);
+				}
+				yield stateOfRoot(acl);
+			}
 		});
 	}
 
@@ -63,8 +71,8 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	 * because the names of the top-level znodes are not secret.
 	 */
 	private static State stateOfTop(List<ACL> acl) {
-		return acl.stream().anyMatch((entry) -> isWorld(entry) && entry.getPerms() != Perms.READ) ? State.TOP_OPEN
-				: State.CLOSED;
+		boolean worldWritable = acl.stream().anyMatch((entry) -> isWorld(entry) && entry.getPerms() != Perms.READ);
+		return worldWritable ? State.TOP_OPEN : State.CLOSED;
 	}
 
 	/**
@@ -73,10 +81,13 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	 * this server may not read is passed as an empty list.
 	 */
 	private State stateOfRoot(List<ACL> acl) {
-		if (acl.stream().noneMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && isOfThisServer(entry))) {
+		boolean canChangeAcl = acl.stream()
+			.anyMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && isOfThisServer(entry));
+		if (!canChangeAcl) {
 			return State.FOREIGN;
 		}
-		return acl.stream().anyMatch(ZnodeReview::isWorld) ? State.OPEN : State.CLOSED;
+		boolean openToEveryone = acl.stream().anyMatch(ZnodeReview::isWorld);
+		return openToEveryone ? State.OPEN : State.CLOSED;
 	}
 
 	/**
@@ -108,11 +119,13 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 							+ "their users and Roster's."));
 		}
 		if (states.containsValue(State.OPEN)) {
+			boolean openByConfiguration = this.coordination.access().others().stream().anyMatch(ZnodeReview::isWorld);
+			String action = "Wait for roster.zookeeper.acl-interval, or restart registry-server.";
+			if (openByConfiguration) {
+				action = "Remove world:anyone from roster.zookeeper.acl.";
+			}
 			found.add(Finding.warning("znodes-open",
-					"Everybody who reaches ZooKeeper has access to " + paths(states, State.OPEN) + ".",
-					this.coordination.access().others().stream().anyMatch(ZnodeReview::isWorld)
-							? "Remove world:anyone from roster.zookeeper.acl."
-							: "Wait for roster.zookeeper.acl-interval, or restart registry-server."));
+					"Everybody who reaches ZooKeeper has access to " + paths(states, State.OPEN) + ".", action));
 		}
 		if (states.containsValue(State.FOREIGN)) {
 			found.add(Finding.warning("znodes-foreign",

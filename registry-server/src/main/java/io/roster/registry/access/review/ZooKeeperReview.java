@@ -45,7 +45,8 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	List<Finding> findings() {
 		List<Finding> found = new ArrayList<>();
 		if (!this.coordination.access().closed()) {
-			found.add(new Finding("zookeeper-open", isOnNetwork() ? Finding.WARNING : Finding.NOTE,
+			String severity = isOnNetwork() ? Finding.WARNING : Finding.NOTE;
+			found.add(new Finding("zookeeper-open", severity,
 					"Everybody who reaches ZooKeeper can read and change all znodes.",
 					"Set roster.zookeeper.username and roster.zookeeper.password (Helm: ensembleAccess.enabled). "
 							+ "See 'Close an open installation' in 'Secure Roster'."));
@@ -84,7 +85,8 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	 * so teams with the same subject are not isolated.
 	 */
 	private Optional<Finding> sharedCertificate() {
-		if (!connectString().matches(".*/.+")) {
+		boolean hasChroot = connectString().matches(".*/.+");
+		if (!hasChroot) {
 			return Optional.empty();
 		}
 		Stream<String> ofApplications = this.coordination.access()
@@ -108,7 +110,10 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	 */
 	private List<String> ownSubjects() {
 		String bundle = text("roster.zookeeper.ssl.bundle");
-		KeyStore keys = bundle.isBlank() ? null : this.bundles.getBundle(bundle).getStores().getKeyStore();
+		if (bundle.isBlank()) {
+			return List.of();
+		}
+		KeyStore keys = this.bundles.getBundle(bundle).getStores().getKeyStore();
 		if (keys == null) {
 			return List.of();
 		}
@@ -133,13 +138,18 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	private Optional<Finding> plainText() {
 		String detail = "ZooKeeper accepts passwords and data as plain text.";
 		if (this.coordination.tls() == null) {
-			return Optional.of(Finding.note("zookeeper-plain", detail, isEmbedded() ? "Set roster.embedded.tls-secret."
-					: "Set roster.zookeeper.ssl.bundle (Helm: tls.mode)."));
+			if (isEmbedded()) {
+				return Optional.of(Finding.note("zookeeper-plain", detail, "Set roster.embedded.tls-secret."));
+			}
+			return Optional
+				.of(Finding.note("zookeeper-plain", detail, "Set roster.zookeeper.ssl.bundle (Helm: tls.mode)."));
 		}
 		String mode = text("roster.embedded.tls");
-		return (isEmbedded() && !mode.isBlank() && !mode.equalsIgnoreCase("required"))
-				? Optional.of(Finding.note("zookeeper-plain", detail, "Remove roster.embedded.tls."))
-				: Optional.empty();
+		boolean tlsRequired = mode.isBlank() || mode.equalsIgnoreCase("required");
+		if (isEmbedded() && !tlsRequired) {
+			return Optional.of(Finding.note("zookeeper-plain", detail, "Remove roster.embedded.tls."));
+		}
+		return Optional.empty();
 	}
 
 	/**

@@ -39,10 +39,11 @@ final class FailureLog {
 			this.minuteBegan = now;
 			this.count = 0;
 		}
-		if (++this.count <= IN_A_MINUTE) {
-			log.warn("A sign-in has failed: {}{}",
-					reason.substring(0, Math.min(reason.length(), LONGEST)).replaceAll("\\p{Cc}", " "),
-					(this.count == IN_A_MINUTE) ? ". No further ones are logged in this minute" : "");
+		this.count++;
+		if (this.count <= IN_A_MINUTE) {
+			String sanitized = reason.substring(0, Math.min(reason.length(), LONGEST)).replaceAll("\\p{Cc}", " ");
+			String suffix = (this.count == IN_A_MINUTE) ? ". No further ones are logged in this minute" : "";
+			log.warn("A sign-in has failed: {}{}", sanitized, suffix);
 		}
 	}
 

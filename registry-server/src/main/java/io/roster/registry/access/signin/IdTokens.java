@@ -1,11 +1,12 @@
 package io.roster.registry.access.signin;
 
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 import io.roster.http.client.IssuerConnection;
 import lombok.RequiredArgsConstructor;
@@ -46,9 +47,10 @@ final class IdTokens implements JwtDecoderFactory<ClientRegistration> {
 			.withJwkSetUri(Objects.requireNonNull(registration.getProviderDetails().getJwkSetUri(),
 					"The issuer has no jwk-set-uri"))
 			.jwsAlgorithms((accepted) -> accepted.addAll(algorithms(registration)));
-		NimbusJwtDecoder decoder = (this.issuer.hasBundle() ? builder.restOperations(this.issuer.restTemplate())
-				: builder)
-			.build();
+		if (this.issuer.hasBundle()) {
+			builder = builder.restOperations(this.issuer.restTemplate());
+		}
+		NimbusJwtDecoder decoder = builder.build();
 		decoder.setJwtValidator(JwtValidators.createDefaultWithValidators(new OidcIdTokenValidator(registration)));
 		decoder.setClaimSetConverter(OidcIdTokenDecoderFactory.createDefaultClaimTypeConverter());
 		return decoder;
@@ -62,11 +64,17 @@ final class IdTokens implements JwtDecoderFactory<ClientRegistration> {
 		Object announced = registration.getProviderDetails()
 			.getConfigurationMetadata()
 			.get("id_token_signing_alg_values_supported");
-		return Set.of(SignatureAlgorithm.values())
-			.stream()
-			.filter((algorithm) -> algorithm == SignatureAlgorithm.RS256 || (announced instanceof Collection<?> names
-					&& names.stream().map(String::valueOf).anyMatch(algorithm.getName()::equals)))
-			.collect(Collectors.toSet());
+		Set<SignatureAlgorithm> accepted = new HashSet<>();
+		accepted.add(SignatureAlgorithm.RS256);
+		if (announced instanceof Collection<?> values) {
+			List<String> names = values.stream().map(String::valueOf).toList();
+			for (SignatureAlgorithm algorithm : SignatureAlgorithm.values()) {
+				if (names.contains(algorithm.getName())) {
+					accepted.add(algorithm);
+				}
+			}
+		}
+		return accepted;
 	}
 
 }

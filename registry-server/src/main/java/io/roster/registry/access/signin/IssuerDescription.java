@@ -41,10 +41,16 @@ final class IssuerDescription {
 		OAuth2ClientProperties.Registration client = Objects.requireNonNull(properties.getRegistration().get(id));
 		OAuth2ClientProperties.Provider provider = properties.getProvider()
 			.get(Objects.requireNonNullElse(client.getProvider(), id));
-		// Spring Boot asks the issuer with the JVM's certificates.
-		ClientRegistration registration = (issuer.hasBundle() && provider != null && provider.getIssuerUri() != null)
-				? configured(ask(provider.getIssuerUri(), issuer).registrationId(id), client, provider)
-				: Objects.requireNonNull(new OAuth2ClientPropertiesMapper(properties).asClientRegistrations().get(id));
+		ClientRegistration registration;
+		if (issuer.hasBundle() && provider != null && provider.getIssuerUri() != null) {
+			// Spring Boot would fetch the metadata with the JVM's certificates only.
+			ClientRegistration.Builder builder = ask(provider.getIssuerUri(), issuer).registrationId(id);
+			registration = configured(builder, client, provider);
+		}
+		else {
+			registration = Objects
+				.requireNonNull(new OAuth2ClientPropertiesMapper(properties).asClientRegistrations().get(id));
+		}
 		Set<String> scopes = new LinkedHashSet<>(SCOPES);
 		scopes.addAll(Objects.requireNonNullElse(registration.getScopes(), Set.of()));
 		return ClientRegistration.withClientRegistration(registration).scope(scopes).build();

@@ -135,8 +135,10 @@ final class SignIn {
 		if (user != null && !subject.equals(user.getSubject())) {
 			throw Problem.SIGN_IN_REFUSED.exception("The issuer names another person than at the sign-in.");
 		}
-		Session session = (user != null) ? withRole(() -> this.sessions.update(renewal.session(), user.getClaims()))
-				: renewal.session();
+		Session session = renewal.session();
+		if (user != null) {
+			session = withRole(() -> this.sessions.update(renewal.session(), user.getClaims()));
+		}
 		return new SignedIn(tokens(session, subject, answer), null);
 	}
 
@@ -146,8 +148,10 @@ final class SignIn {
 	 */
 	private Sessions.Tokens tokens(Session session, String subject, IssuerUsers.Answer answer) {
 		OAuth2RefreshToken refresh = answer.refreshToken();
-		return this.sessions.tokens(session,
-				(refresh != null) ? Map.of(SUBJECT, subject, REFRESH_TOKEN, refresh.getTokenValue()) : null);
+		if (refresh == null) {
+			return this.sessions.tokens(session, null);
+		}
+		return this.sessions.tokens(session, Map.of(SUBJECT, subject, REFRESH_TOKEN, refresh.getTokenValue()));
 	}
 
 	/**
@@ -181,8 +185,9 @@ final class SignIn {
 				log.warn("The description of the issuer cannot be read, so nobody can sign in to the console", ex);
 			}
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
-			throw Problem.ISSUER_AWAY.exception("The description of the issuer cannot be read: " + reason(cause)
-					+ (cause.toString().contains("CertPath") ? ". Set roster.access.issuer-ssl-bundle" : ""));
+			String advice = cause.toString().contains("CertPath") ? ". Set roster.access.issuer-ssl-bundle" : "";
+			throw Problem.ISSUER_AWAY
+				.exception("The description of the issuer cannot be read: " + reason(cause) + advice);
 		}
 	}
 
@@ -234,14 +239,16 @@ final class SignIn {
 	 */
 	private static @Nullable String signOutPage(ClientRegistration registration, OidcUser user, String page) {
 		Object endpoint = registration.getProviderDetails().getConfigurationMetadata().get("end_session_endpoint");
-		return (endpoint == null) ? null
-				: UriComponentsBuilder.fromUriString(endpoint.toString())
-					.queryParam("id_token_hint", "{token}")
-					.queryParam("client_id", "{client}")
-					.queryParam("post_logout_redirect_uri", "{page}")
-					.encode()
-					.buildAndExpand(user.getIdToken().getTokenValue(), registration.getClientId(), page)
-					.toUriString();
+		if (endpoint == null) {
+			return null;
+		}
+		return UriComponentsBuilder.fromUriString(endpoint.toString())
+			.queryParam("id_token_hint", "{token}")
+			.queryParam("client_id", "{client}")
+			.queryParam("post_logout_redirect_uri", "{page}")
+			.encode()
+			.buildAndExpand(user.getIdToken().getTokenValue(), registration.getClientId(), page)
+			.toUriString();
 	}
 
 }

@@ -34,7 +34,10 @@ class SignInController {
 	@GetMapping("/sign-in")
 	SignInOffer begin(@RequestParam String page, HttpServletRequest request) {
 		SignIn configured = this.signIn.getIfAvailable();
-		return (configured != null) ? configured.begin(page, request) : SignInOffer.NONE;
+		if (configured == null) {
+			return SignInOffer.NONE;
+		}
+		return configured.begin(page, request);
 	}
 
 	/**

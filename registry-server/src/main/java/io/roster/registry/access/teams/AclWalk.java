@@ -39,8 +39,12 @@ record AclWalk(Znodes znodes) {
 			for (Map.Entry<String, List<ACL>> znode : acls(batch).entrySet()) {
 				visitor.visit(znode.getKey(), znode.getValue());
 			}
-			for (CompletableFuture<Reply> list : batch.stream().map(this.znodes::list).toList()) {
-				TeamStore.decided(list).nodes().forEach((child) -> paths.add(child.path()));
+			List<CompletableFuture<Reply>> listings = new ArrayList<>();
+			for (String path : batch) {
+				listings.add(this.znodes.list(path));
+			}
+			for (CompletableFuture<Reply> listing : listings) {
+				TeamStore.decided(listing).nodes().forEach((child) -> paths.add(child.path()));
 			}
 			done += batch.size();
 		}
@@ -52,9 +56,10 @@ record AclWalk(Znodes znodes) {
 	 */
 	Map<String, List<ACL>> acls(List<String> paths) throws KeeperException, InterruptedException {
 		Map<String, List<ACL>> acls = new ConcurrentHashMap<>();
-		List<CompletableFuture<Reply>> reads = paths.stream()
-			.map((path) -> this.znodes.readAcl(path, (acl) -> acls.put(path, acl)))
-			.toList();
+		List<CompletableFuture<Reply>> reads = new ArrayList<>();
+		for (String path : paths) {
+			reads.add(this.znodes.readAcl(path, (acl) -> acls.put(path, acl)));
+		}
 		for (CompletableFuture<Reply> read : reads) {
 			TeamStore.decided(read);
 		}

@@ -112,8 +112,10 @@ final class PasswordReplacement {
 			throws KeeperException, InterruptedException {
 		try {
 			new AclWalk(session.znodes()).visit(path(), (path, acl) -> {
-				// ZooKeeper shows this hash to a user who may not change the ACL.
-				if (acl.stream().anyMatch((entry) -> isOld(entry, users) && entry.getId().getId().endsWith(":x"))) {
+				// ZooKeeper masks the hash as "x" for a user who may not change the ACL.
+				boolean masked = acl.stream()
+					.anyMatch((entry) -> isOld(entry, users) && entry.getId().getId().endsWith(":x"));
+				if (masked) {
 					throw KeeperException.create(KeeperException.Code.NOAUTH, path);
 				}
 				if (!force && acl.stream().anyMatch((entry) -> isOld(entry, users)) && isEphemeral(session, path)) {
@@ -171,12 +173,12 @@ final class PasswordReplacement {
 		if (!id.getScheme().equals("digest") || keys().stream().map(DigestCredentials::id).anyMatch(id::equals)) {
 			return id;
 		}
-		return users.both()
-			.stream()
-			.filter((user) -> id.getId().startsWith(user.username() + ":"))
-			.map(DigestCredentials::id)
-			.findFirst()
-			.orElse(id);
+		for (DigestCredentials user : users.both()) {
+			if (id.getId().startsWith(user.username() + ":")) {
+				return user.id();
+			}
+		}
+		return id;
 	}
 
 	/**
@@ -184,8 +186,11 @@ final class PasswordReplacement {
 	 * or they cannot be decrypted.
 	 */
 	private Optional<TeamUsers> newUsers() {
-		return Optional.ofNullable(this.team.record().next())
-			.flatMap((next) -> TeamUsers.decrypt(this.team.name(), next.passwords(), keys()));
+		TeamRecord next = this.team.record().next();
+		if (next == null) {
+			return Optional.empty();
+		}
+		return TeamUsers.decrypt(this.team.name(), next.passwords(), keys());
 	}
 
 	/**

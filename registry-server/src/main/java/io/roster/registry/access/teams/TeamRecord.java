@@ -3,6 +3,7 @@ package io.roster.registry.access.teams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,8 +45,11 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 	 * valid record.
 	 */
 	static @Nullable TeamRecord read(byte @Nullable [] data) {
+		if (data == null) {
+			return null;
+		}
 		try {
-			return (data != null) ? JsonMapper.shared().readValue(data, TeamRecord.class) : null;
+			return JsonMapper.shared().readValue(data, TeamRecord.class);
 		}
 		catch (JacksonException ex) {
 			return null;
@@ -72,12 +76,15 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 	TeamRecord encryptedFor(TeamName team, List<DigestCredentials> keys) {
 		boolean fits = this.passwords.size() == keys.size()
 				&& keys.stream().allMatch((key) -> TeamUsers.decrypt(team, this.passwords, List.of(key)).isPresent());
-		List<String> texts = fits ? this.passwords
-				: TeamUsers.decrypt(team, this.passwords, keys)
-					.map((users) -> users.encrypt(keys))
-					.orElse(this.passwords);
-		return new TeamRecord(this.owner, texts, this.removing,
-				(this.next != null) ? this.next.encryptedFor(team, keys) : null);
+		List<String> texts = this.passwords;
+		if (!fits) {
+			Optional<TeamUsers> users = TeamUsers.decrypt(team, this.passwords, keys);
+			if (users.isPresent()) {
+				texts = users.get().encrypt(keys);
+			}
+		}
+		TeamRecord nextRecord = (this.next != null) ? this.next.encryptedFor(team, keys) : null;
+		return new TeamRecord(this.owner, texts, this.removing, nextRecord);
 	}
 
 	/**

@@ -40,7 +40,10 @@ final class TeamRemoval {
 		try (SubtreeRemoval removal = SubtreeRemoval.open(this.coordination, users())) {
 			TeamStore store = TeamLock.acquire(removal.znodes(), this.team);
 			long czxid = check(removal, force);
-			Stored marked = (this.team.record().removing() != null) ? this.team : mark(store, czxid, change.get());
+			Stored marked = this.team;
+			if (this.team.record().removing() == null) {
+				marked = mark(store, czxid, change.get());
+			}
 			delete(removal, marked, czxid != 0);
 			store.commit(TeamLock.release(marked), Op.delete(marked.name().recordPath(), marked.version()));
 			// Deleting the parent of the records has no effect if other teams exist.
@@ -75,7 +78,9 @@ final class TeamRemoval {
 			if (top == null) {
 				return 0;
 			}
-			if (!record.hasOwnerIn(top.users()) && !Long.valueOf(top.czxid()).equals(record.removing())) {
+			boolean belongsToTeam = record.hasOwnerIn(top.users())
+					|| Long.valueOf(top.czxid()).equals(record.removing());
+			if (!belongsToTeam) {
 				throw Problem.TEAM_REFUSED
 					.exception(("The ACL of '%s' does not name the user of the team, so the znode "
 							+ "may be another program's. Delete the znode yourself, and repeat the removal.")

@@ -51,7 +51,8 @@ public final class TeamRoots {
 	static void publish(TeamStore store, ZnodeRoots roots) throws KeeperException, InterruptedException {
 		String now = text(store.read("/"));
 		String wanted = format(roots);
-		if (now.isEmpty() ? !wanted.equals(format(DEFAULT)) : (now.startsWith(HEAD) && !wanted.equals(now))) {
+		String published = now.isEmpty() ? format(DEFAULT) : now;
+		if (published.startsWith(HEAD) && !wanted.equals(published)) {
 			store.commit(Op.setData("/", wanted.getBytes(StandardCharsets.UTF_8), Znodes.ANY));
 		}
 	}

@@ -84,7 +84,9 @@ class TeamRounds {
 				giveFloor(store, team);
 			}
 			pause = this.properties.aclInterval();
-			if (this.coordination.client().getZookeeperClient().getCurrentConnectionString().matches(".*/.+")) {
+			String connectString = this.coordination.client().getZookeeperClient().getCurrentConnectionString();
+			boolean hasChroot = connectString.matches(".*/.+");
+			if (hasChroot) {
 				TeamRoots.publish(store, this.roots);
 			}
 		}
@@ -163,8 +165,8 @@ class TeamRounds {
 		Map<String, List<ACL>> corrections = new LinkedHashMap<>();
 		// If the ACL does not name the owner, the znode belongs to another program or is
 		// being removed.
-		if (differs(path, team.record().acl(access),
-				(acl) -> team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList()))) {
+		Predicate<List<ACL>> namesOwner = (acl) -> team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList());
+		if (differs(path, team.record().acl(access), namesOwner)) {
 			corrections.put(path, team.record().acl(access));
 		}
 		for (String quota : List.of(Quotas.quotaPath(path), Quotas.limitPath(path), Quotas.statPath(path))) {

@@ -46,7 +46,10 @@ record TeamStore(Znodes znodes) {
 	List<Stored> all() throws KeeperException, InterruptedException {
 		List<Stored> teams = new ArrayList<>();
 		for (Node node : decided(this.znodes.list(ZnodeRoots.TEAMS)).nodes()) {
-			Stored team = TeamName.isValid(node.name()) ? find(new TeamName(node.name())) : null;
+			if (!TeamName.isValid(node.name())) {
+				continue;
+			}
+			Stored team = find(new TeamName(node.name()));
 			if (team != null) {
 				teams.add(team);
 			}
@@ -63,8 +66,11 @@ record TeamStore(Znodes znodes) {
 	 */
 	@Nullable Stored find(TeamName team) throws KeeperException, InterruptedException {
 		Node node = read(team.recordPath());
-		TeamRecord record = (node != null) ? TeamRecord.read(node.data()) : null;
-		if (node == null || record == null) {
+		if (node == null) {
+			return null;
+		}
+		TeamRecord record = TeamRecord.read(node.data());
+		if (record == null) {
 			return null;
 		}
 		Stat stat = Objects.requireNonNull(node.stat());
@@ -78,8 +84,12 @@ record TeamStore(Znodes znodes) {
 	FencingFloor floor(String locks, long zxid) throws KeeperException, InterruptedException {
 		FencingFloor floor = FencingFloor.NONE;
 		for (Node child : decided(this.znodes.list(locks)).nodes()) {
-			Node node = FencingFloor.isStoredIn(child.name()) ? read(child.path()) : null;
-			floor = (node != null && node.czxid() < zxid) ? floor.with(node.name()) : floor;
+			if (FencingFloor.isStoredIn(child.name())) {
+				Node node = read(child.path());
+				if (node != null && node.czxid() < zxid) {
+					floor = floor.with(node.name());
+				}
+			}
 		}
 		return floor;
 	}

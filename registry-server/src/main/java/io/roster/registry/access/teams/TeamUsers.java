@@ -88,9 +88,15 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	 * decrypted, if any.
 	 */
 	static Optional<TeamUsers> decrypt(TeamName team, List<String> texts, List<DigestCredentials> keys) {
-		return keys.stream()
-			.flatMap((key) -> texts.stream().flatMap((text) -> decryptOne(team, text, key).stream()))
-			.findFirst();
+		for (DigestCredentials key : keys) {
+			for (String text : texts) {
+				Optional<TeamUsers> users = decryptOne(team, text, key);
+				if (users.isPresent()) {
+					return users;
+				}
+			}
+		}
+		return Optional.empty();
 	}
 
 	/**
@@ -99,9 +105,12 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	private static Optional<TeamUsers> decryptOne(TeamName team, String text, DigestCredentials key) {
 		try {
 			byte[] bytes = Base64.getDecoder().decode(text);
-			return (bytes.length != ENCRYPTED_BYTES) ? Optional.empty()
-					: Optional.of(of(team, cipher(Cipher.DECRYPT_MODE, team.text(), key, bytes).doFinal(bytes,
-							NONCE_BYTES, bytes.length - NONCE_BYTES)));
+			if (bytes.length != ENCRYPTED_BYTES) {
+				return Optional.empty();
+			}
+			Cipher cipher = cipher(Cipher.DECRYPT_MODE, team.text(), key, bytes);
+			byte[] passwords = cipher.doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES);
+			return Optional.of(of(team, passwords));
 		}
 		catch (AEADBadTagException | IllegalArgumentException ex) {
 			return Optional.empty();

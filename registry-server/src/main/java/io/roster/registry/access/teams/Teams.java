@@ -89,12 +89,16 @@ class Teams {
 			throws KeeperException, InterruptedException {
 		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
 		StatsTrack quota = numbers(store.read(Quotas.limitPath(path)));
-		State state = (team == null) ? State.CONFIGURED
-				: (team.record().removing() != null) ? State.REMOVING : State.ADDED;
-		Boolean replacing = (team != null && team.record().next() != null) ? Boolean.TRUE : null;
-		return new TeamView(path.substring(1), path, (team != null) ? team.id() : null, state, replacing,
-				known(used.getCount()), known(quota.getCountHardLimit()), known(used.getBytes()),
-				known(quota.getByteHardLimit()));
+		String id = null;
+		State state = State.CONFIGURED;
+		Boolean replacing = null;
+		if (team != null) {
+			id = team.id();
+			state = (team.record().removing() != null) ? State.REMOVING : State.ADDED;
+			replacing = (team.record().next() != null) ? Boolean.TRUE : null;
+		}
+		return new TeamView(path.substring(1), path, id, state, replacing, known(used.getCount()),
+				known(quota.getCountHardLimit()), known(used.getBytes()), known(quota.getByteHardLimit()));
 	}
 
 	/**
@@ -103,8 +107,11 @@ class Teams {
 	 */
 	private static StatsTrack numbers(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
+		if (data == null) {
+			return new StatsTrack();
+		}
 		try {
-			return (data != null) ? new StatsTrack(new String(data, StandardCharsets.UTF_8)) : new StatsTrack();
+			return new StatsTrack(new String(data, StandardCharsets.UTF_8));
 		}
 		catch (IllegalArgumentException ex) {
 			// A manually edited znode must not prevent the other teams from being listed.
@@ -129,8 +136,9 @@ class Teams {
 		TeamStore store = TeamStore.of(this.coordination);
 		Stored existing = store.find(name);
 		if (existing != null) {
-			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text())
-					+ ((existing.record().removing() != null) ? " Its removal has not ended: repeat it first." : ""));
+			boolean removing = existing.record().removing() != null;
+			String advice = removing ? " Its removal has not ended: repeat it first." : "";
+			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text()) + advice);
 		}
 		TeamUsers users = TeamUsers.random(name);
 		List<Op> creation = creation(store.znodes(), name, TeamRecord.of(users, keys), quota);
@@ -165,7 +173,10 @@ class Teams {
 			.acl(ZnodeGrant.SHARED);
 		String root = name.path() + TeamRoots.DEFAULT.locks();
 		List<String> paths = store.floor(this.roots.locks(), Long.MAX_VALUE).paths(root);
-		return paths.isEmpty() ? List.of() : List.of(Op.create(root, EMPTY, acl, CreateMode.PERSISTENT),
+		if (paths.isEmpty()) {
+			return List.of();
+		}
+		return List.of(Op.create(root, EMPTY, acl, CreateMode.PERSISTENT),
 				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
 	}
 
@@ -189,11 +200,16 @@ class Teams {
 	 * configured team.
 	 */
 	private void requireNotReserved(TeamName name) {
-		ReservedPaths.of(this.roots, this.properties).with(configured()).overlap(name.path()).ifPresent((root) -> {
-			throw Problem.TEAM_REFUSED.exception(configured().contains(root)
-					? "'%s' belongs to a team in roster.zookeeper.teams.".formatted(root)
-					: "'%s' belongs to Roster or to ZooKeeper, and cannot be the znode of a team.".formatted(root));
-		});
+		ReservedPaths reserved = ReservedPaths.of(this.roots, this.properties).with(configured());
+		String root = reserved.overlap(name.path()).orElse(null);
+		if (root == null) {
+			return;
+		}
+		if (configured().contains(root)) {
+			throw Problem.TEAM_REFUSED.exception("'%s' belongs to a team in roster.zookeeper.teams.".formatted(root));
+		}
+		throw Problem.TEAM_REFUSED
+			.exception("'%s' belongs to Roster or to ZooKeeper, and cannot be the znode of a team.".formatted(root));
 	}
 
 	/**

@@ -140,9 +140,11 @@ public final class AccessAutoConfiguration {
 		if (tokens != null && audiences.orElseGet(List::of).isEmpty()) {
 			log.warn("Open access: Tokens that the issuer made for other services are accepted. Set {}.", AUDIENCES);
 		}
-		return new AccessMode(new BearerAuthenticator(keys,
-				(tokens != null) ? new JwtCallers(tokens, new RoleClaims(properties.jwt())) : null,
-				sessions.getIfAvailable()));
+		JwtCallers jwtCallers = null;
+		if (tokens != null) {
+			jwtCallers = new JwtCallers(tokens, new RoleClaims(properties.jwt()));
+		}
+		return new AccessMode(new BearerAuthenticator(keys, jwtCallers, sessions.getIfAvailable()));
 	}
 
 	/**

@@ -75,10 +75,14 @@ public final class AccessCheck {
 	public @Nullable Caller admit(HttpServletRequest request) {
 		try {
 			HttpServletRequest checked = this.firewall.getFirewalledRequest(request);
-			Caller caller = this.bodies.isSmall(checked) ? authenticate(checked) : null;
-			// Otherwise each rule parses the path.
+			Caller caller = null;
+			if (this.bodies.isSmall(checked)) {
+				caller = authenticate(checked);
+			}
+			// Parse the path once instead of once for each rule.
 			ServletRequestPathUtils.parseAndCache(checked);
-			return (caller != null && this.rules.authorize(caller, checked).isGranted()) ? caller : null;
+			boolean granted = caller != null && this.rules.authorize(caller, checked).isGranted();
+			return granted ? caller : null;
 		}
 		catch (RequestRejectedException | AuthenticationException | IllegalArgumentException ex) {
 			return null;
@@ -95,10 +99,14 @@ public final class AccessCheck {
 	 */
 	private @Nullable Caller authenticate(HttpServletRequest request) {
 		if (this.mode.isOpen()) {
-			return (this.foreignSites.refusal(request) == null) ? Caller.anonymous() : null;
+			boolean allowed = this.foreignSites.refusal(request) == null;
+			return allowed ? Caller.anonymous() : null;
 		}
 		Authentication token = this.mode.credentials(request);
-		return (token != null) ? Caller.in(this.mode.authenticationManager().authenticate(token)) : null;
+		if (token == null) {
+			return null;
+		}
+		return Caller.in(this.mode.authenticationManager().authenticate(token));
 	}
 
 	/**

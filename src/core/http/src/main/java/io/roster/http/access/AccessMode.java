@@ -49,7 +49,10 @@ public final class AccessMode {
 	 * an open service, always returns the anonymous caller.
 	 */
 	@Nullable Authentication credentials(HttpServletRequest request) {
-		return isOpen() ? Caller.anonymous().toAuthentication() : this.credentials.convert(request);
+		if (isOpen()) {
+			return Caller.anonymous().toAuthentication();
+		}
+		return this.credentials.convert(request);
 	}
 
 	/**
@@ -58,7 +61,10 @@ public final class AccessMode {
 	 * everything.
 	 */
 	AuthenticationManager authenticationManager() {
-		return (this.authenticationManager != null) ? this.authenticationManager : (anonymous) -> anonymous;
+		if (this.authenticationManager == null) {
+			return (anonymous) -> anonymous;
+		}
+		return this.authenticationManager;
 	}
 
 	/**
@@ -89,9 +95,10 @@ public final class AccessMode {
 
 	private static void requireLoopback(String property, @Nullable InetAddress address) {
 		if (address == null || !address.isLoopbackAddress()) {
+			String value = (address != null) ? address.getHostAddress() : "";
 			throw new FailureAnalyzedException(
 					"%s=%s opens this service to other machines, and no credentials are configured.".formatted(property,
-							(address != null) ? address.getHostAddress() : ""),
+							value),
 					"Configure roster.access.api-keys (principal, role, hash), or an issuer of tokens "
 							+ "(spring.security.oauth2.resourceserver.jwt.issuer-uri), or set " + property
 							+ " to 127.0.0.1.");

@@ -49,7 +49,8 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 			return;
 		}
 		boolean wrong = cause instanceof OAuth2AuthenticationException;
-		response.setHeader(HttpHeaders.WWW_AUTHENTICATE, wrong ? "Bearer error=\"invalid_token\"" : "Bearer");
+		String challenge = wrong ? "Bearer error=\"invalid_token\"" : "Bearer";
+		response.setHeader(HttpHeaders.WWW_AUTHENTICATE, challenge);
 		write(response, AccessProblem.UNAUTHENTICATED.because(fact(cause, wrong)));
 	}
 
@@ -74,16 +75,20 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 	 * Returns a sentence that names the required role and the caller's actual role.
 	 */
 	private static String fact(HttpServletRequest request, AccessDeniedException cause) {
-		String needed = (cause instanceof AuthorizationDeniedException denied
-				&& denied.getAuthorizationResult() instanceof AccessRules.Decision decision)
-						? "needs the role " + decision.required().text() : "is not allowed";
-		return "This call %s; %s.".formatted(needed,
-				Caller.of(request).map(AccessProblemHandler::has).orElse("there is none"));
+		String needed = "is not allowed";
+		if (cause instanceof AuthorizationDeniedException denied
+				&& denied.getAuthorizationResult() instanceof AccessRules.Decision decision) {
+			needed = "needs the role " + decision.required().text();
+		}
+		String actual = Caller.of(request).map(AccessProblemHandler::has).orElse("there is none");
+		return "This call %s; %s.".formatted(needed, actual);
 	}
 
 	private static String has(Caller caller) {
-		return (caller.role() != null) ? "'%s' has the role %s".formatted(caller.name(), caller.role().text())
-				: "the token of '%s' names no role".formatted(caller.name());
+		if (caller.role() == null) {
+			return "the token of '%s' names no role".formatted(caller.name());
+		}
+		return "'%s' has the role %s".formatted(caller.name(), caller.role().text());
 	}
 
 	/**
@@ -92,10 +97,12 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, RequestRejectedException cause)
 			throws IOException {
-		log.debug("a request was rejected", cause);
-		ProblemDetail problem = AccessProblem.INVALID_REQUEST.because(PathFirewall.hasParameters(request)
-				? "A semicolon in a name must be percent-encoded. A proxy may have decoded it."
-				: "Its path, its method or a header has something in it that no call of this API has.");
+		log.debug("The firewall rejected a request", cause);
+		String reason = "The path, the method or a header contains a value that this API does not allow.";
+		if (PathFirewall.hasParameters(request)) {
+			reason = "A semicolon in a name must be percent-encoded. A proxy may have decoded it.";
+		}
+		ProblemDetail problem = AccessProblem.INVALID_REQUEST.because(reason);
 		problem.setProperty("field", "path");
 		write(response, problem);
 	}

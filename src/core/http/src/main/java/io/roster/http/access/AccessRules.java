@@ -2,7 +2,6 @@ package io.roster.http.access;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -113,7 +112,10 @@ public final class AccessRules {
 	 */
 	private static RequestMatcher method(HttpMethod method, String path) {
 		RequestMatcher exact = PathPatternRequestMatcher.withDefaults().matcher(method, path);
-		return method.equals(HttpMethod.GET) ? new OrRequestMatcher(exact, method(HttpMethod.HEAD, path)) : exact;
+		if (method.equals(HttpMethod.GET)) {
+			return new OrRequestMatcher(exact, method(HttpMethod.HEAD, path));
+		}
+		return exact;
 	}
 
 	/**
@@ -148,9 +150,24 @@ public final class AccessRules {
 	 * role.
 	 */
 	AuthorizationResult authorize(@Nullable Caller caller, HttpServletRequest request) {
-		Optional<Rule> rule = this.rules.stream().filter((each) -> each.matcher().matches(request)).findFirst();
-		Role required = rule.isPresent() ? rule.get().role() : byDefault(request.getMethod());
-		return (required != null) ? new Decision(has(caller, required), required) : new AuthorizationDecision(true);
+		Role required = findRequiredRole(request);
+		if (required == null) {
+			return new AuthorizationDecision(true);
+		}
+		return new Decision(has(caller, required), required);
+	}
+
+	/**
+	 * Returns the role that a request requires, or {@code null} if it is open to
+	 * everyone.
+	 */
+	private @Nullable Role findRequiredRole(HttpServletRequest request) {
+		for (Rule rule : this.rules) {
+			if (rule.matcher().matches(request)) {
+				return rule.role();
+			}
+		}
+		return byDefault(request.getMethod());
 	}
 
 	private static boolean has(@Nullable Caller caller, Role required) {

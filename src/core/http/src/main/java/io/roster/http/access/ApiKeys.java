@@ -69,17 +69,19 @@ final class ApiKeys {
 
 	private static String name(String property, @Nullable String name) {
 		if (name == null || !Caller.isName(name)) {
-			throw new FailureAnalyzedException("%s.principal is '%s'.".formatted(property, (name != null) ? name : ""),
+			String value = (name != null) ? name : "";
+			throw new FailureAnalyzedException("%s.principal is '%s'.".formatted(property, value),
 					"Name who has the key, in up to 256 characters, and not '" + Caller.ANONYMOUS + "'.");
 		}
 		return name;
 	}
 
 	private static Role role(String property, @Nullable String role) {
-		return Role.find((role != null) ? role : "")
-			.orElseThrow(() -> new FailureAnalyzedException(
-					"%s.role is '%s', which is no role.".formatted(property, (role != null) ? role : ""),
-					"Set it to viewer, client or operator."));
+		String value = (role != null) ? role : "";
+		return Role.find(value)
+			.orElseThrow(
+					() -> new FailureAnalyzedException("%s.role is '%s', which is no role.".formatted(property, value),
+							"Set it to viewer, client or operator."));
 	}
 
 	/**

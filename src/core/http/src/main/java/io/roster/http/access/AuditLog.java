@@ -44,7 +44,8 @@ public final class AuditLog {
 	 */
 	public static void write(Call call, @Nullable Caller caller, int status) {
 		String outcome = outcome(status);
-		Logger logger = (call.renewal && status < HttpStatus.BAD_REQUEST.value()) ? renewals : log;
+		boolean successfulRenewal = call.renewal && status < HttpStatus.BAD_REQUEST.value();
+		Logger logger = successfulRenewal ? renewals : log;
 		String role = (caller != null && caller.role() != null) ? caller.role().text() : null;
 		var event = logger.atInfo();
 		if (caller != null) {
@@ -56,14 +57,16 @@ public final class AuditLog {
 		if (role != null) {
 			event = event.addKeyValue("role", role);
 		}
+
+		String callerText = (caller != null) ? caller.name() : "somebody unknown";
+		String roleText = (role != null) ? role : "no role";
 		event.addKeyValue("method", call.method)
 			.addKeyValue("path", call.path)
 			.addKeyValue("status", status)
 			.addKeyValue("outcome", outcome)
 			.addKeyValue("remote", call.remote)
-			.log("{} {} by {} ({}) from {}: {} {}", call.method, call.path,
-					(caller != null) ? caller.name() : "somebody unknown", (role != null) ? role : "no role",
-					call.remote, status, outcome);
+			.log("{} {} by {} ({}) from {}: {} {}", call.method, call.path, callerText, roleText, call.remote, status,
+					outcome);
 	}
 
 	private static String outcome(int status) {

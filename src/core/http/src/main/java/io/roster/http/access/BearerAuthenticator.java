@@ -48,7 +48,10 @@ final class BearerAuthenticator implements AuthenticationManager {
 		if (this.sessions != null && token.startsWith(SessionTokens.PREFIX)) {
 			return this.sessions.read(token).toAuthentication();
 		}
-		return (token.startsWith(ApiKeys.PREFIX) ? key(token) : jwt(token)).toAuthentication();
+		if (token.startsWith(ApiKeys.PREFIX)) {
+			return key(token).toAuthentication();
+		}
+		return jwt(token).toAuthentication();
 	}
 
 	private Caller key(String key) {
@@ -67,13 +70,14 @@ final class BearerAuthenticator implements AuthenticationManager {
 		try {
 			Caller caller = this.tokens.read(token);
 			if (this.unreachable.compareAndSet(true, false)) {
-				log.info("The keys of the issuer of tokens can be had again.");
+				log.info("The keys of the token issuer can be fetched again.");
 			}
 			return caller;
 		}
 		catch (IssuerUnreachableException ex) {
 			if (this.unreachable.compareAndSet(false, true)) {
-				log.warn("The keys of the issuer of tokens cannot be had; tokens are answered 503 until they can.", ex);
+				log.warn("The keys of the token issuer cannot be fetched. Requests with tokens fail with status 503.",
+						ex);
 			}
 			throw ex;
 		}

@@ -103,7 +103,7 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 			this.problems.write(response, problem);
 		}
 		catch (IOException ex) {
-			log.debug("the client did not take the answer", ex);
+			log.debug("Failed to send the error response to the client", ex);
 		}
 		return new ModelAndView();
 	}

@@ -74,7 +74,10 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * {@code null} if the principal does not contain one.
 	 */
 	static @Nullable Caller in(@Nullable Principal user) {
-		return (user instanceof Authentication known && known.getPrincipal() instanceof Caller caller) ? caller : null;
+		if (user instanceof Authentication known && known.getPrincipal() instanceof Caller caller) {
+			return caller;
+		}
+		return null;
 	}
 
 	/**
@@ -94,8 +97,8 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * tolerated clock skew does not count
 	 */
 	public boolean isExpired(Instant now) {
-		return (this.expiresAt != null && now.isAfter(this.expiresAt.plus(CLOCK_SKEW)))
-				|| this.signedOut.getAsBoolean();
+		boolean pastExpiry = this.expiresAt != null && now.isAfter(this.expiresAt.plus(CLOCK_SKEW));
+		return pastExpiry || this.signedOut.getAsBoolean();
 	}
 
 	/**
@@ -103,7 +106,10 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * @return the name, or empty for the anonymous caller, whose resources have no owner
 	 */
 	public Optional<String> principal() {
-		return Optional.of(this.name).filter((known) -> !known.equals(ANONYMOUS));
+		if (this.name.equals(ANONYMOUS)) {
+			return Optional.empty();
+		}
+		return Optional.of(this.name);
 	}
 
 	/**

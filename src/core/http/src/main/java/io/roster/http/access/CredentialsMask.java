@@ -59,7 +59,8 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 			return FilterReply.DENY;
 		}
 		FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
-		String text = line.getMessage() + stackTrace((thrown != null) ? thrown : line.getThrowable());
+		Throwable exception = (thrown != null) ? thrown : line.getThrowable();
+		String text = line.getMessage() + stackTrace(exception);
 		String masked = CREDENTIALS.matcher(text).replaceAll("$1<hidden>");
 		if (masked.equals(text)) {
 			return FilterReply.NEUTRAL;

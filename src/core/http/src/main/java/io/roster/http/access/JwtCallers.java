@@ -80,11 +80,12 @@ final class JwtCallers {
 			return this.decoder.decode(token);
 		}
 		catch (JwtValidationException ex) {
-			throw new InvalidBearerTokenException("The token is refused: " + ex.getErrors()
+			String reasons = ex.getErrors()
 				.stream()
 				.map(OAuth2Error::getDescription)
 				.filter(Objects::nonNull)
-				.collect(Collectors.joining("; ")), ex);
+				.collect(Collectors.joining("; "));
+			throw new InvalidBearerTokenException("The token is refused: " + reasons, ex);
 		}
 		catch (BadJwtException ex) {
 			throw new InvalidBearerTokenException(

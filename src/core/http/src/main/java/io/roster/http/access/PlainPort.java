@@ -33,7 +33,8 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 		if (wanted == null) {
 			return;
 		}
-		if (!Ssl.isEnabled(factory.getSsl()) || wanted < 1 || wanted > 65535 || wanted == factory.getPort()) {
+		boolean validPort = wanted >= 1 && wanted <= 65535 && wanted != factory.getPort();
+		if (!Ssl.isEnabled(factory.getSsl()) || !validPort) {
 			throw new InvalidConfigurationPropertyValueException("roster.access.plain-port", wanted,
 					"It must be a port from 1 to 65535 other than server.port, and server.ssl must be set.");
 		}

@@ -50,8 +50,14 @@ final class RequestCredentials implements AuthenticationConverter {
 		if (header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
 			return this.bearer.convert(request);
 		}
-		String password = ForeignSiteFilter.isOfOtherSite(request) ? "" : password(header);
-		return password.isEmpty() ? null : new BearerTokenAuthenticationToken(password);
+		if (ForeignSiteFilter.isOfOtherSite(request)) {
+			return null;
+		}
+		String password = password(header);
+		if (password.isEmpty()) {
+			return null;
+		}
+		return new BearerTokenAuthenticationToken(password);
 	}
 
 	private static String password(String header) {

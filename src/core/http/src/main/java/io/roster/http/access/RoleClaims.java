@@ -61,12 +61,14 @@ final class RoleClaims {
 			String part = configured.get(i);
 			boolean continues = !parts.isEmpty() && parts.get(parts.size() - 1).endsWith("\\");
 			parts.add(part);
-			if (!continues && (part.contains(",") || !LDAP_PART.matcher(part).matches())) {
+			boolean isWholeName = part.contains(",") || !LDAP_PART.matcher(part).matches();
+			boolean nextIsTopPart = i + 1 < configured.size() && LDAP_TOP.matcher(configured.get(i + 1)).matches();
+			boolean endsLdapName = LDAP_TOP.matcher(part).matches() && !nextIsTopPart;
+			if (!continues && isWholeName) {
 				names.addAll(parts);
 				parts.clear();
 			}
-			else if (LDAP_TOP.matcher(part).matches()
-					&& (i + 1 == configured.size() || !LDAP_TOP.matcher(configured.get(i + 1)).matches())) {
+			else if (endsLdapName) {
 				names.add(String.join(",", parts));
 				parts.clear();
 			}
@@ -104,8 +106,9 @@ final class RoleClaims {
 					+ ". Add one of them, as it is written here, to roster.access.jwt.groups.viewer, .client or .operator";
 		}
 		// Entra ID sends one of these claims instead of a list of more than 200 groups.
-		if (claims.containsKey("hasgroups")
-				|| (claims.get("_claim_names") instanceof Map<?, ?> others && others.containsKey(name))) {
+		boolean groupsOmitted = claims.containsKey("hasgroups")
+				|| (claims.get("_claim_names") instanceof Map<?, ?> others && others.containsKey(name));
+		if (groupsOmitted) {
 			return "the issuer leaves out the claim '" + name + "', because the person has too many groups. "
 					+ "Let it send only the groups that are assigned to Roster";
 		}
@@ -121,11 +124,14 @@ final class RoleClaims {
 		if (names.isEmpty()) {
 			return "nothing";
 		}
-		return names.stream()
+		String listed = names.stream()
 			.limit(MOST_SHOWN)
 			.map((name) -> "'" + name.replaceAll("\\p{Cc}", " ") + "'")
-			.collect(Collectors.joining(", "))
-				+ ((names.size() > MOST_SHOWN) ? ", and " + (names.size() - MOST_SHOWN) + " more" : "");
+			.collect(Collectors.joining(", "));
+		if (names.size() > MOST_SHOWN) {
+			return listed + ", and " + (names.size() - MOST_SHOWN) + " more";
+		}
+		return listed;
 	}
 
 	boolean hasClaim(Map<String, Object> claims) {
@@ -136,7 +142,10 @@ final class RoleClaims {
 	 * Returns the role that one value of the roles claim grants, or an empty stream.
 	 */
 	private Stream<Role> roles(String name) {
-		return this.groups.isEmpty() ? Role.find(name).stream() : Stream.ofNullable(this.groups.get(normal(name)));
+		if (this.groups.isEmpty()) {
+			return Role.find(name).stream();
+		}
+		return Stream.ofNullable(this.groups.get(normal(name)));
 	}
 
 	/**
@@ -152,7 +161,10 @@ final class RoleClaims {
 		}
 		Object inner = claims;
 		for (String name : this.properties.rolesClaim().split("\\.", -1)) {
-			inner = (inner instanceof Map<?, ?> map) ? map.get(name) : null;
+			if (!(inner instanceof Map<?, ?> map)) {
+				return null;
+			}
+			inner = map.get(name);
 		}
 		return inner;
 	}
@@ -171,7 +183,10 @@ final class RoleClaims {
 		}
 		String name = this.properties.rolesClaim();
 		boolean hasGroups = !this.groups.isEmpty() || OF_GROUPS.matcher(name).find();
-		return (SCOPES.contains(name) || !hasGroups) ? Stream.of(text.split(" ", -1)) : Stream.of(text);
+		if (SCOPES.contains(name) || !hasGroups) {
+			return Stream.of(text.split(" ", -1));
+		}
+		return Stream.of(text);
 	}
 
 }

@@ -21,8 +21,10 @@ public record Session(String id, String name, Role role) {
 	 * Returns the end time encoded in a session id, or the epoch if the id is malformed.
 	 */
 	static Instant endOf(String id) {
-		return id.matches("\\d{1,12}-.*") ? Instant.ofEpochSecond(Long.parseLong(id.substring(0, id.indexOf('-'))))
-				: Instant.EPOCH;
+		if (!id.matches("\\d{1,12}-.*")) {
+			return Instant.EPOCH;
+		}
+		return Instant.ofEpochSecond(Long.parseLong(id.substring(0, id.indexOf('-'))));
 	}
 
 	/**

@@ -121,9 +121,10 @@ final class SessionTokens {
 	 * a required claim.
 	 */
 	@Nullable Signed verify(String token) {
+		String encoded = token.startsWith(PREFIX) ? token.substring(PREFIX.length()) : token;
 		Jwt jwt;
 		try {
-			jwt = this.decoder.decode(token.startsWith(PREFIX) ? token.substring(PREFIX.length()) : token);
+			jwt = this.decoder.decode(encoded);
 		}
 		catch (JwtException ex) {
 			return null;

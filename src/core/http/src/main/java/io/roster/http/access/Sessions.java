@@ -147,11 +147,15 @@ public final class Sessions {
 	 */
 	public Renewal open(String renewal) {
 		Renewal opened = this.tokens.open(renewal);
-		if (opened == null || !this.clock.instant().isBefore(opened.session().end())
-				|| this.signedOut.test(opened.session().id())) {
+		if (opened == null || hasEnded(opened.session())) {
 			throw new IllegalArgumentException("The session has ended");
 		}
 		return opened;
+	}
+
+	/** Returns whether the session has expired or been signed out. */
+	private boolean hasEnded(Session session) {
+		return !this.clock.instant().isBefore(session.end()) || this.signedOut.test(session.id());
 	}
 
 	/**

@@ -51,9 +51,10 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 	private HttpClient client(SslBundle bundle) {
 		SslOptions options = bundle.getOptions();
 		HttpClient.Builder client = client().sslContext(bundle.createSslContext());
-		return options.isSpecified()
-				? client.sslParameters(new SSLParameters(options.getCiphers(), options.getEnabledProtocols())).build()
-				: client.build();
+		if (options.isSpecified()) {
+			client.sslParameters(new SSLParameters(options.getCiphers(), options.getEnabledProtocols()));
+		}
+		return client.build();
 	}
 
 	/**

@@ -10,7 +10,7 @@ public final class IssuerUnreachableException extends AuthenticationException {
 	private static final long serialVersionUID = 1L;
 
 	public IssuerUnreachableException(Throwable cause) {
-		super("the keys of the issuer of tokens cannot be had", cause);
+		super("The keys of the token issuer cannot be fetched", cause);
 	}
 
 }

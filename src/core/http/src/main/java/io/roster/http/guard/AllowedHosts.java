@@ -52,8 +52,8 @@ public record AllowedHosts(Set<String> names) {
 			return true;
 		}
 		String host = withoutPort(header.strip().toLowerCase(Locale.ROOT));
-		if (host.equals(localAddress) || host.equals("localhost") || host.endsWith(".localhost")
-				|| this.names.contains(host)) {
+		boolean isLocalhost = host.equals("localhost") || host.endsWith(".localhost");
+		if (host.equals(localAddress) || isLocalhost || this.names.contains(host)) {
 			return true;
 		}
 		InetAddress address = literal(host);
@@ -69,7 +69,8 @@ public record AllowedHosts(Set<String> names) {
 		while (end > 0 && host.charAt(end - 1) >= '0' && host.charAt(end - 1) <= '9') {
 			end--;
 		}
-		String name = (end > 0 && host.charAt(end - 1) == ':') ? host.substring(0, end - 1) : host;
+		boolean hasPort = end > 0 && host.charAt(end - 1) == ':';
+		String name = hasPort ? host.substring(0, end - 1) : host;
 		return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
 	}
 
@@ -79,11 +80,13 @@ public record AllowedHosts(Set<String> names) {
 	 */
 	private static @Nullable InetAddress literal(String text) {
 		boolean bracketed = text.startsWith("[") && text.endsWith("]");
-		if (!bracketed && text.indexOf(':') < 0 && !IPV4.matcher(text).matches()) {
+		boolean bareIpv6 = !bracketed && text.indexOf(':') >= 0;
+		if (!bracketed && !bareIpv6 && !IPV4.matcher(text).matches()) {
 			return null;
 		}
+		String address = bareIpv6 ? "[" + text + "]" : text;
 		try {
-			return InetAddress.getByName((bracketed || text.indexOf(':') < 0) ? text : "[" + text + "]");
+			return InetAddress.getByName(address);
 		}
 		catch (UnknownHostException ex) {
 			return null;

@@ -1,7 +1,7 @@
 package io.roster.http.guard;
 
 import java.io.IOException;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -68,8 +68,11 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 		if (!this.hosts.allow(host, request.getLocalAddr())) {
 			return AccessProblem.FOREIGN_HOST.because("The header Host names '" + host + "'.");
 		}
-		return (isOfOtherSite(request) && !isSafe(request.getMethod())) ? AccessProblem.CROSS_SITE
-			.because("A browser sent this request for a page that is not of this service.") : null;
+		if (isOfOtherSite(request) && !isSafe(request.getMethod())) {
+			return AccessProblem.CROSS_SITE
+				.because("A browser sent this request for a page that is not of this service.");
+		}
+		return null;
 	}
 
 	/**
@@ -88,10 +91,19 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 			return !OWN_SITES.contains(site);
 		}
 		String origin = request.getHeader(HttpHeaders.ORIGIN);
-		return origin != null && Stream.of(HttpHeaders.HOST, "X-Forwarded-Host")
-			.map(request::getHeader)
-			.filter(Objects::nonNull)
-			.noneMatch((hosts) -> isAt(origin, hosts.replaceFirst(",.*", "").strip()));
+		if (origin == null) {
+			return false;
+		}
+		for (String header : List.of(HttpHeaders.HOST, "X-Forwarded-Host")) {
+			String hosts = request.getHeader(header);
+			if (hosts != null) {
+				String firstHost = hosts.replaceFirst(",.*", "").strip();
+				if (isAt(origin, firstHost)) {
+					return false;
+				}
+			}
+		}
+		return true;
 	}
 
 	/**

@@ -113,7 +113,9 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		@Override
 		public int read() throws IOException {
 			int next = this.body.read();
-			count((next >= 0) ? 1 : 0);
+			if (next >= 0) {
+				count(1);
+			}
 			return next;
 		}
 

@@ -86,7 +86,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		members.put("status", problem.getStatus());
 		members.put("detail", String.valueOf(problem.getDetail()));
 		members.put("instance", String.valueOf(problem.getInstance()));
-		Optional.ofNullable(problem.getProperties()).ifPresent(members::putAll);
+		Map<String, Object> extensions = problem.getProperties();
+		if (extensions != null) {
+			members.putAll(extensions);
+		}
 		return members;
 	}
 
@@ -118,13 +121,15 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 */
 	private void exemplify(Operation operation) {
 		Object example = this.answers.get(operation.getOperationId());
-		if (example != null) {
-			operation.getResponses()
-				.values()
-				.stream()
-				.filter((response) -> response.getContent() != null)
-				.flatMap((response) -> response.getContent().values().stream())
-				.forEach((type) -> type.setExample(example));
+		if (example == null) {
+			return;
+		}
+		for (ApiResponse response : operation.getResponses().values()) {
+			if (response.getContent() != null) {
+				for (MediaType type : response.getContent().values()) {
+					type.setExample(example);
+				}
+			}
 		}
 	}
 
@@ -168,8 +173,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	}
 
 	private static boolean isText(@Nullable Schema<?> schema) {
-		return schema != null && ("string".equals(schema.getType())
-				|| (schema.getTypes() != null && schema.getTypes().contains("string")));
+		if (schema == null) {
+			return false;
+		}
+		return "string".equals(schema.getType()) || (schema.getTypes() != null && schema.getTypes().contains("string"));
 	}
 
 	/**
@@ -215,8 +222,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		Schema<?> schema = new ObjectSchema().description(
 				"An error, as RFC 9457 describes it. The type is part of the API. If a part of the request is invalid, "
 						+ "field contains its name. An error may have further members.");
-		this.problem.forEach((name, value) -> schema.addProperty(name,
-				(value instanceof Integer) ? new IntegerSchema().example(value) : new StringSchema().example(value)));
+		this.problem.forEach((name, value) -> {
+			Schema<?> member = (value instanceof Integer) ? new IntegerSchema() : new StringSchema();
+			schema.addProperty(name, member.example(value));
+		});
 		document.getComponents().addSchemas(PROBLEM, schema);
 	}
 

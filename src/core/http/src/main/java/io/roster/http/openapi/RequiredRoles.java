@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.roster.http.access.AccessRules;
 import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.PathItem;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import org.springdoc.core.customizers.OpenApiCustomizer;
@@ -35,10 +36,14 @@ public final class RequiredRoles implements OpenApiCustomizer {
 					new SecurityScheme().type(SecurityScheme.Type.HTTP)
 						.scheme(SCHEME)
 						.description("An API key or a JSON Web Token. Not needed if the service has no credentials."));
-		document.getPaths()
-			.forEach((path, item) -> item.readOperationsMap()
-				.forEach((method, operation) -> operation.setSecurity(List.of(new SecurityRequirement().addList(SCHEME,
-						this.rules.required(HttpMethod.valueOf(method.name()), path).text())))));
+		document.getPaths().forEach(this::addRequiredRoles);
+	}
+
+	private void addRequiredRoles(String path, PathItem item) {
+		item.readOperationsMap().forEach((method, operation) -> {
+			String role = this.rules.required(HttpMethod.valueOf(method.name()), path).text();
+			operation.setSecurity(List.of(new SecurityRequirement().addList(SCHEME, role)));
+		});
 	}
 
 }

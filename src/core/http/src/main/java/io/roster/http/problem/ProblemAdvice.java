@@ -68,8 +68,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	protected @Nullable ResponseEntity<Object> handleTypeMismatch(TypeMismatchException ex, HttpHeaders headers,
 			HttpStatusCode status, WebRequest request) {
 		String name = String.valueOf(ex.getPropertyName());
-		return invalid(name, "%s has the wrong type: '%s' is no %s.".formatted(name, ex.getValue(),
-				(ex.getRequiredType() == boolean.class) ? "true or false" : "number"));
+		String expected = (ex.getRequiredType() == boolean.class) ? "true or false" : "number";
+		return invalid(name, "%s has the wrong type: '%s' is no %s.".formatted(name, ex.getValue(), expected));
 	}
 
 	/**

@@ -31,9 +31,10 @@ class ProblemErrorController implements ErrorController {
 	 */
 	@RequestMapping("${spring.web.error.path:/error}")
 	ResponseEntity<Object> error(HttpServletRequest request) {
-		// Asked for by its path, outside of an error, it is no page at all.
-		int status = (request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE) instanceof Integer code) ? code
-				: HttpStatus.NOT_FOUND.value();
+		int status = HttpStatus.NOT_FOUND.value();
+		if (request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE) instanceof Integer code) {
+			status = code;
+		}
 		return ProblemException.response(status, HttpHeaders.EMPTY, this.catalog.ofStatus(status));
 	}
 

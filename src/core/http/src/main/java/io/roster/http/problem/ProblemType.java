@@ -41,8 +41,8 @@ public interface ProblemType {
 	 * @return the response body
 	 */
 	default ProblemDetail because(String fact) {
-		return describe(text().status(), name(), text().title(),
-				fact + (fact.endsWith(".") ? " " : ". ") + text().advice());
+		String separator = fact.endsWith(".") ? " " : ". ";
+		return describe(text().status(), name(), text().title(), fact + separator + text().advice());
 	}
 
 	/**

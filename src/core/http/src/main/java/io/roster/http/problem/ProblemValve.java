@@ -44,7 +44,7 @@ final class ProblemValve extends ErrorReportValve {
 			response.finishResponse();
 		}
 		catch (IOException ex) {
-			log.debug("The client did not take the answer {}", status, ex);
+			log.debug("Failed to send the response with status {} to the client", status, ex);
 		}
 	}
 

@@ -27,20 +27,21 @@ final class UnreadableBody {
 	 */
 	static ProblemDetail explain(@Nullable Throwable cause, ProblemCatalog catalog) {
 		if (cause instanceof UnrecognizedPropertyException unknown) {
+			String knownFields = unknown.getKnownPropertyIds()
+				.stream()
+				.map(Object::toString)
+				.sorted()
+				.collect(Collectors.joining(", "));
 			return catalog.invalidRequest(field(unknown),
-					"There is no field '%s' here. Known fields: %s.".formatted(unknown.getPropertyName(),
-							unknown.getKnownPropertyIds()
-								.stream()
-								.map(Object::toString)
-								.sorted()
-								.collect(Collectors.joining(", "))));
+					"There is no field '%s' here. Known fields: %s.".formatted(unknown.getPropertyName(), knownFields));
 		}
 		if (cause instanceof MismatchedInputException mismatch) {
 			String field = field(mismatch);
-			return catalog.invalidRequest(field,
-					mismatch.getPath().isEmpty() ? "The body is one JSON object and nothing else."
-							: "The value of '%s' has the wrong type%s.".formatted(field,
-									catalog.expected(mismatch.getTargetType())));
+			if (mismatch.getPath().isEmpty()) {
+				return catalog.invalidRequest(field, "The body is one JSON object and nothing else.");
+			}
+			String expected = catalog.expected(mismatch.getTargetType());
+			return catalog.invalidRequest(field, "The value of '%s' has the wrong type%s.".formatted(field, expected));
 		}
 		if (cause instanceof InputCoercionException number) {
 			String field = field(number);
@@ -68,9 +69,13 @@ final class UnreadableBody {
 	 * they are unknown.
 	 */
 	private static String position(@Nullable Throwable cause) {
-		TokenStreamLocation location = (cause instanceof JacksonException jackson) ? jackson.getLocation() : null;
-		return (location != null) ? " (line %d, column %d)".formatted(location.getLineNr(), location.getColumnNr())
-				: "";
+		if (cause instanceof JacksonException jackson) {
+			TokenStreamLocation location = jackson.getLocation();
+			if (location != null) {
+				return " (line %d, column %d)".formatted(location.getLineNr(), location.getColumnNr());
+			}
+		}
+		return "";
 	}
 
 }

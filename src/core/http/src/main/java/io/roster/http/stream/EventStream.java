@@ -98,7 +98,8 @@ final class EventStream {
 			if (this.ending) {
 				return;
 			}
-			if (this.waiting.size() - this.capacity < this.beginning) {
+			boolean hasRoom = this.waiting.size() - this.capacity < this.beginning;
+			if (hasRoom) {
 				this.waiting.add(event);
 			}
 			else {
@@ -191,12 +192,12 @@ final class EventStream {
 			}
 		}
 		catch (IOException ex) {
-			log.debug("a reader is gone", ex);
+			log.debug("The client of a stream has disconnected", ex);
 			// Tomcat does not always complete the request: see EventStreams.
 			this.ended.complete(null);
 		}
 		catch (RuntimeException | Error ex) {
-			log.error("an event could not be made", ex);
+			log.error("Failed to create a stream event", ex);
 			abandon();
 			to.fail(ex);
 		}

@@ -121,9 +121,9 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		}
 		CompletableFuture<Void> ended = new CompletableFuture<>();
 		Optional<Caller> caller = Caller.of(this.request);
+		String principal = caller.flatMap(Caller::principal).orElse(null);
 		try {
-			CompletableFuture<Void> unused = this.limit.admit(caller.flatMap(Caller::principal).orElse(null),
-					() -> ended);
+			CompletableFuture<Void> unused = this.limit.admit(principal, () -> ended);
 		}
 		catch (ProblemException ex) {
 			// The client opened the connection only for this stream.
@@ -134,7 +134,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 			return open(new Reader(source, caller), ended);
 		}
 		catch (IOException ex) {
-			log.debug("A reader has left while its stream began", ex);
+			log.debug("The client disconnected while its stream was being opened", ex);
 			ended.complete(null);
 			return null;
 		}
@@ -196,10 +196,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		this.response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
 		this.response.setHeader(HttpHeaders.CONNECTION, "close");
 		this.response.flushBuffer();
+		StreamConnection.Setup setup = new StreamConnection.Setup(this.json, this.writers, stream::begin,
+				() -> ended.complete(null));
 		try {
-			this.request.upgrade(StreamConnection.class)
-				.prepare(
-						new StreamConnection.Setup(this.json, this.writers, stream::begin, () -> ended.complete(null)));
+			this.request.upgrade(StreamConnection.class).prepare(setup);
 		}
 		catch (ServletException ex) {
 			throw new IllegalStateException("Tomcat does not hand over the connection", ex);
@@ -224,7 +224,8 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		Instant soon = Instant.now().plus(BEFORE_REFUSAL);
 		this.streams.forEach((stream, reader) -> {
 			try {
-				if (reader.caller().filter((caller) -> caller.isExpired(soon)).isPresent()) {
+				Caller caller = reader.caller().orElse(null);
+				if (caller != null && caller.isExpired(soon)) {
 					stream.end();
 				}
 				else {
@@ -232,7 +233,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 				}
 			}
 			catch (RuntimeException | Error ex) {
-				log.error("A stream has got no heartbeat", ex);
+				log.error("Failed to send a heartbeat on a stream", ex);
 			}
 		});
 	}

@@ -83,7 +83,8 @@ public final class OpenRequestLimit {
 	 * @return the number of requests, at least 1
 	 */
 	public static int inHalfOfTheHeap(int bytes, ServerProperties server) {
-		return inHalfOfTheHeap(Ssl.isEnabled(server.getSsl()) ? bytes + TLS_BUFFERS : bytes);
+		int tlsOverhead = Ssl.isEnabled(server.getSsl()) ? TLS_BUFFERS : 0;
+		return inHalfOfTheHeap(bytes + tlsOverhead);
 	}
 
 	/**
@@ -140,7 +141,11 @@ public final class OpenRequestLimit {
 			}
 			throw refusal(this.tooManyInAll, "%d calls wait at this replica already.".formatted(this.max), this.max);
 		}
-		if (principal != null && this.principals.merge(principal, 1, Integer::sum) > this.maxPerPrincipal) {
+		if (principal == null) {
+			return;
+		}
+		int openForPrincipal = this.principals.merge(principal, 1, Integer::sum);
+		if (openForPrincipal > this.maxPerPrincipal) {
 			leave(principal);
 			throw refusal(this.tooMany,
 					"%d calls of %s wait at this replica already.".formatted(this.maxPerPrincipal, principal),
@@ -157,7 +162,8 @@ public final class OpenRequestLimit {
 	 * reaching the total limit.
 	 */
 	private void leave(@Nullable String principal) {
-		if (this.all.decrementAndGet() < this.max * 3L / 4 && this.full.compareAndSet(true, false)) {
+		int remaining = this.all.decrementAndGet();
+		if (remaining < this.max * 3L / 4 && this.full.compareAndSet(true, false)) {
 			log.info("Further calls may wait here again");
 		}
 		if (principal != null) {

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -125,21 +125,50 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	private void makeRoom() {
 		try {
 			int connections = (getMaxConnections() > 0) ? getMaxConnections() : Integer.MAX_VALUE;
-			Stream.generate(this.unread::poll)
-				.limit(Math.max(0, this.maxRequests - this.busy.size()))
-				.takeWhile(Objects::nonNull)
-				.forEach((connection) -> connection.processSocket(SocketEvent.OPEN_READ, true));
-			// Half requests get half of what is free. Half a body also keeps a thread.
-			List<NioSocketWrapper> halves = awaitingClient(this.busy.stream());
-			int free = Math.min(this.maxRequests, connections) - this.busy.size() + halves.size();
-			closeOldest(halves, ((getMaxThreads() > 0) ? Math.min(free, getMaxThreads()) : free) / 2);
-			int idle = Math.min(this.maxIdle, connections - Math.max(1, connections / 10) - this.busy.size());
-			if (getConnectionCount() - this.busy.size() > idle) {
-				closeOldest(awaitingClient(connections().stream().filter((each) -> !this.busy.contains(each))), idle);
-			}
+			resumeDeferredRequests();
+			closeExcessIncompleteRequests(connections);
+			closeExcessIdleConnections(connections);
 		}
 		catch (RuntimeException | Error ex) {
 			log.error("No room could be made for new connections", ex);
+		}
+	}
+
+	private void resumeDeferredRequests() {
+		int free = this.maxRequests - this.busy.size();
+		for (int i = 0; i < free; i++) {
+			SocketWrapperBase<NioChannel> connection = this.unread.poll();
+			if (connection == null) {
+				return;
+			}
+			connection.processSocket(SocketEvent.OPEN_READ, true);
+		}
+	}
+
+	/**
+	 * Limits partly received requests to half of the free capacity. They are also limited
+	 * to half of the threads, because an incomplete body blocks a thread.
+	 */
+	private void closeExcessIncompleteRequests(int maxConnections) {
+		List<NioSocketWrapper> incomplete = awaitingClient(this.busy.stream());
+		int free = Math.min(this.maxRequests, maxConnections) - this.busy.size() + incomplete.size();
+		if (getMaxThreads() > 0) {
+			free = Math.min(free, getMaxThreads());
+		}
+		closeOldest(incomplete, free / 2);
+	}
+
+	/**
+	 * Closes the oldest idle connections as needed to respect the idle limit and to keep
+	 * a tenth of the connection limit free.
+	 */
+	private void closeExcessIdleConnections(int maxConnections) {
+		int headroom = Math.max(1, maxConnections / 10);
+		int allowed = Math.min(this.maxIdle, maxConnections - headroom - this.busy.size());
+		if (getConnectionCount() - this.busy.size() > allowed) {
+			List<NioSocketWrapper> idle = awaitingClient(
+					connections().stream().filter((each) -> !this.busy.contains(each)));
+			closeOldest(idle, allowed);
 		}
 	}
 
@@ -150,22 +179,30 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	private static List<NioSocketWrapper> awaitingClient(Stream<SocketWrapperBase<NioChannel>> connections) {
 		return connections.map(NioSocketWrapper.class::cast)
 			.filter((each) -> each.interestOpsHas(SelectionKey.OP_READ))
-			.filter((each) -> !(each.getCurrentProcessor() instanceof Processor processor
-					&& (processor.isAsync() || processor.isUpgrade())))
+			.filter((each) -> !isAsyncOrUpgraded(each))
 			.toList();
+	}
+
+	private static boolean isAsyncOrUpgraded(NioSocketWrapper connection) {
+		return connection.getCurrentProcessor() instanceof Processor processor
+				&& (processor.isAsync() || processor.isUpgrade());
 	}
 
 	/**
 	 * Keeps the given number of most recently active connections and closes the rest.
 	 */
 	private static void closeOldest(List<NioSocketWrapper> connections, int kept) {
-		if (connections.size() > kept) {
-			connections.stream()
-				// The times must not change during the sort.
-				.map((each) -> Map.entry(each, Math.max(each.getLastRead(), each.getLastWrite())))
-				.sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-				.skip(Math.max(0, kept))
-				.forEach((old) -> endInput(old.getKey()));
+		if (connections.size() <= kept) {
+			return;
+		}
+		// Copy the timestamps, because they must not change during the sort.
+		List<Map.Entry<NioSocketWrapper, Long>> lastActivity = new ArrayList<>();
+		for (NioSocketWrapper connection : connections) {
+			lastActivity.add(Map.entry(connection, Math.max(connection.getLastRead(), connection.getLastWrite())));
+		}
+		lastActivity.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
+		for (int i = Math.max(0, kept); i < lastActivity.size(); i++) {
+			endInput(lastActivity.get(i).getKey());
 		}
 	}
 
@@ -183,7 +220,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 			}
 		}
 		catch (IOException ex) {
-			log.debug("A connection has ended before it had to make room", ex);
+			log.debug("A connection was already closed when it was evicted", ex);
 		}
 	}
 
@@ -203,8 +240,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	@Override
 	public boolean useCompression(Request request, Response response) {
 		String type = response.getContentType();
-		return (type == null || !type.startsWith(MediaType.TEXT_EVENT_STREAM_VALUE))
-				&& super.useCompression(request, response);
+		boolean isEventStream = type != null && type.startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);
+		return !isEventStream && super.useCompression(request, response);
 	}
 
 	/**
@@ -254,7 +291,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 				return "";
 			}
 			String id = processor.getRequest().getServletConnection().getConnectionId();
-			return (waits.test(id) && isClosed(connection)) ? id : "";
+			boolean closedWhileWaiting = waits.test(id) && isClosed(connection);
+			return closedWhileWaiting ? id : "";
 		}
 		finally {
 			connection.getLock().unlock();
@@ -290,7 +328,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		public SocketState process(SocketWrapperBase<NioChannel> connection, SocketEvent event) {
 			Set<SocketWrapperBase<NioChannel>> busy = ProbedHttpProtocol.this.busy;
 			try {
-				if (busy.add(connection) && busy.size() > getMaxRequests() && event == SocketEvent.OPEN_READ) {
+				boolean newlyBusy = busy.add(connection);
+				if (newlyBusy && busy.size() > getMaxRequests() && event == SocketEvent.OPEN_READ) {
 					ProbedHttpProtocol.this.unread.add(connection);
 					return SocketState.LONG;
 				}

@@ -77,7 +77,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		}
 		catch (IOException | JacksonIOException ex) {
 			socket().close();
-			throw new IOException("The reader does not read", ex);
+			throw new IOException("Failed to write an event to the client", ex);
 		}
 	}
 
@@ -192,7 +192,8 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		 */
 		void send() throws IOException {
 			this.buffered = 0;
-			if (socket().flush(false)) {
+			boolean dataLeft = socket().flush(false);
+			if (dataLeft) {
 				setup().writers().await(() -> socket().flush(true));
 			}
 		}

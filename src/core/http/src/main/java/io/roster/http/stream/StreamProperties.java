@@ -47,9 +47,16 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 	 * default.
 	 */
 	OpenRequestLimit toLimit(ServerProperties server) {
-		int max = (this.maxOpen > 0) ? this.maxOpen : OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
-		return new OpenRequestLimit((this.maxOpenPerPrincipal > 0) ? this.maxOpenPerPrincipal : Math.max(1, max / 2),
-				max, StreamProblem.TOO_MANY_WAITS, StreamProblem.TOO_MANY_WAITS_IN_ALL);
+		int max = this.maxOpen;
+		if (max == 0) {
+			max = OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
+		}
+		int maxPerPrincipal = this.maxOpenPerPrincipal;
+		if (maxPerPrincipal == 0) {
+			maxPerPrincipal = Math.max(1, max / 2);
+		}
+		return new OpenRequestLimit(maxPerPrincipal, max, StreamProblem.TOO_MANY_WAITS,
+				StreamProblem.TOO_MANY_WAITS_IN_ALL);
 	}
 
 }

@@ -88,7 +88,11 @@ final class StreamWriters implements Executor {
 		}
 	}
 
-	// Thread.yield() is for fairness; nothing relies on it.
+	/**
+	 * Runs queued tasks and logs their failures, until the queue is empty or there are
+	 * too many workers.
+	 */
+	// Thread.yield() only improves fairness. Correctness does not depend on it.
 	@SuppressWarnings("ThreadPriorityCheck")
 	private void work() {
 		for (Runnable task = next(); task != null; task = next()) {
@@ -113,7 +117,10 @@ final class StreamWriters implements Executor {
 	 */
 	private synchronized @Nullable Runnable next() {
 		// The limit can be exceeded when a worker returns from a blocking write.
-		Runnable task = (this.working <= this.max) ? this.waiting.poll() : null;
+		Runnable task = null;
+		if (this.working <= this.max) {
+			task = this.waiting.poll();
+		}
 		if (task == null) {
 			this.working--;
 		}

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 import io.roster.coordination.thread.TaskThread;
 import jakarta.servlet.ServletRequest;
 import org.apache.catalina.connector.Connector;
+import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,16 +94,24 @@ public final class WaitingConnections
 	private void look() {
 		try {
 			if (!this.calls.isEmpty()) {
-				this.protocols.stream()
-					.flatMap((protocol) -> protocol.connections().stream())
-					.map((connection) -> ProbedHttpProtocol.findClosed(connection, this.calls::containsKey))
-					.flatMap((id) -> Stream.ofNullable(this.calls.get(id)))
-					.forEach(Runnable::run);
+				for (ProbedHttpProtocol protocol : this.protocols) {
+					notifyDisconnectedCalls(protocol);
+				}
 			}
 			this.rounds.incrementAndGet();
 		}
 		catch (RuntimeException | Error ex) {
-			log.error("The connections with waiting calls could not be looked at", ex);
+			log.error("Failed to probe the connections of waiting calls", ex);
+		}
+	}
+
+	private void notifyDisconnectedCalls(ProbedHttpProtocol protocol) {
+		for (SocketWrapperBase<?> connection : protocol.connections()) {
+			String closedId = ProbedHttpProtocol.findClosed(connection, this.calls::containsKey);
+			Runnable callback = this.calls.get(closedId);
+			if (callback != null) {
+				callback.run();
+			}
 		}
 	}
 
